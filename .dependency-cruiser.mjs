@@ -14,10 +14,17 @@ const belowFloorTwo = [
 
 /** For each package, those of ours that its sources may import. */
 export const floors = [
-  { title: 'floor 3: command line', packages: { cli: [...belowFloorTwo, 'controller', 'node-agent', 'admission'] } },
+  {
+    title: 'floor 3: command line',
+    packages: { cli: [...belowFloorTwo, 'controller', 'node-agent', 'admission'] },
+  },
   {
     title: 'floor 2: cluster, node, webhook',
-    packages: { admission: belowFloorTwo, controller: belowFloorTwo, 'node-agent': [...belowFloorTwo, 'node-update'] },
+    packages: {
+      admission: belowFloorTwo,
+      controller: belowFloorTwo,
+      'node-agent': [...belowFloorTwo, 'node-update'],
+    },
   },
   {
     title: 'floor 1c: changes a machine, through ports',
@@ -91,7 +98,10 @@ const floorRules = mayImport.flatMap(([name, allowed]) => [
     'floors-in-tests',
     `A test imports only what its package may, and ${inAnyTest.join(', ')}.`,
     { path: `^packages/${name}/test/` },
-    { path: workspace, pathNot: [packagesNamed([name, ...allowed, ...inAnyTest]), ...(sharedWithTests[name] ?? [])] },
+    {
+      path: workspace,
+      pathNot: [packagesNamed([name, ...allowed, ...inAnyTest]), ...(sharedWithTests[name] ?? [])],
+    },
   ),
 ]);
 
@@ -101,7 +111,10 @@ const layerRules = Object.entries(layers).flatMap(([folder, parts]) =>
       'layers',
       'A folder imports only those before it in `layers` of .dependency-cruiser.mjs.',
       { path: `^packages/${folder}/${part}(?:/|$)` },
-      { path: `^packages/${folder}/`, pathNot: `^packages/${folder}/${anyOf(parts.slice(0, index + 1))}(?:/|$)` },
+      {
+        path: `^packages/${folder}/`,
+        pathNot: `^packages/${folder}/${anyOf(parts.slice(0, index + 1))}(?:/|$)`,
+      },
     ),
   ),
 );
@@ -135,10 +148,28 @@ export default {
       { path: '^packages/node-update/src/' },
       { dependencyTypes: ['core'], pathNot: '^(?:node:)?(?:crypto|events|path|util)$' },
     ),
-    byName({ path: `${workspace}.*\\b(?:src|test)/`, pathNot: `${packagesNamed(Object.keys(sharedWithTests))}test/` }, []),
-    ...Object.entries(sharedWithTests).map(([name, shared]) => byName({ path: `^(packages/${name})/test/` }, shared)),
-    rule('by-name', 'A script imports no package or example by its path.', { path: '^scripts/' }, { path: '^(?:packages|examples)/' }),
-    rule('unresolved', 'Correct the import, or add the package to package.json.', {}, { couldNotResolve: true, pathNot: '/dist/' }),
+    byName(
+      {
+        path: `${workspace}.*\\b(?:src|test)/`,
+        pathNot: `${packagesNamed(Object.keys(sharedWithTests))}test/`,
+      },
+      [],
+    ),
+    ...Object.entries(sharedWithTests).map(([name, shared]) =>
+      byName({ path: `^(packages/${name})/test/` }, shared),
+    ),
+    rule(
+      'by-name',
+      'A script imports no package or example by its path.',
+      { path: '^scripts/' },
+      { path: '^(?:packages|examples)/' },
+    ),
+    rule(
+      'unresolved',
+      'Correct the import, or add the package to package.json.',
+      {},
+      { couldNotResolve: true, pathNot: '/dist/' },
+    ),
     rule(
       'unlisted',
       'Add it to the package.json of this folder. Only tests may use what the root has.',
@@ -152,12 +183,20 @@ export default {
       { pathNot: '^(?:packages/kube-runtime|tests/conformance|examples/custom-controller)/' },
       { path: '/@kubernetes/client-node/' },
     ),
-    rule('quickstart', 'An example is read, not built upon.', { pathNot: '^examples/quickstart/' }, { path: '^examples/quickstart/' }),
+    rule(
+      'quickstart',
+      'An example is read, not built upon.',
+      { pathNot: '^examples/quickstart/' },
+      { path: '^examples/quickstart/' },
+    ),
     rule(
       'adapters',
       "An adapter asks only what a user's program could ask.",
       { path: '^tests/conformance/src/adapters/' },
-      { dependencyTypesNot: ['core'], pathNot: '^(?:packages/|tests/conformance/src/(?:adapters/|area\\.ts|compare\\.ts))' },
+      {
+        dependencyTypesNot: ['core'],
+        pathNot: '^(?:packages/|tests/conformance/src/(?:adapters/|area\\.ts|compare\\.ts))',
+      },
     ),
   ],
   options: {

@@ -12,7 +12,8 @@ const root = import.meta.dirname;
 const loopbackOnly = join(root, 'scripts/loopback-only.mjs');
 
 // Programs that tests start reach nobody either: they inherit it.
-process.env.NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ''} --import=${pathToFileURL(loopbackOnly).href}`.trim();
+process.env.NODE_OPTIONS =
+  `${process.env.NODE_OPTIONS ?? ''} --import=${pathToFileURL(loopbackOnly).href}`.trim();
 
 // So they need none of this machine's authorities, which every process would parse at its start.
 for (const name of ['NODE_EXTRA_CA_CERTS', 'SSL_CERT_DIR']) delete process.env[name];
@@ -24,9 +25,11 @@ process.execArgv.push(...shortRunFlags);
 delete process.env.GARDENER_INPLACE_LOGS;
 
 /** Every folder that has tests. */
-const tested = [...['packages', 'tests', 'tools', 'examples'].flatMap(workspacesIn), 'tests/cluster/control-plane', 'scripts'].filter(
-  (folder) => existsSync(join(root, folder, 'test')),
-);
+const tested = [
+  ...['packages', 'tests', 'tools', 'examples'].flatMap(workspacesIn),
+  'tests/cluster/control-plane',
+  'scripts',
+].filter((folder) => existsSync(join(root, folder, 'test')));
 
 const allFiles = '<rootDir>/test/**/*.test.ts';
 const slowFiles = '<rootDir>/test/**/*.slow.test.ts';
@@ -34,7 +37,9 @@ const slowFiles = '<rootDir>/test/**/*.slow.test.ts';
 /** `npm test` leaves out the slow files; see docs/maintainers/testing.md. A jest that a test starts chooses for itself. */
 const level = process.env.JEST_LEVEL;
 delete process.env.JEST_LEVEL;
-const testMatch = { quick: [allFiles, '!**/*.slow.test.ts'], slow: [slowFiles] }[level] ?? [allFiles];
+const testMatch = { quick: [allFiles, '!**/*.slow.test.ts'], slow: [slowFiles] }[level] ?? [
+  allFiles,
+];
 
 /** Coverage counts sources, and the other flags follow changes to them. */
 const needsSources = process.argv.some((flag) =>
@@ -49,7 +54,10 @@ const bundleMappings = (name) => {
   const manifest = readJson(join(root, 'packages', name, 'package.json'));
   return Object.entries(manifest.exports)
     .filter(([, target]) => target.import !== undefined)
-    .map(([entry, target]) => [`^${manifest.name}${entry.slice(1)}$`, join(root, 'packages', name, target.import.default)]);
+    .map(([entry, target]) => [
+      `^${manifest.name}${entry.slice(1)}$`,
+      join(root, 'packages', name, target.import.default),
+    ]);
 };
 
 /** One jest project per folder, named after it. It runs from its sources, and so does any other package whose bundle is out of date. */
@@ -60,11 +68,15 @@ const project = (folder) => ({
   testMatch,
   testEnvironment: join(root, 'scripts/jest-environment.mjs'),
   setupFiles: [loopbackOnly],
-  testEnvironmentOptions: { customExportConditions: ['@gardener-inplace/source', 'node', 'node-addons'] },
+  testEnvironmentOptions: {
+    customExportConditions: ['@gardener-inplace/source', 'node', 'node-addons'],
+  },
   moduleNameMapper: {
     ...typeScript.moduleNameMapper,
     '^fast-check$': join(root, 'scripts/fast-check.mjs'),
-    ...Object.fromEntries(bundled.filter((name) => folder !== `packages/${name}`).flatMap(bundleMappings)),
+    ...Object.fromEntries(
+      bundled.filter((name) => folder !== `packages/${name}`).flatMap(bundleMappings),
+    ),
   },
   modulePathIgnorePatterns: ['<rootDir>/dist/', '<rootDir>/.tsbuild/'],
 });

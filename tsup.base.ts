@@ -9,7 +9,10 @@ type EsbuildPlugin = NonNullable<Options['esbuildPlugins']>[number];
 type Plugin = NonNullable<Options['plugins']>[number];
 
 /** Goes last, because minifying would undo it. */
-const spreads: Plugin = { name: 'fast-spreads', renderChunk: (code) => ({ code: fastSpreads(code, 'js') }) };
+const spreads: Plugin = {
+  name: 'fast-spreads',
+  renderChunk: (code) => ({ code: fastSpreads(code, 'js') }),
+};
 
 /** Settings shared by every package; each package names only its entries. */
 export const base: Options = {
@@ -33,7 +36,11 @@ const section = /^(?=\/\/ \S+\.[jt]s$|export \{)/m;
 const minifyGenerated = (bundle: string): string =>
   bundle
     .split(section)
-    .map((code) => (/^\/\/ \S+\.generated\./.test(code) && !/^import /m.test(code) ? transformSync(code, { minify: true }).code : code))
+    .map((code) =>
+      /^\/\/ \S+\.generated\./.test(code) && !/^import /m.test(code)
+        ? transformSync(code, { minify: true }).code
+        : code,
+    )
     .join('');
 
 /**
@@ -47,12 +54,22 @@ const compactChunks: Plugin = {
     const compact = minifyGenerated(code);
     if (this.format === 'esm') return { code: pureConstants(compact) };
     // The ESM build is the one to read. Without a format, esbuild keeps the top-level names, which stack traces need.
-    return { code: transformSync(transformSync(compact, { format: 'cjs' }).code, { minify: true, lineLimit: 200 }).code };
+    return {
+      code: transformSync(transformSync(compact, { format: 'cjs' }).code, {
+        minify: true,
+        lineLimit: 200,
+      }).code,
+    };
   },
 };
 
 /** For packages that also run in a browser: no Node built-in can slip in. */
-export const pure: Options = { ...base, platform: 'neutral', target: 'es2022', plugins: [compactChunks, spreads] };
+export const pure: Options = {
+  ...base,
+  platform: 'neutral',
+  target: 'es2022',
+  plugins: [compactChunks, spreads],
+};
 
 /**
  * For a pure package whose entries share most of their code. esbuild would make a chunk for each combination of entries, and those load
@@ -65,7 +82,9 @@ export function pureInOneChunk(entry: string[]): Options {
     name: 'link-entries',
     setup: (build) =>
       build.onLoad({ filter: /\.ts$/ }, ({ path }) =>
-        files.includes(path) ? { contents: `${readFileSync(path, 'utf8')}\n${links}`, loader: 'ts' } : undefined,
+        files.includes(path)
+          ? { contents: `${readFileSync(path, 'utf8')}\n${links}`, loader: 'ts' }
+          : undefined,
       ),
   };
   return { ...pure, entry, esbuildPlugins: [linkEntries] };
@@ -80,4 +99,10 @@ export const lazy: Options = {
 };
 
 /** A command is started, never imported: it is built as ESM alone and may await at its top level. */
-export const command: Options = { ...base, entry: ['src/bin.ts'], format: ['esm'], splitting: false, clean: ['dist/bin.*'] };
+export const command: Options = {
+  ...base,
+  entry: ['src/bin.ts'],
+  format: ['esm'],
+  splitting: false,
+  clean: ['dist/bin.*'],
+};

@@ -4,4 +4,7 @@ import { compile, emitTypes } from './stages/build.mjs';
 import { bundle } from './stages/bundle.mjs';
 
 const name = basename(process.cwd());
-process.exitCode = (await compile([`packages/${name}`])) || (await bundle(undefined, [name])) || (await emitTypes([name]));
+process.exitCode =
+  (await compile([`packages/${name}`])) ||
+  (await bundle(undefined, [name])) ||
+  (await emitTypes([name]));

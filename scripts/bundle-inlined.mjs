@@ -22,7 +22,10 @@ const fromSources = {
       // An installation from a git URL has no links between our packages.
       const [, folder, ...path] = id.split('/');
       const { exports } = readJson(inRoot('packages', folder, 'package.json'));
-      return this.resolve(exports[['.', ...path].join('/')]['@gardener-inplace/source'], inRoot('packages', folder, 'package.json'));
+      return this.resolve(
+        exports[['.', ...path].join('/')]['@gardener-inplace/source'],
+        inRoot('packages', folder, 'package.json'),
+      );
     },
   },
 };
@@ -37,7 +40,9 @@ const awaitedPrograms = {
     filter: { id: programs.map(sourceOf) },
     handler(source) {
       const code = source.replace(/^#!.*/, '');
-      const end = this.parse(code, { lang: 'ts' }).body.findLast(({ type }) => type === 'ImportDeclaration')?.end ?? 0;
+      const end =
+        this.parse(code, { lang: 'ts' }).body.findLast(({ type }) => type === 'ImportDeclaration')
+          ?.end ?? 0;
       return `${code.slice(0, end)}\nexport const done = (async () => {${code.slice(end)}})();`;
     },
   },
@@ -71,12 +76,20 @@ const starter = (name) =>
   `#!/usr/bin/env node\nimport { createRequire } from 'node:module';\n\nawait createRequire(import.meta.url)('./${name}.cjs').done;\n`;
 const files = new Map([
   ...chunks.map(({ fileName, code }) => [fileName, code]),
-  ['index.js', `export { ${chunks.find(({ fileName }) => fileName === 'index.cjs').exports.join(', ')} } from './index.cjs';\n`],
+  [
+    'index.js',
+    `export { ${chunks.find(({ fileName }) => fileName === 'index.cjs').exports.join(', ')} } from './index.cjs';\n`,
+  ],
   ...programs.map((name) => [`${name}.js`, starter(name)]),
-  ['THIRD-PARTY-LICENSES.txt', licensesOf(chunks.flatMap(({ moduleIds }) => moduleIds.filter((id) => existsSync(id))))],
+  [
+    'THIRD-PARTY-LICENSES.txt',
+    licensesOf(chunks.flatMap(({ moduleIds }) => moduleIds.filter((id) => existsSync(id)))),
+  ],
 ]);
 
 mkdirSync('dist', { recursive: true });
-for (const [name, text] of files) writeFileSync(join('dist', name), text, { mode: text.startsWith('#!') ? 0o755 : 0o644 });
+for (const [name, text] of files)
+  writeFileSync(join('dist', name), text, { mode: text.startsWith('#!') ? 0o755 : 0o644 });
 // Declarations come from scripts/emit-types.mjs.
-for (const name of readdirSync('dist')) if (name !== 'types' && !files.has(name)) rmSync(join('dist', name), { recursive: true });
+for (const name of readdirSync('dist'))
+  if (name !== 'types' && !files.has(name)) rmSync(join('dist', name), { recursive: true });

@@ -5,7 +5,9 @@ import { join } from 'node:path';
 
 const [entry, outfile] = process.argv.slice(2);
 const root = join(import.meta.dirname, '..');
-const { build } = createRequire(realpathSync(join(root, 'node_modules/tsup/package.json')))('esbuild');
+const { build } = createRequire(realpathSync(join(root, 'node_modules/tsup/package.json')))(
+  'esbuild',
+);
 
 await build({
   entryPoints: [entry],
@@ -17,6 +19,8 @@ await build({
   conditions: ['@gardener-inplace/source'],
   // Never loaded where the server is named by its URL.
   external: ['@kubernetes/client-node'],
-  banner: { js: "import { createRequire as __createRequire } from 'node:module'; const require = __createRequire(import.meta.url);" },
+  banner: {
+    js: "import { createRequire as __createRequire } from 'node:module'; const require = __createRequire(import.meta.url);",
+  },
   logLevel: 'error',
 });

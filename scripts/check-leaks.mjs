@@ -9,7 +9,11 @@ import { unownedAddresses } from './unowned-addresses.mjs';
 
 const configuredRegistry = () => {
   try {
-    return execFileSync('npm', ['config', 'get', 'registry'], { cwd: root, encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] }).trim();
+    return execFileSync('npm', ['config', 'get', 'registry'], {
+      cwd: root,
+      encoding: 'utf8',
+      stdio: ['ignore', 'pipe', 'ignore'],
+    }).trim();
   } catch {
     return '';
   }
@@ -20,7 +24,10 @@ const literally = (text) => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
 /** The hosts of the registry that this machine installs from: an address of it would work nowhere else. */
 const registryHosts = () => {
   const configured = configuredRegistry();
-  const host = URL.canParse(configured) && !configured.includes('//localhost') ? [new URL(configured).host] : [];
+  const host =
+    URL.canParse(configured) && !configured.includes('//localhost')
+      ? [new URL(configured).host]
+      : [];
   return ['registry.npmjs' + '.org', ...host].map(literally).join('|');
 };
 
@@ -29,7 +36,10 @@ const isTest = (file) => file.endsWith('.test.ts');
 const unfinished = ['TO' + 'DO', 'FIX' + 'ME', 'XX' + 'X'].join('|');
 
 const rules = [
-  { what: 'a path of one machine', pattern: /(?:^|[\s"'`(=:])\/(?:work|root|(?:home|Users)\/[\w.-]+)\/[\w.-]/ },
+  {
+    what: 'a path of one machine',
+    pattern: /(?:^|[\s"'`(=:])\/(?:work|root|(?:home|Users)\/[\w.-]+)\/[\w.-]/,
+  },
   { what: 'a path of one machine', pattern: new RegExp(literally(root)) },
   { what: 'the address of a registry', pattern: new RegExp(registryHosts()) },
   // `… ? describe : describe.skip` is for the tests that need Linux or upstream's files.
@@ -39,8 +49,16 @@ const rules = [
       /(?<!\? describe : )\b(?:it|test|describe)(?:\.\w+)*\.(?:only|skip|todo)\b|\b(?:xit|xtest|xdescribe|fit|fdescribe)(?:\(|\.each)/,
     where: isTest,
   },
-  { what: 'a property with more than 1000 runs', pattern: /numRuns:\s*(?!1_?000\b)\d[\d_]*\d{3}\b/, where: isTest },
-  { what: 'a limit that scripts/fast-check.mjs sets for all', pattern: /interruptAfterTimeLimit|configureGlobal\(/, where: isTest },
+  {
+    what: 'a property with more than 1000 runs',
+    pattern: /numRuns:\s*(?!1_?000\b)\d[\d_]*\d{3}\b/,
+    where: isTest,
+  },
+  {
+    what: 'a limit that scripts/fast-check.mjs sets for all',
+    pattern: /interruptAfterTimeLimit|configureGlobal\(/,
+    where: isTest,
+  },
   {
     what: 'a comment that turns off all lint rules, or one that guards the architecture',
     pattern: /(?:ox|es)lint-disable[\w-]*(?:\s*(?:$|\*\/|--)|.*(?:no-restricted|purity\/))/,
@@ -61,21 +79,35 @@ const findings = (file) => {
   if (text.includes('\0')) return [];
   const active = rules.filter(({ where }) => where === undefined || where(file));
   const lines = text.split('\n');
-  const matches = lines.flatMap((line, index) => active.filter(({ pattern }) => pattern.test(line)).map(({ what }) => ({ index, what })));
+  const matches = lines.flatMap((line, index) =>
+    active.filter(({ pattern }) => pattern.test(line)).map(({ what }) => ({ index, what })),
+  );
   const addresses = file === 'scripts/test/unowned-addresses.test.ts' ? [] : unownedAddresses(text);
-  return [...matches, ...addresses].map(({ index, what }) => `${file}:${index + 1}: ${what}: ${lines[index].trim().slice(0, 120)}`);
+  return [...matches, ...addresses].map(
+    ({ index, what }) => `${file}:${index + 1}: ${what}: ${lines[index].trim().slice(0, 120)}`,
+  );
 };
 
 /** An archive of the sources has no repository. One that git cannot read is an error. */
 const listFiles = () => {
   if (!existsSync(join(root, '.git'))) return [];
-  const listed = execFileSync('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], { cwd: root, encoding: 'utf8' });
+  const listed = execFileSync(
+    'git',
+    ['ls-files', '-z', '--cached', '--others', '--exclude-standard'],
+    { cwd: root, encoding: 'utf8' },
+  );
   // Git also lists deleted files, links and nested repositories.
-  return listed.split('\0').filter((file) => lstatSync(join(root, file), { throwIfNoEntry: false })?.isFile());
+  return listed
+    .split('\0')
+    .filter((file) => lstatSync(join(root, file), { throwIfNoEntry: false })?.isFile());
 };
 
 const files = listFiles();
 const found = files.flatMap(findings);
 found.forEach((line) => console.log(line));
-console.log(files.length === 0 ? 'no git repository here: nothing to look through' : `${files.length} files: ${found.length} leaks`);
+console.log(
+  files.length === 0
+    ? 'no git repository here: nothing to look through'
+    : `${files.length} files: ${found.length} leaks`,
+);
 process.exitCode = found.length === 0 ? 0 : 1;

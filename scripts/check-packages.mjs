@@ -27,7 +27,10 @@ const problems = [];
 const steps = (packed) => [
   ['an installation from a git URL gets every dependency', checkRootDependencies],
   ['publint and attw read the tarballs', () => readTarballs(packed)],
-  ['the handlers install alone, and run without Node', () => checkHandlersAlone(packed, elsewhere, say)],
+  [
+    'the handlers install alone, and run without Node',
+    () => checkHandlersAlone(packed, elsewhere, say),
+  ],
   ['the plugin installs alone, is light, and logs in', () => checkPluginAlone(packed, say)],
   ['the tarballs install in an empty folder', () => installTarballs(packed, elsewhere, say)],
   ['an import costs what it uses', () => checkImportCosts(elsewhere, say)],
@@ -36,9 +39,15 @@ const steps = (packed) => [
     `and on Node ${version}`,
     async () => loadEntries(asOnePackage(packed), elsewhere, await installNode(version)),
   ]),
-  ['entries load and tests run in a CommonJS project of jest, without a flag', () => jestInCommonJS(packed, elsewhere)],
+  [
+    'entries load and tests run in a CommonJS project of jest, without a flag',
+    () => jestInCommonJS(packed, elsewhere),
+  ],
   ['every command is there', () => checkCommands(packed, elsewhere)],
-  ['every entry type-checks in an ESM and in a CJS consumer', () => typeCheckConsumers(packed, elsewhere)],
+  [
+    'every entry type-checks in an ESM and in a CJS consumer',
+    () => typeCheckConsumers(packed, elsewhere),
+  ],
 ];
 
 try {

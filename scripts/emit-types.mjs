@@ -25,17 +25,27 @@ function declarationsOf(name) {
   const resolve = (path, module) => {
     if (path.startsWith('.')) return posix.join(posix.dirname(module), path.replace(/\.js$/, ''));
     const [, other, entry] = /^@gardener-inplace\/([^/]+)(.*)/.exec(path) ?? [];
-    return inlined.includes(other) ? `inlined/${other}/${moduleOf(exportsOf(other)[`.${entry}`])}` : undefined;
+    return inlined.includes(other)
+      ? `inlined/${other}/${moduleOf(exportsOf(other)[`.${entry}`])}`
+      : undefined;
   };
   const relink = (text, module) =>
     text.replace(commentOrImport, (whole, before, path) => {
       const target = path && resolve(path, module);
-      return target ? `${before}${posix.relative(posix.dirname(module), target).replace(/^(?!\.)/, './')}.cjs` : whole;
+      return target
+        ? `${before}${posix.relative(posix.dirname(module), target).replace(/^(?!\.)/, './')}.cjs`
+        : whole;
     });
   const entries = Object.values(exportsOf(name)).flatMap((target) => moduleOf(target) ?? []);
   return [
-    ...[...reachableDeclarations(entries, read, resolve)].map(([module, text]) => [`${module}.d.cts`, withTabs(relink(text, module))]),
-    ...entries.map((entry) => [`${entry}.d.ts`, `export * from './${posix.basename(entry)}.cjs';\n`]),
+    ...[...reachableDeclarations(entries, read, resolve)].map(([module, text]) => [
+      `${module}.d.cts`,
+      withTabs(relink(text, module)),
+    ]),
+    ...entries.map((entry) => [
+      `${entry}.d.ts`,
+      `export * from './${posix.basename(entry)}.cjs';\n`,
+    ]),
   ];
 }
 
@@ -44,7 +54,9 @@ for (const name of process.argv.slice(2)) {
   const to = inRoot('packages', name, 'dist/types');
   const files = new Map(declarationsOf(name).map(([file, text]) => [join(to, file), text]));
   // Another process may be packing this folder, so it is left alone while nothing has changed.
-  const present = existsSync(to) ? readdirSync(to, { recursive: true }).filter((file) => /\.d\.c?ts$/.test(file)) : [];
+  const present = existsSync(to)
+    ? readdirSync(to, { recursive: true }).filter((file) => /\.d\.c?ts$/.test(file))
+    : [];
   const isCurrent = (file) => files.has(file) && files.get(file) === readFileSync(file, 'utf8');
   if (present.length === files.size && present.every((file) => isCurrent(join(to, file)))) continue;
   rmSync(to, { recursive: true, force: true });

@@ -4,7 +4,8 @@ import vm from 'node:vm';
 /** @type {Map<string, { code: string, data: Buffer }>} */
 const compiled = new Map();
 
-const dataOf = (file, code) => (compiled.get(file)?.code === code ? compiled.get(file).data : undefined);
+const dataOf = (file, code) =>
+  compiled.get(file)?.code === code ? compiled.get(file).data : undefined;
 
 /** Node cannot serve an `import()` in code that was compiled earlier. */
 const isReusable = (code) => !code.includes('import(');
@@ -13,9 +14,14 @@ const isReusable = (code) => !code.includes('import(');
 export function reuseCompiledCode() {
   const { compileFunction, SourceTextModule } = vm;
   vm.compileFunction = (code, parameters, options) => {
-    if (options?.parsingContext === undefined || !isReusable(code)) return compileFunction(code, parameters, options);
+    if (options?.parsingContext === undefined || !isReusable(code))
+      return compileFunction(code, parameters, options);
     const cachedData = dataOf(options.filename, code);
-    const made = compileFunction(code, parameters, { ...options, cachedData, produceCachedData: cachedData === undefined });
+    const made = compileFunction(code, parameters, {
+      ...options,
+      cachedData,
+      produceCachedData: cachedData === undefined,
+    });
     if (cachedData === undefined) compiled.set(options.filename, { code, data: made.cachedData });
     return made;
   };
@@ -23,7 +29,8 @@ export function reuseCompiledCode() {
     constructor(code, options) {
       const cachedData = dataOf(options?.identifier, code);
       super(code, { ...options, cachedData });
-      if (cachedData === undefined && isReusable(code)) compiled.set(options?.identifier, { code, data: this.createCachedData() });
+      if (cachedData === undefined && isReusable(code))
+        compiled.set(options?.identifier, { code, data: this.createCachedData() });
     }
   };
 }

@@ -4,7 +4,9 @@ import { TestEnvironment } from 'jest-environment-node';
 import { reuseCompiledCode } from './jest-code-cache.mjs';
 
 if (vm.SourceTextModule === undefined)
-  throw new Error('Jest needs NODE_OPTIONS=--experimental-vm-modules. `pnpm exec jest FILE` and `npm test -- FILE` set that flag.');
+  throw new Error(
+    'Jest needs NODE_OPTIONS=--experimental-vm-modules. `pnpm exec jest FILE` and `npm test -- FILE` set that flag.',
+  );
 
 reuseCompiledCode();
 
@@ -45,7 +47,8 @@ const running = new WeakMap();
  * @this {AsyncLocalStorage<unknown>}
  */
 function runInTurn(store, callback, ...args) {
-  if (store?.test === undefined && store?.hook === undefined) return run.call(this, store, callback, ...args);
+  if (store?.test === undefined && store?.hook === undefined)
+    return run.call(this, store, callback, ...args);
   const outer = running.get(this);
   running.set(this, store);
   return callback(...args).finally(() => running.set(this, outer));

@@ -12,7 +12,13 @@ export default class Summary {
   }
 }
 
-const countsOf = ({ numPassedTests, numFailedTests, numPendingTests, numTodoTests, numRuntimeErrorTestSuites }) => ({
+const countsOf = ({
+  numPassedTests,
+  numFailedTests,
+  numPendingTests,
+  numTodoTests,
+  numRuntimeErrorTestSuites,
+}) => ({
   passed: numPassedTests,
   failed: numFailedTests + (numFailedTests === 0 ? numRuntimeErrorTestSuites : 0),
   skipped: numPendingTests + numTodoTests,

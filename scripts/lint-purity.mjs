@@ -5,7 +5,8 @@
 const harmless = ['TSTypeReference', 'TSTypeQuery', 'TSInterfaceHeritage', 'BinaryExpression'];
 
 const isHarmless = ({ parent }) => {
-  if (parent.type === 'NewExpression') return parent.arguments.length > 0 && parent.arguments[0].type !== 'SpreadElement';
+  if (parent.type === 'NewExpression')
+    return parent.arguments.length > 0 && parent.arguments[0].type !== 'SpreadElement';
   if (parent.type === 'MemberExpression') return !parent.computed;
   return harmless.includes(parent.type);
 };
@@ -15,7 +16,8 @@ const noClockOrRandomness = {
     Identifier(node) {
       if (node.name !== 'Date' && node.name !== 'Math') return;
       if (isHarmless(node)) return;
-      const message = 'A pure package takes the time as an argument. Use only `new Date(value)`, `Date.name` and `Math.name`.';
+      const message =
+        'A pure package takes the time as an argument. Use only `new Date(value)`, `Date.name` and `Math.name`.';
       context.report({ node, message });
     },
   }),
@@ -24,7 +26,8 @@ const noClockOrRandomness = {
 const noDeclaredGlobals = {
   create(context) {
     const refuse = (node) => {
-      if (node.declare) context.report({ node, message: 'A pure package uses no global that it has to declare.' });
+      if (node.declare)
+        context.report({ node, message: 'A pure package uses no global that it has to declare.' });
     };
     return { VariableDeclaration: refuse, TSDeclareFunction: refuse };
   },
@@ -32,5 +35,8 @@ const noDeclaredGlobals = {
 
 export default {
   meta: { name: 'purity' },
-  rules: { 'no-clock-or-randomness': noClockOrRandomness, 'no-declared-globals': noDeclaredGlobals },
+  rules: {
+    'no-clock-or-randomness': noClockOrRandomness,
+    'no-declared-globals': noDeclaredGlobals,
+  },
 };

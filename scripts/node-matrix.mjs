@@ -15,9 +15,15 @@ if (process.argv.length > 2) {
 const sum = { passed: 0, failed: 0, skipped: 0 };
 const packed = await pack();
 for (const major of [undefined, '1', '2']) {
-  console.log(`[${since()}] a project ${major === undefined ? 'without client-node' : `with client-node ${major}`}`);
+  console.log(
+    `[${since()}] a project ${major === undefined ? 'without client-node' : `with client-node ${major}`}`,
+  );
   try {
-    await tryClientNode(packed, major === '2' ? await installNode(otherNodes.at(-1)) : process.execPath, major);
+    await tryClientNode(
+      packed,
+      major === '2' ? await installNode(otherNodes.at(-1)) : process.execPath,
+      major,
+    );
     sum.passed += 1;
   } catch (error) {
     console.log(error.message);

@@ -21,19 +21,27 @@ const progress = (step) => {
 };
 
 // npm has no documented sign of a git installation: it sets this variable for the first and clones into this folder.
-const isGitInstall = process.env._PACOTE_NO_PREPARE_ !== undefined || /[\\/]_cacache[\\/]tmp[\\/]git-clone/.test(root);
+const isGitInstall =
+  process.env._PACOTE_NO_PREPARE_ !== undefined || /[\\/]_cacache[\\/]tmp[\\/]git-clone/.test(root);
 
 if (isGitInstall && !isAssembled()) {
   // npm passes --global on to the installation in its clone, which then overwrites the folder that it is installing into.
   if (process.env.npm_config_global === 'true' || process.env.npm_config_location === 'global') {
-    console.error('npm cannot build a git URL with --global. In a clone, run `node scripts/install.mjs --global cli`.');
+    console.error(
+      'npm cannot build a git URL with --global. In a clone, run `node scripts/install.mjs --global cli`.',
+    );
     process.exit(1);
   }
   // npx, unlike npm install, says nothing when this script fails.
-  process.once('exit', (code) => code === 0 || progress('the build failed; `npm install` with the same URL shows why'));
+  process.once(
+    'exit',
+    (code) => code === 0 || progress('the build failed; `npm install` with the same URL shows why'),
+  );
   requireNode();
   const names = packageNames();
-  const bundled = await bundle(toStderr, names, (name) => progress(`building ${name}, ${names.indexOf(name) + 1} of ${names.length}`));
+  const bundled = await bundle(toStderr, names, (name) =>
+    progress(`building ${name}, ${names.indexOf(name) + 1} of ${names.length}`),
+  );
   if (bundled !== 0) process.exit(bundled);
   await assemblePrograms();
   progress('built; npm is now installing it');

@@ -25,7 +25,9 @@ function isInert(node) {
     case 'ArrayExpression':
       return node.elements.every((element) => element === null || isInert(element));
     case 'ObjectExpression':
-      return node.properties.every((each) => each.type === 'Property' && !each.computed && isInert(each.value));
+      return node.properties.every(
+        (each) => each.type === 'Property' && !each.computed && isInert(each.value),
+      );
     default:
       return false;
   }
@@ -58,7 +60,9 @@ function marked(code, value) {
  */
 export function pureConstants(code) {
   const values = parseAst(code)
-    .body.flatMap((statement) => (statement.type === 'VariableDeclaration' ? statement.declarations : []))
+    .body.flatMap((statement) =>
+      statement.type === 'VariableDeclaration' ? statement.declarations : [],
+    )
     .flatMap(({ init }) => (init === null || isInert(init) ? [] : [init]));
   let result = '';
   let position = 0;

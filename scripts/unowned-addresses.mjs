@@ -7,10 +7,14 @@ const name = 'gardener-inplace';
  * Hosts that cannot belong to a stranger: examples, this machine, and services inside a cluster.
  * @param {string} host
  */
-const isReserved = (host) => /(?:^|\.)(?:example(?:\.(?:com|org|net))?|invalid|test|localhost|svc|local)$|^127\./.test(host);
+const isReserved = (host) =>
+  /(?:^|\.)(?:example(?:\.(?:com|org|net))?|invalid|test|localhost|svc|local)$|^127\./.test(host);
 
 const urls = /\b(?:(?:https?|ssh|git):\/\/(?:[\w.-]+@)?|git@)([\w.-]+)([^\s'"`)]*)/g;
-const withoutScheme = new RegExp(`\\b((?:[\\w-]+\\.)+(?:com|io|org|dev|net|aws|sh))(/@?${name})`, 'g');
+const withoutScheme = new RegExp(
+  `\\b((?:[\\w-]+\\.)+(?:com|io|org|dev|net|aws|sh))(/@?${name})`,
+  'g',
+);
 const shorthand = new RegExp(
   `\\b(?:github|gitlab|npm|jsr):@?${name}|\\b(?:uses:|repo clone|docker (?:pull|run)(?: -\\S+)*) ${name}/|(?:--image|\\bimage:) ${name}[/:]`,
 );
@@ -25,7 +29,9 @@ const hasAddress = (line) =>
 /** A command that takes packages by name, with its arguments up to the end of the command or of the quotation around it. */
 const commands =
   /\b(?:(?:npm|pnpm|yarn|bun|deno)(?: -\S+| global)* (?:install|i|add|update|exec|x|dlx|pack)|npx|pnpx|bunx)((?: +[^\s`;|&#]+)+)/g;
-const ourName = new RegExp(`^['"]?(?:--package=)?(?:@${name}/|(?:${name}(?:-[a-z-]+)?|kubectl-inplace)(?:$|[@/'",]))`);
+const ourName = new RegExp(
+  `^['"]?(?:--package=)?(?:@${name}/|(?:${name}(?:-[a-z-]+)?|kubectl-inplace)(?:$|[@/'",]))`,
+);
 
 /** @param {string} line */
 const fetchesByName = (line) =>
@@ -37,7 +43,8 @@ const fetchesByName = (line) =>
  * Whether the line sends our scope to the reader's own registry, and runs the next line only if that has worked.
  * @param {string} line
  */
-const setsRegistryFirst = (line) => line.trim() === `printf '\\n@${name}:registry=%s\\n' "\${REGISTRY:?}" >> .npmrc &&`;
+const setsRegistryFirst = (line) =>
+  line.trim() === `printf '\\n@${name}:registry=%s\\n' "\${REGISTRY:?}" >> .npmrc &&`;
 
 /**
  * The lines of a file that name an address that we don't own, or fetch one of our packages from a registry.
@@ -47,10 +54,16 @@ const setsRegistryFirst = (line) => line.trim() === `printf '\\n@${name}:registr
 export const unownedAddresses = (text) => {
   const lines = text.split('\n');
   /** @type {(index: number) => string} */
-  const continued = (index) => (lines[index]?.endsWith('\\') ? lines[index].slice(0, -1) + continued(index + 1) : (lines[index] ?? ''));
+  const continued = (index) =>
+    lines[index]?.endsWith('\\')
+      ? lines[index].slice(0, -1) + continued(index + 1)
+      : (lines[index] ?? '');
   return lines.flatMap((line, index) => {
-    if (hasAddress(line)) return [{ index, what: "an address that we don't own (link by a relative path)" }];
+    if (hasAddress(line))
+      return [{ index, what: "an address that we don't own (link by a relative path)" }];
     if (setsRegistryFirst(lines[index - 1] ?? '')) return [];
-    return fetchesByName(continued(index)) ? [{ index, what: "a name that we don't own on npm (use scripts/install.mjs)" }] : [];
+    return fetchesByName(continued(index))
+      ? [{ index, what: "a name that we don't own on npm (use scripts/install.mjs)" }]
+      : [];
   });
 };

@@ -5,7 +5,10 @@ import { defineConfig } from 'tsup';
 import { pure } from '../../tsup.base.ts';
 
 /** The license must accompany every copy of the library. */
-const license = readFileSync(join(createRequire(resolve('package.json')).resolve('@noble/hashes/sha2.js'), '../LICENSE'), 'utf8');
+const license = readFileSync(
+  join(createRequire(resolve('package.json')).resolve('@noble/hashes/sha2.js'), '../LICENSE'),
+  'utf8',
+);
 
 const entry = ['src/index.ts', 'src/gardenlet.ts', 'src/features.ts'];
 const esm = { ...pure, entry, format: 'esm', clean: ['dist/*.js', 'dist/*.js.map'] } as const;

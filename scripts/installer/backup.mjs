@@ -11,7 +11,8 @@ export class Backup {
    */
   remember(...paths) {
     for (const path of paths.filter((each) => !this.#undo.has(each))) {
-      if (!existsSync(path)) this.#undo.set(path, () => rmSync(path, { recursive: true, force: true }));
+      if (!existsSync(path))
+        this.#undo.set(path, () => rmSync(path, { recursive: true, force: true }));
       else if (statSync(path).isFile()) this.#rememberFile(path);
     }
   }

@@ -21,7 +21,12 @@ export const hashedName = (tarball) =>
  * @type {(packed: Packed[], root: string, folder: string) => Specifiers}
  */
 export const specifiersOf = (packed, root, folder) =>
-  Object.fromEntries(packed.map(({ name, tarball }) => [name, `file:${relative(folder, join(root, 'vendor', hashedName(tarball)))}`]));
+  Object.fromEntries(
+    packed.map(({ name, tarball }) => [
+      name,
+      `file:${relative(folder, join(root, 'vendor', hashedName(tarball)))}`,
+    ]),
+  );
 
 /** @param {string} text */
 const lineBreakOf = (text) => (text.includes('\r\n') ? '\r\n' : '\n');
@@ -47,8 +52,9 @@ const sections = ['dependencies', 'devDependencies', 'optionalDependencies'];
  * @type {(manifest: Record<string, any>, name: string, isDev: boolean) => string}
  */
 export const sectionFor = (manifest, name, isDev) =>
-  ['dependencies', 'optionalDependencies'].find((section) => manifest[section]?.[name] !== undefined) ??
-  (isDev ? 'devDependencies' : 'dependencies');
+  ['dependencies', 'optionalDependencies'].find(
+    (section) => manifest[section]?.[name] !== undefined,
+  ) ?? (isDev ? 'devDependencies' : 'dependencies');
 
 /** @type {(text: string, specifiers: Specifiers, isDev: boolean) => string} */
 export const addDependencies = (text, specifiers, isDev) =>
@@ -56,7 +62,9 @@ export const addDependencies = (text, specifiers, isDev) =>
     for (const [name, specifier] of Object.entries(specifiers)) {
       const section = sectionFor(manifest, name, isDev);
       const entries = Object.entries({ ...manifest[section], [name]: specifier });
-      manifest[section] = Object.fromEntries(entries.toSorted(([a], [b]) => a.localeCompare(b, 'en')));
+      manifest[section] = Object.fromEntries(
+        entries.toSorted(([a], [b]) => a.localeCompare(b, 'en')),
+      );
       if (section !== 'devDependencies') delete manifest['devDependencies']?.[name];
     }
   });
@@ -68,13 +76,17 @@ export const addDependencies = (text, specifiers, isDev) =>
 export const updateDependencies = (text, specifiers) =>
   editJson(text, (manifest) => {
     for (const [name, specifier] of Object.entries(specifiers))
-      for (const section of sections.filter((each) => manifest[each]?.[name] !== undefined)) manifest[section][name] = specifier;
+      for (const section of sections.filter((each) => manifest[each]?.[name] !== undefined))
+        manifest[section][name] = specifier;
   });
 
 /** @type {(text: string, specifiers: Specifiers) => string} */
 export const overrideInManifest = (text, specifiers) =>
   editJson(text, (manifest) => {
-    manifest['pnpm'] = { ...manifest['pnpm'], overrides: { ...manifest['pnpm']?.overrides, ...specifiers } };
+    manifest['pnpm'] = {
+      ...manifest['pnpm'],
+      overrides: { ...manifest['pnpm']?.overrides, ...specifiers },
+    };
   });
 
 /**
@@ -83,20 +95,26 @@ export const overrideInManifest = (text, specifiers) =>
  */
 const spliceOverride = (text, name, specifier) => {
   /** @type {(added: string, from: number, to?: number) => string} */
-  const splice = (added, from, to = from) => text.slice(0, from) + added.replaceAll('\n', lineBreakOf(text)) + text.slice(to);
+  const splice = (added, from, to = from) =>
+    text.slice(0, from) + added.replaceAll('\n', lineBreakOf(text)) + text.slice(to);
   const entry = `'${name}': '${specifier}'`;
   const overrides = parseDocument(text).get('overrides', true);
-  if (overrides === undefined) return splice(`${/(^|\n)$/.test(text) ? '' : '\n'}overrides:\n  ${entry}\n`, text.length);
+  if (overrides === undefined)
+    return splice(`${/(^|\n)$/.test(text) ? '' : '\n'}overrides:\n  ${entry}\n`, text.length);
 
   const known = isMap(overrides) ? overrides.get(name, true) : undefined;
-  if (isScalar(known) && known.range) return splice(`'${specifier}'`, known.range[0], known.range[1]);
+  if (isScalar(known) && known.range)
+    return splice(`'${specifier}'`, known.range[0], known.range[1]);
 
   const start = (isMap(overrides) && overrides.range?.[0]) || 0;
-  if (isMap(overrides) && overrides.flow) return splice(overrides.items.length === 0 ? entry : ` ${entry},`, start + 1);
+  if (isMap(overrides) && overrides.flow)
+    return splice(overrides.items.length === 0 ? entry : ` ${entry},`, start + 1);
 
   const heading = /^['"]?overrides['"]?:.*/m.exec(text);
   const indent = isMap(overrides) ? start - text.lastIndexOf('\n', start) - 1 : 2;
-  return heading ? splice(`\n${' '.repeat(indent)}${entry}`, heading.index + heading[0].length) : text;
+  return heading
+    ? splice(`\n${' '.repeat(indent)}${entry}`, heading.index + heading[0].length)
+    : text;
 };
 
 /**
@@ -105,10 +123,15 @@ const spliceOverride = (text, name, specifier) => {
  */
 export const overrideInWorkspace = (text, specifiers) => {
   // Each new line goes to the top of the overrides.
-  const edited = Object.entries(specifiers).reduceRight((soFar, [name, specifier]) => spliceOverride(soFar, name, specifier), text);
+  const edited = Object.entries(specifiers).reduceRight(
+    (soFar, [name, specifier]) => spliceOverride(soFar, name, specifier),
+    text,
+  );
   const before = parseDocument(text).toJS();
   const after = parseDocument(edited);
   const wanted = { ...before, overrides: { ...before?.overrides, ...specifiers } };
   if (after.errors.length === 0 && isDeepStrictEqual(after.toJS(), wanted)) return edited;
-  throw new Error('Cannot add overrides to pnpm-workspace.yaml. Give it a line "overrides:", with one override a line below it.');
+  throw new Error(
+    'Cannot add overrides to pnpm-workspace.yaml. Give it a line "overrides:", with one override a line below it.',
+  );
 };

@@ -16,7 +16,10 @@ export const manualSteps = ({ folder, root, manager }, packed, isDev) => {
   for (const [name, specifier] of Object.entries(specifiersOf(packed, root, folder)))
     (sections[sectionFor(fields, name, isDev)] ??= {})[name] = specifier;
   // Bun ignores `resolutions` in a project that has `overrides`.
-  const overrides = manager === 'bun' && fieldsOf(join(root, 'package.json'))['overrides'] ? 'overrides' : 'resolutions';
+  const overrides =
+    manager === 'bun' && fieldsOf(join(root, 'package.json'))['overrides']
+      ? 'overrides'
+      : 'resolutions';
 
   /** @param {object} value */
   const members = (value) => JSON.stringify(value, undefined, 2).slice(2, -2);

@@ -11,7 +11,11 @@ import { fieldsOf } from './project.mjs';
 export const installWithNpm = async ({ folder, root }, packed, isDev, backup) => {
   const manifest = join(folder, 'package.json');
   const vendor = join(folder, 'vendor');
-  backup.remember(manifest, vendor, ...['package-lock.json', 'npm-shrinkwrap.json', 'node_modules'].map((name) => join(root, name)));
+  backup.remember(
+    manifest,
+    vendor,
+    ...['package-lock.json', 'npm-shrinkwrap.json', 'node_modules'].map((name) => join(root, name)),
+  );
   // Without one, npm would change the nearest project above.
   if (!existsSync(manifest)) backup.write(manifest, '{}\n');
   mkdirSync(vendor, { recursive: true });
@@ -20,7 +24,8 @@ export const installWithNpm = async ({ folder, root }, packed, isDev, backup) =>
   for (const pkg of packed) backup.write(copyOf(pkg), readFileSync(pkg.tarball));
 
   /** @type {(flag: string, packages: Packed[]) => Promise<number>} */
-  const install = (flag, packages) => run('npm', ['install', flag, noRegistry, ...packages.map(copyOf)], { cwd: folder });
+  const install = (flag, packages) =>
+    run('npm', ['install', flag, noRegistry, ...packages.map(copyOf)], { cwd: folder });
   const { dependencies = {} } = fieldsOf(manifest);
   const code = await install(isDev ? '--save-dev' : '--save-prod', packed);
   // npm has moved these to devDependencies, although the project runs on them.

@@ -7,7 +7,14 @@ import { join } from 'node:path';
 import { execute } from '../packages/execute.mjs';
 import { findPnpm } from '../packages/pack.mjs';
 import { run } from '../stages/stage.mjs';
-import { addDependencies, hashedName, overrideInManifest, overrideInWorkspace, specifiersOf, updateDependencies } from './edits.mjs';
+import {
+  addDependencies,
+  hashedName,
+  overrideInManifest,
+  overrideInWorkspace,
+  specifiersOf,
+  updateDependencies,
+} from './edits.mjs';
 import { declaredIn, fieldsOf, textOf } from './project.mjs';
 
 /**
@@ -24,14 +31,21 @@ const noRegistry = '--config.@gardener-inplace:registry=https://[unpublished]/';
  */
 export const versionToFetch = (root, onPath) => {
   // Neither a URL nor a path.
-  const declared = declaredIn(root).find(({ version }) => version && !/[:/]/.test(version))?.version;
-  if (declared !== undefined && /^\d+\.\d+\.\d+\S*$/.test(declared)) return declared === onPath ? undefined : declared;
+  const declared = declaredIn(root).find(
+    ({ version }) => version && !/[:/]/.test(version),
+  )?.version;
+  if (declared !== undefined && /^\d+\.\d+\.\d+\S*$/.test(declared))
+    return declared === onPath ? undefined : declared;
   if (onPath !== undefined) return undefined;
-  const lastUsed = /packageManager"?: "?pnpm@([\w.-]+)/.exec(textOf(join(root, 'node_modules/.modules.yaml')))?.[1];
+  const lastUsed = /packageManager"?: "?pnpm@([\w.-]+)/.exec(
+    textOf(join(root, 'node_modules/.modules.yaml')),
+  )?.[1];
   const known = lastUsed ?? declared;
   if (known !== undefined) return known;
   if (/^lockfileVersion: '?[1-8]\./.test(textOf(join(root, 'pnpm-lock.yaml'))))
-    throw new Error('pnpm-lock.yaml is from a pnpm older than 9. Put your pnpm on the PATH, and run this again.');
+    throw new Error(
+      'pnpm-lock.yaml is from a pnpm older than 9. Put your pnpm on the PATH, and run this again.',
+    );
   // It has the lock file of pnpm 9 to 12, and reads settings from the files of both.
   return '10';
 };
@@ -48,7 +62,9 @@ export const filesForOverrides = (root, version) => {
   if (isBefore('10.5.1')) return ['package.json'];
   const { pnpm, resolutions } = fieldsOf(join(root, 'package.json'));
   if (!pnpm?.overrides && !resolutions) return ['pnpm-workspace.yaml'];
-  return fieldsOf(join(root, 'pnpm-workspace.yaml'))['overrides'] ? ['package.json', 'pnpm-workspace.yaml'] : ['package.json'];
+  return fieldsOf(join(root, 'pnpm-workspace.yaml'))['overrides']
+    ? ['package.json', 'pnpm-workspace.yaml']
+    : ['package.json'];
 };
 
 /** @type {(root: string) => Promise<{ program: string, version: string }>} */
@@ -62,8 +78,11 @@ const choosePnpm = async (root) => {
   const wanted = versionToFetch(root, onPath.version);
   const program = wanted === undefined ? 'pnpm' : await findPnpm(`pnpm@${wanted}`);
   const { version, output } = wanted === undefined ? onPath : await ask(program);
-  if (version === undefined) throw new Error(`pnpm ${wanted} does not run in this project:\n${output}`);
-  console.error(`Installing with pnpm ${version}${wanted === undefined ? '' : ', fetched with npx'}.`);
+  if (version === undefined)
+    throw new Error(`pnpm ${wanted} does not run in this project:\n${output}`);
+  console.error(
+    `Installing with pnpm ${version}${wanted === undefined ? '' : ', fetched with npx'}.`,
+  );
   return { program, version };
 };
 
@@ -73,7 +92,11 @@ const isWorkspace = (root) => existsSync(join(root, 'pnpm-workspace.yaml'));
 /** @type {(program: string, root: string) => Promise<string[]>} */
 const listMembers = async (program, root) => {
   if (!isWorkspace(root)) return [];
-  const { ok, stdout, stderr } = await execute(program, ['list', '--recursive', '--depth=-1', '--parseable'], { cwd: root });
+  const { ok, stdout, stderr } = await execute(
+    program,
+    ['list', '--recursive', '--depth=-1', '--parseable'],
+    { cwd: root },
+  );
   if (!ok) throw new Error(`pnpm cannot list the workspace:\n${stdout}${stderr}`);
   return stdout.split('\n').filter((line) => line.startsWith('/'));
 };
@@ -87,7 +110,9 @@ const replaceTarballs = (root, packed, backup) => {
   backup.remember(vendor);
   mkdirSync(vendor, { recursive: true });
   for (const { name, tarball } of packed) {
-    const earlier = new RegExp(`^${name.slice(1).replace('/', '-')}-\\d+\\.\\d+\\.\\d+-[\\da-f]{8}\\.tgz$`);
+    const earlier = new RegExp(
+      `^${name.slice(1).replace('/', '-')}-\\d+\\.\\d+\\.\\d+-[\\da-f]{8}\\.tgz$`,
+    );
     for (const file of readdirSync(vendor).filter((each) => earlier.test(each))) {
       backup.remember(join(vendor, file));
       rmSync(join(vendor, file));
@@ -100,14 +125,20 @@ const replaceTarballs = (root, packed, backup) => {
 export const installWithPnpm = async ({ folder, root }, packed, isDev, backup) => {
   /** @param {string} place */
   const rememberFilesIn = (place) =>
-    backup.remember(...['package.json', 'pnpm-lock.yaml', 'pnpm-workspace.yaml', 'node_modules'].map((name) => join(place, name)));
+    backup.remember(
+      ...['package.json', 'pnpm-lock.yaml', 'pnpm-workspace.yaml', 'node_modules'].map((name) =>
+        join(place, name),
+      ),
+    );
   /** @type {(path: string, change: (text: string) => string) => void} */
   const edit = (path, change) => {
     const text = change(textOf(path));
     if (text !== textOf(path)) backup.write(path, text);
   };
   if (['package.yaml', 'package.json5'].some((name) => existsSync(join(folder, name))))
-    throw new Error('This script can edit only package.json. Convert the manifest of the project, and run this again.');
+    throw new Error(
+      'This script can edit only package.json. Convert the manifest of the project, and run this again.',
+    );
 
   const hadModules = existsSync(join(root, 'node_modules'));
   for (const place of [root, folder]) rememberFilesIn(place);
@@ -116,8 +147,13 @@ export const installWithPnpm = async ({ folder, root }, packed, isDev, backup) =
   for (const member of members) rememberFilesIn(member);
 
   replaceTarballs(root, packed, backup);
-  for (const member of members) edit(join(member, 'package.json'), (text) => updateDependencies(text, specifiersOf(packed, root, member)));
-  edit(join(folder, 'package.json'), (text) => addDependencies(text, specifiersOf(packed, root, folder), isDev));
+  for (const member of members)
+    edit(join(member, 'package.json'), (text) =>
+      updateDependencies(text, specifiersOf(packed, root, member)),
+    );
+  edit(join(folder, 'package.json'), (text) =>
+    addDependencies(text, specifiersOf(packed, root, folder), isDev),
+  );
   for (const file of filesForOverrides(root, version)) {
     const override = file === 'package.json' ? overrideInManifest : overrideInWorkspace;
     edit(join(root, file), (text) => override(text, specifiersOf(packed, root, root)));
@@ -134,6 +170,7 @@ export const installWithPnpm = async ({ folder, root }, packed, isDev, backup) =
   // Unlike npm, pnpm leaves in node_modules what it has linked before the failure.
   backup.restore();
   console.error('\nRestoring node_modules.');
-  if ((await install('--frozen-lockfile', '--ignore-scripts', '--offline')) !== 0) console.error('Run `pnpm install` to restore it.');
+  if ((await install('--frozen-lockfile', '--ignore-scripts', '--offline')) !== 0)
+    console.error('Run `pnpm install` to restore it.');
   return code;
 };

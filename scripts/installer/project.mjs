@@ -15,7 +15,12 @@ import { parse } from 'yaml';
 const filesOf = {
   npm: ['package-lock.json', 'npm-shrinkwrap.json', 'node_modules/.package-lock.json'],
   pnpm: ['pnpm-lock.yaml', 'pnpm-workspace.yaml', 'node_modules/.modules.yaml'],
-  yarn: ['yarn.lock', '.yarnrc.yml', 'node_modules/.yarn-integrity', 'node_modules/.yarn-state.yml'],
+  yarn: [
+    'yarn.lock',
+    '.yarnrc.yml',
+    'node_modules/.yarn-integrity',
+    'node_modules/.yarn-state.yml',
+  ],
   bun: ['bun.lock', 'bun.lockb', 'node_modules/.bun'],
 };
 
@@ -30,8 +35,12 @@ export const textOf = (path) => (existsSync(path) ? readFileSync(path, 'utf8') :
 export const fieldsOf = (path) => {
   const text = textOf(path);
   try {
-    const fields = (path.endsWith('.json') ? JSON.parse(text.trim() || '{}') : parse(text, { logLevel: 'error' })) ?? {};
-    if (typeof fields !== 'object' || Array.isArray(fields)) throw new Error('It is not an object.');
+    const fields =
+      (path.endsWith('.json')
+        ? JSON.parse(text.trim() || '{}')
+        : parse(text, { logLevel: 'error' })) ?? {};
+    if (typeof fields !== 'object' || Array.isArray(fields))
+      throw new Error('It is not an object.');
     return fields;
   } catch (cause) {
     throw new Error(`${path} cannot be read. Repair it first.\n${String(cause)}`, { cause });
@@ -47,30 +56,47 @@ export const declaredIn = (folder) => {
   const { packageManager, devEngines } = fieldsOf(join(folder, 'package.json'));
   const [manager, version] = typeof packageManager === 'string' ? packageManager.split(/[@+]/) : [];
   const [engine, ...others] = [devEngines?.packageManager].flat();
-  const isOneEngine = engine?.name !== undefined && others.every(({ name }) => name === engine.name);
+  const isOneEngine =
+    engine?.name !== undefined && others.every(({ name }) => name === engine.name);
   return [
     ...(manager ? [{ field: 'packageManager', manager, version }] : []),
-    ...(isOneEngine ? [{ field: 'devEngines', manager: engine.name, version: engine.version?.split('+')[0] }] : []),
+    ...(isOneEngine
+      ? [{ field: 'devEngines', manager: engine.name, version: engine.version?.split('+')[0] }]
+      : []),
   ];
 };
 
 /** @type {(folder: string) => Sign[]} */
 const signsIn = (folder) => [
-  ...declaredIn(folder).map(({ field, manager }) => ({ manager, source: `"${field}" in ${join(folder, 'package.json')}` })),
+  ...declaredIn(folder).map(({ field, manager }) => ({
+    manager,
+    source: `"${field}" in ${join(folder, 'package.json')}`,
+  })),
   ...Object.entries(filesOf).flatMap(([manager, files]) =>
-    files.map((file) => ({ manager, source: join(folder, file) })).filter(({ source }) => existsSync(source)),
+    files
+      .map((file) => ({ manager, source: join(folder, file) }))
+      .filter(({ source }) => existsSync(source)),
   ),
 ];
 
 /** @type {Record<string, string>} */
-const wildcards = { '**/': '(?:[^/]+/)*', '*': '[^/]*', '?': '[^/]', '{': '(?:', ',': '|', '}': ')' };
+const wildcards = {
+  '**/': '(?:[^/]+/)*',
+  '*': '[^/]*',
+  '?': '[^/]',
+  '{': '(?:',
+  ',': '|',
+  '}': ')',
+};
 
 /**
  * `path.matchesGlob` would print a warning on Node 20.
  * @type {(pattern: string, path: string) => boolean}
  */
 const matches = (pattern, path) => {
-  const source = posix.normalize(`${pattern}/`).replaceAll(/\*\*\/|[*?{,}.+^$()|\\]/g, (token) => wildcards[token] ?? `\\${token}`);
+  const source = posix
+    .normalize(`${pattern}/`)
+    .replaceAll(/\*\*\/|[*?{,}.+^$()|\\]/g, (token) => wildcards[token] ?? `\\${token}`);
   return new RegExp(`^(?:${source})$`).test(`${path}/`);
 };
 
@@ -87,7 +113,9 @@ const memberPatterns = (folder) => {
 
 /** @type {(workspace: string, folder: string) => boolean} */
 const hasMember = (workspace, folder) => {
-  const matching = memberPatterns(workspace).filter((pattern) => matches(pattern.replace(/^!/, ''), relative(workspace, folder)));
+  const matching = memberPatterns(workspace).filter((pattern) =>
+    matches(pattern.replace(/^!/, ''), relative(workspace, folder)),
+  );
   return matching.length > 0 && !matching.some((pattern) => pattern.startsWith('!'));
 };
 
@@ -95,7 +123,8 @@ const hasMember = (workspace, folder) => {
 const rootOf = (folder, candidate = folder) => {
   if (candidate !== folder && hasMember(candidate, folder)) return candidate;
   // pnpm looks no further than the nearest such file.
-  const isLast = existsSync(join(candidate, 'pnpm-workspace.yaml')) || candidate === dirname(candidate);
+  const isLast =
+    existsSync(join(candidate, 'pnpm-workspace.yaml')) || candidate === dirname(candidate);
   return isLast ? folder : rootOf(folder, dirname(candidate));
 };
 
@@ -114,6 +143,7 @@ export const findProject = (folder) => {
       `This project has signs of more than one package manager:\n${list}\n` +
         'Remove those of the one that you do not use, and run this again. If one is in node_modules, delete that whole folder.',
     );
-  if (!Object.hasOwn(filesOf, manager)) throw new Error(`This script knows only npm, pnpm, Yarn and Bun. The project uses\n${list}`);
+  if (!Object.hasOwn(filesOf, manager))
+    throw new Error(`This script knows only npm, pnpm, Yarn and Bun. The project uses\n${list}`);
   return { folder, root, manager };
 };

@@ -6,7 +6,9 @@ import { join } from 'node:path';
 const library = '@kubernetes/client-node';
 
 const idToken = (exp) =>
-  [{ alg: 'RS256' }, { exp }, 'signature'].map((part) => Buffer.from(JSON.stringify(part)).toString('base64url')).join('.');
+  [{ alg: 'RS256' }, { exp }, 'signature']
+    .map((part) => Buffer.from(JSON.stringify(part)).toString('base64url'))
+    .join('.');
 const [valid, expired] = [idToken(4_102_444_800), idToken(1)];
 
 const provider = (name, config) => ({ 'auth-provider': { name, config } });
@@ -30,7 +32,12 @@ const cases = (address) => [
   ['oidc', provider('oidc', { 'id-token': valid }), valid],
   [
     'oidc with an expired token that cannot be renewed',
-    provider('oidc', { 'id-token': expired, 'refresh-token': 'refresh', 'client-id': 'kubectl', 'idp-issuer-url': `${address}/issuer` }),
+    provider('oidc', {
+      'id-token': expired,
+      'refresh-token': 'refresh',
+      'client-id': 'kubectl',
+      'idp-issuer-url': `${address}/issuer`,
+    }),
     undefined,
   ],
   ...['gcp', 'azure'].flatMap((name) => [
@@ -64,7 +71,10 @@ export const checkAuthProviders = async (runPlugin, folder) => {
   await once(server, 'listening');
   const address = `http://127.0.0.1:${server.address().port}`;
   const credential = { token: 'renewed', expiry: '2100-01-01T00:00:00Z' };
-  writeFileSync(join(folder, 'print-token.cjs'), `console.log('${JSON.stringify({ credential })}');`);
+  writeFileSync(
+    join(folder, 'print-token.cjs'),
+    `console.log('${JSON.stringify({ credential })}');`,
+  );
   const problems = [];
   try {
     for (const [title, user, token] of cases(address)) {
@@ -72,9 +82,13 @@ export const checkAuthProviders = async (runPlugin, folder) => {
       writeFileSync(join(folder, 'kubeconfig'), kubeconfig(address, user));
       const { ok, stderr, loaded } = await runPlugin('lint', '--kubeconfig', 'kubeconfig');
       const [got, wanted] = [[...sent].join(', '), token === undefined ? '' : `Bearer ${token}`];
-      if (got !== wanted || ok !== (token !== undefined)) problems.push(`${title}: sent "${got}", expected "${wanted}". ${stderr}`);
+      if (got !== wanted || ok !== (token !== undefined))
+        problems.push(`${title}: sent "${got}", expected "${wanted}". ${stderr}`);
       const isNeeded = 'auth-provider' in user;
-      if (loaded.has(library) !== isNeeded) problems.push(`${title}: ${library} was ${isNeeded ? 'not loaded' : 'loaded without need'}`);
+      if (loaded.has(library) !== isNeeded)
+        problems.push(
+          `${title}: ${library} was ${isNeeded ? 'not loaded' : 'loaded without need'}`,
+        );
     }
   } finally {
     server.close();

@@ -46,9 +46,13 @@ const programs = ['own-controller.ts', 'every-signature.ts', 'lists-and-informer
 
 function writePrograms(project) {
   const guide = readFileSync(inRoot('docs/libraries/node-state.md'), 'utf8');
-  writeFileSync(join(project, 'update-node.ts'), /```ts file=update-node\.ts.*\n([^]*?)```/.exec(guide)[1]);
+  writeFileSync(
+    join(project, 'update-node.ts'),
+    /```ts file=update-node\.ts.*\n([^]*?)```/.exec(guide)[1],
+  );
   copyFileSync(inRoot('tools/docs/setup/update-node.mjs'), join(project, 'update-node.mjs'));
-  for (const file of programs) copyFileSync(inRoot('tests/conformance/test/clients', file), join(project, file));
+  for (const file of programs)
+    copyFileSync(inRoot('tests/conformance/test/clients', file), join(project, file));
 }
 
 /**
@@ -60,21 +64,47 @@ function writePrograms(project) {
 export async function tryClientNode(packed, node, major) {
   const project = mkdtempSync(join(tmpdir(), 'gardener-inplace-client-node-'));
   async function runWith(env, program, args) {
-    const { ok, stdout, stderr } = await execute(program, args, { cwd: project, env: { ...process.env, ...env }, timeout: 10 * 60_000 });
+    const { ok, stdout, stderr } = await execute(program, args, {
+      cwd: project,
+      env: { ...process.env, ...env },
+      timeout: 10 * 60_000,
+    });
     assert.ok(ok, `${stdout}${stderr}`);
     return stdout;
   }
   const run = (program, ...args) => runWith({}, program, args);
   const runModule = (code) => run(node, '--input-type=module', '--eval', code);
   try {
-    writeFileSync(join(project, 'package.json'), JSON.stringify({ type: 'module', dependencies: { [library]: major } }));
-    await run('npm', 'install', '--no-audit', '--ignore-scripts', noRegistry, 'typescript@5', ...packed.map(({ tarball }) => tarball));
-    const copies = JSON.parse(await run('npm', 'query', `[name="${library}"]`)).map(({ version }) => version.split('.')[0]);
+    writeFileSync(
+      join(project, 'package.json'),
+      JSON.stringify({ type: 'module', dependencies: { [library]: major } }),
+    );
+    await run(
+      'npm',
+      'install',
+      '--no-audit',
+      '--ignore-scripts',
+      noRegistry,
+      'typescript@5',
+      ...packed.map(({ tarball }) => tarball),
+    );
+    const copies = JSON.parse(await run('npm', 'query', `[name="${library}"]`)).map(
+      ({ version }) => version.split('.')[0],
+    );
     assert.deepEqual(copies, [major ?? '1']);
     assert.equal(await runModule(withAuthProvider), 'Bearer stored\n');
     if (major === undefined) return;
     writePrograms(project);
-    await run('npx', 'tsc', '--strict', '--skipLibCheck', '--module', 'nodenext', 'update-node.ts', ...programs);
+    await run(
+      'npx',
+      'tsc',
+      '--strict',
+      '--skipLibCheck',
+      '--module',
+      'nodenext',
+      'update-node.ts',
+      ...programs,
+    );
     await runModule(withGuide);
     assert.equal(await runModule(withPlanners), 'gpu-1 metal string\n');
     await tryRealServer(project, major, (args, env) => runWith(env, node, args));

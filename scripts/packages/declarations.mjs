@@ -1,8 +1,10 @@
 // Finds the declarations that a package's entries can reach. It reads the compiler's output as text, since the compiler has no API.
 
 /** The comments of a statement and its first word, which the compiler puts at the left margin. */
-const statementStart = /((?:^\/\*\*(?:(?!\*\/).)*\*\/\n)*)^(?:import|export|declare|interface|type) /gms;
-const declaration = /^(?:export )?(?:declare )?(?:abstract )?(?:function|const|let|class|interface|type|enum|namespace) ([\w$]+)/;
+const statementStart =
+  /((?:^\/\*\*(?:(?!\*\/).)*\*\/\n)*)^(?:import|export|declare|interface|type) /gms;
+const declaration =
+  /^(?:export )?(?:declare )?(?:abstract )?(?:function|const|let|class|interface|type|enum|namespace) ([\w$]+)/;
 const namespaceImport = /^import (?:type )?\* as ([\w$]+)/;
 const list = /^((?:import|export)(?: type)?) \{(.*)\} from '(.*)';$/;
 const reference = /(?:^(?:import|export) .* from |\bimport\()['"]([^'"]+)['"](?:\)\.([\w$]+))?/g;
@@ -17,17 +19,30 @@ const statementOf = (comment, text) => {
   const isExported = code.startsWith('export');
   if (from === undefined) {
     const name = (declaration.exec(code) ?? namespaceImport.exec(code))?.[1];
-    const imports = [...code.matchAll(reference)].map(([, path, imported = all]) => [path, imported]);
-    return { comment, parts: [{ name, isExported, words: code.match(/[\w$]+/g) ?? [], imports }], print: () => text };
+    const imports = [...code.matchAll(reference)].map(([, path, imported = all]) => [
+      path,
+      imported,
+    ]);
+    return {
+      comment,
+      parts: [{ name, isExported, words: code.match(/[\w$]+/g) ?? [], imports }],
+      print: () => text,
+    };
   }
-  const parts = [...items.matchAll(/(?:type )?([\w$]+)(?: as ([\w$]+))?/g)].map(([item, imported, name = imported]) => ({
-    item,
-    name,
-    isExported,
-    words: [],
-    imports: [[from, imported]],
-  }));
-  return { comment, parts, print: (kept) => `${keyword} { ${kept.map(({ item }) => item).join(', ')} } from '${from}';\n` };
+  const parts = [...items.matchAll(/(?:type )?([\w$]+)(?: as ([\w$]+))?/g)].map(
+    ([item, imported, name = imported]) => ({
+      item,
+      name,
+      isExported,
+      words: [],
+      imports: [[from, imported]],
+    }),
+  );
+  return {
+    comment,
+    parts,
+    print: (kept) => `${keyword} { ${kept.map(({ item }) => item).join(', ')} } from '${from}';\n`,
+  };
 };
 
 const statementsOf = (text) =>
@@ -53,7 +68,10 @@ export const reachableDeclarations = (entries, read, resolve) => {
       keep(module, ({ name }) => part.words.includes(name));
       for (const [path, imported] of part.imports) {
         const target = resolve(path, module);
-        if (target !== undefined) keep(target, ({ name, isExported }) => (imported === all ? isExported : name === imported));
+        if (target !== undefined)
+          keep(target, ({ name, isExported }) =>
+            imported === all ? isExported : name === imported,
+          );
       }
     }
   };
@@ -62,5 +80,7 @@ export const reachableDeclarations = (entries, read, resolve) => {
     const parts = statement.parts.filter((part) => kept.has(part));
     return parts.length === 0 ? '' : statement.comment + statement.print(parts);
   };
-  return new Map([...modules].map(([module, statements]) => [module, statements.map(print).join('')]));
+  return new Map(
+    [...modules].map(([module, statements]) => [module, statements.map(print).join('')]),
+  );
 };

@@ -12,7 +12,11 @@ const exec = promisify(execFile);
  */
 export const execute = async (program, args, options = {}) => {
   try {
-    const { stdout, stderr } = await exec(program, args, { maxBuffer: 64 * 1024 * 1024, ...options, encoding: 'utf8' });
+    const { stdout, stderr } = await exec(program, args, {
+      maxBuffer: 64 * 1024 * 1024,
+      ...options,
+      encoding: 'utf8',
+    });
     return { ok: true, stdout, stderr };
   } catch (/** @type {any} */ error) {
     return { ok: false, stdout: error.stdout ?? '', stderr: error.stderr || error.message };

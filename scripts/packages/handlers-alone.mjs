@@ -12,7 +12,12 @@ const ceiling = 5000;
 const withDependencies = (name, packed) =>
   packed
     .filter((pkg) => pkg.name === name)
-    .flatMap((pkg) => [pkg, ...Object.keys(pkg.manifest.dependencies ?? {}).flatMap((each) => withDependencies(each, packed))]);
+    .flatMap((pkg) => [
+      pkg,
+      ...Object.keys(pkg.manifest.dependencies ?? {}).flatMap((each) =>
+        withDependencies(each, packed),
+      ),
+    ]);
 
 const program = `
 import * as everything from '${handlers}';
@@ -24,11 +29,16 @@ globalThis.answer = everything.answerReview({ request }, everything.shootHandler
 export const checkHandlersAlone = async (packed, parent, say) => {
   const folder = join(parent, 'webhook');
   mkdirSync(folder);
-  const problems = await installTarballs([...new Set(withDependencies(handlers, packed))], folder, say);
+  const problems = await installTarballs(
+    [...new Set(withDependencies(handlers, packed))],
+    folder,
+    say,
+  );
   if (problems.length > 0) return problems;
   const size = installedKilobytes(folder);
   say(`admission-handlers with its dependencies: ${size} kB of ${ceiling} kB`);
-  if (size > ceiling) problems.push(`admission-handlers installs ${size} kB, above the ceiling of ${ceiling} kB`);
+  if (size > ceiling)
+    problems.push(`admission-handlers installs ${size} kB, above the ceiling of ${ceiling} kB`);
   const { outputFiles } = await build({
     stdin: { contents: program, resolveDir: folder },
     bundle: true,
@@ -39,5 +49,7 @@ export const checkHandlersAlone = async (packed, parent, say) => {
   const globals = {};
   runInNewContext(outputFiles[0].text, globals, { contextCodeGeneration: { strings: false } });
   const code = (await globals.answer).response.status?.code;
-  return code === 422 ? problems : [...problems, `the neutral bundle answered a malformed Shoot with ${code}, not 422`];
+  return code === 422
+    ? problems
+    : [...problems, `the neutral bundle answered a malformed Shoot with ${code}, not 422`];
 };

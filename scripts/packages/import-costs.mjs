@@ -22,7 +22,10 @@ const imports = [
 
 const bytesOf = async ({ from, names }, folder) => {
   const { outputFiles } = await build({
-    stdin: { contents: `export { ${names} } from '@gardener-inplace/${from}';`, resolveDir: folder },
+    stdin: {
+      contents: `export { ${names} } from '@gardener-inplace/${from}';`,
+      resolveDir: folder,
+    },
     bundle: true,
     minify: true,
     format: 'esm',
@@ -40,13 +43,18 @@ const bytesOf = async ({ from, names }, folder) => {
  */
 export const checkImportCosts = async (folder, say) => {
   const unmeasured = pure.filter((name) => !imports.some(({ from }) => from === name));
-  const problems = unmeasured.map((name) => `${name} has no small import: add one to scripts/packages/import-costs.mjs`);
+  const problems = unmeasured.map(
+    (name) => `${name} has no small import: add one to scripts/packages/import-costs.mjs`,
+  );
   for (const row of imports) {
     const title = `${row.names} from ${row.from}`;
     try {
       const bytes = await bytesOf(row, folder);
       say(`${title}: ${bytes} of ${row.ceiling} bytes`);
-      if (bytes > row.ceiling) problems.push(`${title}: ${bytes} bytes minified and gzipped, above the ceiling of ${row.ceiling}`);
+      if (bytes > row.ceiling)
+        problems.push(
+          `${title}: ${bytes} bytes minified and gzipped, above the ceiling of ${row.ceiling}`,
+        );
     } catch (error) {
       problems.push(`${title} cannot be bundled: ${error.message}`);
     }

@@ -3,7 +3,9 @@ import { basename } from 'node:path';
 import { inRoot, readJson } from '../stages/root.mjs';
 
 const compiledAgainst = (folder) =>
-  (readJson(inRoot('packages', folder, 'tsconfig.json')).references ?? []).map(({ path }) => basename(path));
+  (readJson(inRoot('packages', folder, 'tsconfig.json')).references ?? []).map(({ path }) =>
+    basename(path),
+  );
 
 const withAllBelow = (folder) => [folder, ...compiledAgainst(folder).flatMap(withAllBelow)];
 
@@ -14,6 +16,8 @@ const withAllBelow = (folder) => [folder, ...compiledAgainst(folder).flatMap(wit
  */
 export const inlinedIn = (folder) => {
   const { dependencies = {} } = readJson(inRoot('packages', folder, 'package.json'));
-  const inlined = compiledAgainst(folder).filter((other) => !(`@gardener-inplace/${other}` in dependencies));
+  const inlined = compiledAgainst(folder).filter(
+    (other) => !(`@gardener-inplace/${other}` in dependencies),
+  );
   return [...new Set(inlined.flatMap(withAllBelow))].sort((a, b) => a.localeCompare(b));
 };

@@ -16,11 +16,20 @@ const known = ['@kubernetes/client-node'];
 export const jestInCommonJS = async (packed, elsewhere) => {
   const folder = join(elsewhere, 'jest-in-commonjs');
   mkdirSync(folder, { recursive: true });
-  const entries = packed.flatMap((each) => each.entries.filter((entry) => !entry.endsWith('.json')));
-  writeFileSync(join(folder, 'entries.test.js'), `it.each(${JSON.stringify(entries)})('%s loads', (entry) => void require(entry));`);
+  const entries = packed.flatMap((each) =>
+    each.entries.filter((entry) => !entry.endsWith('.json')),
+  );
+  writeFileSync(
+    join(folder, 'entries.test.js'),
+    `it.each(${JSON.stringify(entries)})('%s loads', (entry) => void require(entry));`,
+  );
   for (const file of files) {
     const source = readFileSync(inRoot('packages/kube-runtime/test/readme', `${file}.ts`), 'utf8');
-    const options = { swcrc: false, module: { type: 'commonjs' }, jsc: { parser: { syntax: 'typescript' }, target: 'es2022' } };
+    const options = {
+      swcrc: false,
+      module: { type: 'commonjs' },
+      jsc: { parser: { syntax: 'typescript' }, target: 'es2022' },
+    };
     writeFileSync(join(folder, `${file}.js`), transformSync(source, options).code);
   }
   return [...entries.flatMap((entry) => lateImports(entry, folder)), ...(await runJest(folder))];
@@ -28,9 +37,16 @@ export const jestInCommonJS = async (packed, elsewhere) => {
 
 /** Runs the tests in a folder with jest as it comes, and lists what failed. */
 export const runJest = async (folder) => {
-  writeFileSync(join(folder, 'package.json'), '{ "type": "commonjs", "jest": { "testEnvironment": "node", "testTimeout": 600000 } }');
+  writeFileSync(
+    join(folder, 'package.json'),
+    '{ "type": "commonjs", "jest": { "testEnvironment": "node", "testTimeout": 600000 } }',
+  );
   const { NODE_OPTIONS: _, ...env } = process.env;
-  const result = await execute(process.execPath, [inRoot('node_modules/jest/bin/jest.js'), '--rootDir', folder], { cwd: folder, env });
+  const result = await execute(
+    process.execPath,
+    [inRoot('node_modules/jest/bin/jest.js'), '--rootDir', folder],
+    { cwd: folder, env },
+  );
   return result.ok ? [] : [result.stderr.trim()];
 };
 

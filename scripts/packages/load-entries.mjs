@@ -17,14 +17,18 @@ export const loadEntries = async (packed, folder, node = process.execPath) => {
 
 /** Problems with the commands that the packages install. */
 export const checkCommands = (packed, folder) =>
-  packed.flatMap(({ name, manifest }) => commandProblems(name, manifest, join(folder, 'node_modules', name)));
+  packed.flatMap(({ name, manifest }) =>
+    commandProblems(name, manifest, join(folder, 'node_modules', name)),
+  );
 
 const commandProblems = (name, { bin = {} }, home) =>
   Object.entries(bin).flatMap(([command, file]) => {
     const path = join(home, file);
     if (!existsSync(path)) return [`${name}: the file of the command ${command} is missing`];
     const isScript = readFileSync(path, 'utf8').startsWith('#!/usr/bin/env node\n');
-    return isScript ? [] : [`${name}: the command ${command} does not begin with the line that names node`];
+    return isScript
+      ? []
+      : [`${name}: the command ${command} does not begin with the line that names node`];
   });
 
 const load = async (node, folder, type, entries, expression) => {
@@ -32,7 +36,10 @@ const load = async (node, folder, type, entries, expression) => {
     const names = Object.keys(${expression}).filter((name) => !['default', 'module.exports', '__esModule'].includes(name));
     if (names.length === 0) throw new Error(entry + ' exports nothing');
   }`;
-  const { ok, stderr } = await execute(node, [`--input-type=${type}`, '-e', script], { cwd: folder });
-  const reason = stderr.split('\n').find((line) => /^(?:Uncaught )?\w*Error/.test(line)) ?? stderr.trim();
+  const { ok, stderr } = await execute(node, [`--input-type=${type}`, '-e', script], {
+    cwd: folder,
+  });
+  const reason =
+    stderr.split('\n').find((line) => /^(?:Uncaught )?\w*Error/.test(line)) ?? stderr.trim();
   return ok ? [] : [`${entries.join(', ')} as ${type}: ${reason}`];
 };

@@ -7,7 +7,9 @@ import { execute } from './execute.mjs';
 const major = (version) => Number.parseInt(version.replace(/^v/, ''), 10);
 
 /** The supported versions but that of this process. */
-export const otherNodes = readJson(inRoot('tools/upkeep/support.json')).node.filter((version) => major(version) !== major(process.version));
+export const otherNodes = readJson(inRoot('tools/upkeep/support.json')).node.filter(
+  (version) => major(version) !== major(process.version),
+);
 
 /**
  * Installs a version once per clone, and resolves with its program.
@@ -21,8 +23,17 @@ export const installNode = async (version) => {
   if (!existsSync(program)) {
     mkdirSync(folder, { recursive: true });
     writeFileSync(`${folder}/package.json`, JSON.stringify({ private: true }));
-    const flags = ['--no-audit', '--no-fund', '--ignore-scripts', '--no-package-lock', '--prefer-offline', '--loglevel=error'];
-    const { ok, stderr } = await execute('npm', ['install', ...flags, `${name}@${version}`], { cwd: folder });
+    const flags = [
+      '--no-audit',
+      '--no-fund',
+      '--ignore-scripts',
+      '--no-package-lock',
+      '--prefer-offline',
+      '--loglevel=error',
+    ];
+    const { ok, stderr } = await execute('npm', ['install', ...flags, `${name}@${version}`], {
+      cwd: folder,
+    });
     if (!ok) throw new Error(`Node ${version} could not be installed: ${stderr.trim()}`);
   }
   const actual = execFileSync(program, ['--version'], { encoding: 'utf8' }).trim();

@@ -21,7 +21,12 @@ export const published = () =>
   packageNames()
     .map((folder) => ({ folder, manifest: readJson(inRoot('packages', folder, 'package.json')) }))
     .filter(({ manifest }) => manifest.private !== true)
-    .map(({ folder, manifest }) => ({ folder, name: manifest.name, manifest, entries: entriesOf(manifest) }));
+    .map(({ folder, manifest }) => ({
+      folder,
+      name: manifest.name,
+      manifest,
+      entries: entriesOf(manifest),
+    }));
 
 /**
  * npm looks up a tarball's dependencies in the registry ahead of time, even those that it was given as tarballs too. The scope is
@@ -33,7 +38,8 @@ export const noRegistry = '--@gardener-inplace:registry=unpublished';
  * A path as one word of a command that is printed for the user's shell.
  * @param {string} path
  */
-export const quoted = (path) => (/^[\w@./-]+$/.test(path) ? path : `'${path.replaceAll("'", "'\\''")}'`);
+export const quoted = (path) =>
+  /^[\w@./-]+$/.test(path) ? path : `'${path.replaceAll("'", "'\\''")}'`;
 
 /**
  * The packages and all of ours that they need, each after its dependencies.
@@ -42,19 +48,30 @@ export const quoted = (path) => (/^[\w@./-]+$/.test(path) ? path : `'${path.repl
 export const withDependencies = (packages) => {
   const all = published();
   /** @type {(pkg: Published) => string[]} */
-  const names = ({ name, manifest }) => [...all.filter((each) => manifest['dependencies']?.[each.name]).flatMap(names), name];
-  return [...new Set(packages.flatMap(names))].flatMap((name) => all.filter((each) => each.name === name));
+  const names = ({ name, manifest }) => [
+    ...all.filter((each) => manifest['dependencies']?.[each.name]).flatMap(names),
+    name,
+  ];
+  return [...new Set(packages.flatMap(names))].flatMap((name) =>
+    all.filter((each) => each.name === name),
+  );
 };
 
 /**
  * npx takes thirty times as long to find pnpm as pnpm takes to pack, so its answer is kept.
  * @param {string} packageManager such as `pnpm@10`; by default the pnpm of this repository
  */
-export const findPnpm = async (packageManager = readJson(inRoot('package.json')).packageManager) => {
+export const findPnpm = async (
+  packageManager = readJson(inRoot('package.json')).packageManager,
+) => {
   const note = inRoot('.cache', `${packageManager}.path`);
   const known = existsSync(note) ? readFileSync(note, 'utf8') : '';
   if (existsSync(known)) return known;
-  const { ok, stdout, stderr } = await execute('npx', ['-y', '--package', packageManager, '--call', 'command -v pnpm'], { cwd: root });
+  const { ok, stdout, stderr } = await execute(
+    'npx',
+    ['-y', '--package', packageManager, '--call', 'command -v pnpm'],
+    { cwd: root },
+  );
   if (!ok) throw new Error(`${packageManager} could not be installed: ${stderr}`);
   mkdirSync(inRoot('.cache'), { recursive: true });
   writeFileSync(note, stdout.trim());
@@ -65,8 +82,14 @@ export const findPnpm = async (packageManager = readJson(inRoot('package.json'))
 export const pack = async (packages = published(), out = inRoot('.cache/tarballs')) => {
   mkdirSync(out, { recursive: true });
   const filters = packages.flatMap(({ name }) => ['--filter', name]);
-  const result = await execute(await findPnpm(), ['-r', ...filters, 'pack', '--json', '--pack-destination', out], { cwd: root });
+  const result = await execute(
+    await findPnpm(),
+    ['-r', ...filters, 'pack', '--json', '--pack-destination', out],
+    { cwd: root },
+  );
   if (!result.ok) throw new Error(`packing failed: ${result.stderr}${result.stdout}`);
-  const files = new Map([JSON.parse(result.stdout)].flat().map(({ name, filename }) => [name, filename]));
+  const files = new Map(
+    [JSON.parse(result.stdout)].flat().map(({ name, filename }) => [name, filename]),
+  );
   return packages.map((pkg) => ({ ...pkg, tarball: files.get(pkg.name) }));
 };

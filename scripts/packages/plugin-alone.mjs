@@ -36,7 +36,10 @@ const checkInJest = (folder) => {
 };
 
 /** The bundler marks where the code of each file starts. */
-const packagesIn = (text) => [...text.matchAll(/^\/\/ ?(?:#region )?\S*node_modules\/((?:@[^/]+\/)?[^/]+)/gm)].map(([, name]) => name);
+const packagesIn = (text) =>
+  [...text.matchAll(/^\/\/ ?(?:#region )?\S*node_modules\/((?:@[^/]+\/)?[^/]+)/gm)].map(
+    ([, name]) => name,
+  );
 
 /** Runs the program, and lists the third-party packages whose code it has loaded. */
 const packagesLoadedBy = async (program, args, folder) => {
@@ -45,9 +48,15 @@ const packagesLoadedBy = async (program, args, folder) => {
     probe,
     `process.on('exit', () => require('node:fs').writeFileSync(${JSON.stringify(list)}, Object.keys(require.cache).join('\\n')));`,
   );
-  const result = await execute(process.execPath, ['--require', probe, program, ...args], { cwd: folder, timeout: 600_000 });
+  const result = await execute(process.execPath, ['--require', probe, program, ...args], {
+    cwd: folder,
+    timeout: 600_000,
+  });
   const files = readFileSync(list, 'utf8').split('\n');
-  return { ...result, loaded: new Set(files.flatMap((file) => packagesIn(readFileSync(file, 'utf8')))) };
+  return {
+    ...result,
+    loaded: new Set(files.flatMap((file) => packagesIn(readFileSync(file, 'utf8')))),
+  };
 };
 
 const checkInstalled = async (plugin, folder, say) => {
@@ -62,12 +71,16 @@ const checkInstalled = async (plugin, folder, say) => {
   };
   const licenses = readFileSync(join(dist, 'THIRD-PARTY-LICENSES.txt'), 'utf8');
   return [
-    ...(size > ceiling ? [`the plugin installs ${size} kB, above the ceiling of ${ceiling} kB`] : []),
+    ...(size > ceiling
+      ? [`the plugin installs ${size} kB, above the ceiling of ${ceiling} kB`]
+      : []),
     ...(await loadEntries([plugin], folder)),
     ...(await typeCheckConsumers([plugin], folder)),
     ...(await checkInJest(join(folder, 'jest'))),
     ...(await checkAuthProviders(runPlugin, folder)),
-    ...[...everLoaded].filter((name) => !licenses.includes(`===== ${name} `)).map((name) => `the license of ${name} is not shipped`),
+    ...[...everLoaded]
+      .filter((name) => !licenses.includes(`===== ${name} `))
+      .map((name) => `the license of ${name} is not shipped`),
   ];
 };
 

@@ -11,12 +11,18 @@ const rawAnswers = (source) => ({
   createNodeFeatureIndex: [`${source}-new`],
   declaredFeaturesHandler: [true, false],
   'requiredForScheduling 1.36': [needs(), needs('RestartAllContainersOnContainerExits')],
-  'requiredForScheduling 1.37': [needs('VolumeBindMountOptions'), needs('RestartAllContainersOnContainerExits')],
+  'requiredForScheduling 1.37': [
+    needs('VolumeBindMountOptions'),
+    needs('RestartAllContainersOnContainerExits'),
+  ],
 });
 
 /** The field that each question reads and this major drops. */
 const droppedFields = (major) => ({
-  ...(major === '1' && { createNodeFeatureIndex: 'status.declaredFeatures', declaredFeaturesHandler: 'status.declaredFeatures' }),
+  ...(major === '1' && {
+    createNodeFeatureIndex: 'status.declaredFeatures',
+    declaredFeaturesHandler: 'status.declaredFeatures',
+  }),
   'requiredForScheduling 1.37': 'bindMountOptions',
 });
 
@@ -29,14 +35,21 @@ function checkAnswers(output, sources, major) {
   for (const { source, question, expected, answer, warnings } of results) {
     const place = `${question} for ${source} objects`;
     const known = rawAnswers(source)[question];
-    if (known !== undefined) assert.deepEqual(expected, known, `${place}: raw JSON gives ${JSON.stringify(expected)}`);
+    if (known !== undefined)
+      assert.deepEqual(expected, known, `${place}: raw JSON gives ${JSON.stringify(expected)}`);
     // Watch events bypass the client's classes.
     const field = source === 'watched' ? undefined : droppedFields(major)[question];
     const answers = `${JSON.stringify(answer)}, and for raw JSON ${JSON.stringify(expected)}`;
     if (field === undefined) assert.deepEqual(answer, expected, `${place}: ${answers}`);
     const due = field === undefined || warned.has(field) ? [] : [field];
-    const named = warnings.map((text) => (field !== undefined && text.includes(field) ? field : text));
-    assert.deepEqual(named, due, `${place}: warned of [${named.join()}] in place of [${due.join()}]. It answered ${answers}`);
+    const named = warnings.map((text) =>
+      field !== undefined && text.includes(field) ? field : text,
+    );
+    assert.deepEqual(
+      named,
+      due,
+      `${place}: warned of [${named.join()}] in place of [${due.join()}]. It answered ${answers}`,
+    );
     warned.add(field);
   }
 }
@@ -50,13 +63,23 @@ function checkAnswers(output, sources, major) {
  * @throws AssertionError, or ControlPlaneProblem if the control plane is not built
  */
 export async function tryRealServer(project, major, runNode) {
-  const cluster = await startControlPlane({ controllers: [], featureGates: { VolumeBindMountOptions: true } });
+  const cluster = await startControlPlane({
+    controllers: [],
+    featureGates: { VolumeBindMountOptions: true },
+  });
   try {
-    assert.ok(cluster.isOurs, 'this check creates nodes and needs a feature gate, so it starts its own cluster: unset KUBECONFIG');
+    assert.ok(
+      cluster.isOurs,
+      'this check creates nodes and needs a feature gate, so it starts its own cluster: unset KUBECONFIG',
+    );
     const env = { KUBECONFIG: join(project, 'real-kubeconfig') };
     writeFileSync(env.KUBECONFIG, cluster.kubeconfig());
     checkAnswers(await runNode(['lists-and-informers.js', 'lists'], env), ['listed'], major);
-    checkAnswers(await runNode(['lists-and-informers.js', 'informers'], env), ['synced', 'watched'], major);
+    checkAnswers(
+      await runNode(['lists-and-informers.js', 'informers'], env),
+      ['synced', 'watched'],
+      major,
+    );
   } finally {
     await cluster.stop();
   }

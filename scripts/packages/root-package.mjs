@@ -20,7 +20,9 @@ export const isAssembled = () => existsSync(mainProgram);
  */
 export const copyQuickstart = async (folder) => {
   const { build } = await import('esbuild');
-  for (const name of readdirSync(quickstart).filter((each) => each.endsWith('.yaml') || each === 'package.json'))
+  for (const name of readdirSync(quickstart).filter(
+    (each) => each.endsWith('.yaml') || each === 'package.json',
+  ))
     cpSync(join(quickstart, name), join(folder, name));
   cpSync(join(cluster, 'machine'), join(folder, 'machine'), { recursive: true });
   // An installation from a git URL has no workspace that would link the private package.
@@ -43,16 +45,22 @@ export const copyQuickstart = async (folder) => {
   return join(folder, 'dist/main.js');
 };
 
-const writeProgram = (file, target) => writeFileSync(file, `#!/usr/bin/env node\nimport './${target}';\n`, { mode: 0o755 });
+const writeProgram = (file, target) =>
+  writeFileSync(file, `#!/usr/bin/env node\nimport './${target}';\n`, { mode: 0o755 });
 
 /** Fills dist/ from the bundled packages. */
 export const assemblePrograms = async () => {
   rmSync(inRoot('dist'), { recursive: true, force: true });
   for (const { folder, name, manifest } of published()) {
-    for (const file of ['package.json', ...manifest.files].filter((each) => existsSync(inRoot('packages', folder, each))))
-      cpSync(inRoot('packages', folder, file), inRoot('dist/node_modules', name, file), { recursive: true });
+    for (const file of ['package.json', ...manifest.files].filter((each) =>
+      existsSync(inRoot('packages', folder, each)),
+    ))
+      cpSync(inRoot('packages', folder, file), inRoot('dist/node_modules', name, file), {
+        recursive: true,
+      });
     const plugin = manifest.bin?.['kubectl-inplace'];
-    if (plugin !== undefined) writeProgram(inRoot('dist/kubectl-inplace.js'), posix.join('node_modules', name, plugin));
+    if (plugin !== undefined)
+      writeProgram(inRoot('dist/kubectl-inplace.js'), posix.join('node_modules', name, plugin));
   }
   await copyQuickstart(inRoot('dist/quickstart'));
   writeProgram(mainProgram, 'quickstart/dist/main.js');
@@ -66,14 +74,24 @@ export const checkRootDependencies = () => {
   const { dependencies: listed = {} } = readJson(inRoot('package.json'));
   // What a package inlines is needed to build it.
   const withInlined = ({ folder, manifest }) =>
-    inlinedIn(folder).length === 0 ? manifest : { ...manifest, dependencies: { ...manifest.dependencies, ...manifest.devDependencies } };
-  const needed = [...published().map(withInlined), ...[quickstart, cluster].map((folder) => readJson(join(folder, 'package.json')))]
-    .flatMap(({ name: user, dependencies = {} }) => Object.entries(dependencies).map(([name, range]) => ({ user, name, range })))
+    inlinedIn(folder).length === 0
+      ? manifest
+      : { ...manifest, dependencies: { ...manifest.dependencies, ...manifest.devDependencies } };
+  const needed = [
+    ...published().map(withInlined),
+    ...[quickstart, cluster].map((folder) => readJson(join(folder, 'package.json'))),
+  ]
+    .flatMap(({ name: user, dependencies = {} }) =>
+      Object.entries(dependencies).map(([name, range]) => ({ user, name, range })),
+    )
     .filter(({ range }) => !range.startsWith('workspace:'));
   return [
     ...needed
       .filter(({ name, range }) => listed[name] !== range)
-      .map(({ user, name, range }) => `${user} needs "${name}": "${range}"; put the same line in the dependencies of ./package.json`),
+      .map(
+        ({ user, name, range }) =>
+          `${user} needs "${name}": "${range}"; put the same line in the dependencies of ./package.json`,
+      ),
     ...Object.keys(listed)
       .filter((name) => !needed.some((each) => each.name === name))
       .map((name) => `no package needs ${name}; remove it from the dependencies of ./package.json`),

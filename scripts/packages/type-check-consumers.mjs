@@ -18,7 +18,10 @@ export const pure = [
 /** Compiles consumers of the installed packages, in strict mode and with declarations checked. */
 export const typeCheckConsumers = async (packed, folder) => {
   const isPure = ({ folder: name }) => pure.includes(name);
-  return [...(await compile(packed.filter(isPure), join(folder, 'pure'), [])), ...(await compile(packed, join(folder, 'whole'), ['node']))];
+  return [
+    ...(await compile(packed.filter(isPure), join(folder, 'pure'), [])),
+    ...(await compile(packed, join(folder, 'whole'), ['node'])),
+  ];
 };
 
 /** The plugin has its own copy of the types that it takes from our other packages. */
@@ -33,7 +36,8 @@ renderTimeline('Rollout', [{ pool: 'gpu', nodes: [], bands: 1 }]);
 const compile = async (packed, folder, types) => {
   const entries = packed.flatMap((pkg) => pkg.entries).filter((entry) => !entry.endsWith('.json'));
   mkdirSync(join(folder, 'node_modules/@types'), { recursive: true });
-  for (const name of types) symlinkSync(inRoot('node_modules/@types', name), join(folder, 'node_modules/@types', name));
+  for (const name of types)
+    symlinkSync(inRoot('node_modules/@types', name), join(folder, 'node_modules/@types', name));
   const use = (line) =>
     `${entries.map(line).join('\n')}\nexport const used: readonly object[] = [${entries.map((_, index) => `entry${index}`).join(', ')}];\n`;
   writeFileSync(join(folder, 'package.json'), JSON.stringify({ private: true, type: 'module' }));
@@ -45,17 +49,31 @@ const compile = async (packed, folder, types) => {
     join(folder, 'cjs.cts'),
     use((entry, index) => `import entry${index} = require('${entry}');`),
   );
-  const hasBoth = ['cli', 'state-machine'].every((name) => packed.some((each) => each.folder === name));
+  const hasBoth = ['cli', 'state-machine'].every((name) =>
+    packed.some((each) => each.folder === name),
+  );
   writeFileSync(join(folder, 'across.mts'), hasBoth ? acrossPackages : '');
   writeFileSync(
     join(folder, 'tsconfig.json'),
     JSON.stringify({
-      compilerOptions: { target: 'es2022', lib: ['es2023'], module: 'nodenext', strict: true, noEmit: true, skipLibCheck: false, types },
+      compilerOptions: {
+        target: 'es2022',
+        lib: ['es2023'],
+        module: 'nodenext',
+        strict: true,
+        noEmit: true,
+        skipLibCheck: false,
+        types,
+      },
       files: ['esm.mts', 'cjs.cts', 'across.mts'],
     }),
   );
-  const { ok, stdout, stderr } = await execute(process.execPath, [inRoot('node_modules/typescript/bin/tsc'), '-p', folder], {
-    cwd: folder,
-  });
+  const { ok, stdout, stderr } = await execute(
+    process.execPath,
+    [inRoot('node_modules/typescript/bin/tsc'), '-p', folder],
+    {
+      cwd: folder,
+    },
+  );
   return ok ? [] : `${stdout}${stderr}`.trim().split('\n').slice(0, 20);
 };

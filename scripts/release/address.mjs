@@ -22,7 +22,8 @@ export const addressFields = ({ repository, commit, directory }) => ({
  * @param {string} path from the repository's root
  * @param {Pick<Place, 'repository' | 'commit'>} place
  */
-const fileAddress = (path, { repository, commit }) => `https://github.com/${repository}/blob/${commit}/${path}`;
+const fileAddress = (path, { repository, commit }) =>
+  `https://github.com/${repository}/blob/${commit}/${path}`;
 
 /**
  * Relative links lead nowhere once a README is installed.
@@ -30,11 +31,14 @@ const fileAddress = (path, { repository, commit }) => `https://github.com/${repo
  * @param {Place} place
  */
 export const withAbsoluteLinks = (markdown, place) =>
-  markdown.replaceAll(/(?<=\]\(|^\[[^\]\n]+\]: )\.\.?\/[^\s)]+/gm, (target) => fileAddress(posix.join(place.directory, target), place));
+  markdown.replaceAll(/(?<=\]\(|^\[[^\]\n]+\]: )\.\.?\/[^\s)]+/gm, (target) =>
+    fileAddress(posix.join(place.directory, target), place),
+  );
 
 /**
  * In the repository, an alert's `runbook_url` is a path from its root.
  * @param {string} rules Prometheus rules in YAML
  * @param {Pick<Place, 'repository' | 'commit'>} place
  */
-export const withAbsoluteRunbooks = (rules, place) => rules.replaceAll(/(?<=^ +runbook_url: )\S+/gm, (path) => fileAddress(path, place));
+export const withAbsoluteRunbooks = (rules, place) =>
+  rules.replaceAll(/(?<=^ +runbook_url: )\S+/gm, (path) => fileAddress(path, place));

@@ -10,12 +10,16 @@ import { runIn, scope, startRegistry, withTools } from './sandbox.mjs';
 
 /** @type {(cwd: string, block: 'publish' | 'pnpm' | 'npm', env: Record<string, string>) => Promise<string>} */
 const runBlock = (cwd, block, env) =>
-  runIn(cwd, ['bash', '-e', join(import.meta.dirname, 'company-registry.sh'), block], { ...withTools, ...env });
+  runIn(cwd, ['bash', '-e', join(import.meta.dirname, 'company-registry.sh'), block], {
+    ...withTools,
+    ...env,
+  });
 
 /** @type {(project: string, version: string) => Promise<void>} */
 const assertInstalled = async (project, version) => {
   const home = realpathSync(join(project, 'node_modules', scope, 'worker-pool'));
-  for (const folder of ['worker-pool', 'validation']) assert.equal(readJson(join(home, '..', folder, 'package.json')).version, version);
+  for (const folder of ['worker-pool', 'validation'])
+    assert.equal(readJson(join(home, '..', folder, 'package.json')).version, version);
   const named = published().filter(({ folder }) => folder === 'worker-pool');
   assert.deepEqual(await loadEntries(named, project), []);
 };
@@ -32,12 +36,20 @@ export const publishToCompany = async ({ folder, repository, project }) => {
     const login = { [`npm_config_${registry.replace('http:', '')}:_authToken`]: 'rehearsal' };
     const clients = /** @type {const} */ (['pnpm', 'npm']);
     // The last line lacks its line break, as in many a file.
-    const users = clients.map((client) => ({ client, user: project(`company ${client}`, { '.npmrc': 'fund=false' }) }));
+    const users = clients.map((client) => ({
+      client,
+      user: project(`company ${client}`, { '.npmrc': 'fund=false' }),
+    }));
     for (const version of ['0.0.1', '0.0.2']) {
       const settings = { REGISTRY: registry, VERSION: version };
       await runBlock(repository, 'publish', { ...settings, ...login });
-      assert.equal(await runIn(repository, ['git', 'status', '--porcelain']), '', 'the clone must be ready for `git pull`');
-      for (const { name } of published()) assert.equal((await (await fetch(registry + name)).json())['dist-tags'].latest, version);
+      assert.equal(
+        await runIn(repository, ['git', 'status', '--porcelain']),
+        '',
+        'the clone must be ready for `git pull`',
+      );
+      for (const { name } of published())
+        assert.equal((await (await fetch(registry + name)).json())['dist-tags'].latest, version);
       for (const { client, user } of users) {
         await runBlock(user, client, settings);
         await assertInstalled(user, version);

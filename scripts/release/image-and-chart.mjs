@@ -38,7 +38,11 @@ rootless_storage_path = "${folder}/storage"
 skip_mount_home = "true"
 `;
   const registries = `[[registry]]\nprefix = "docker.io"\nlocation = "${host}"\ninsecure = true\n`;
-  writeFiles(folder, { 'storage.conf': storage, 'registries.conf': registries, 'docker/config.json': {} });
+  writeFiles(folder, {
+    'storage.conf': storage,
+    'registries.conf': registries,
+    'docker/config.json': {},
+  });
   return {
     PATH: [dirname(helm), process.env.PATH].join(delimiter),
     CONTAINERS_STORAGE_CONF: join(folder, 'storage.conf'),
@@ -58,25 +62,47 @@ const pushStandInBase = async ({ folder, host, buildah }) => {
     await commitStandInBase(buildah, join(folder, `base-${arch}`), `localhost/base:${arch}`, arch);
     await buildah('manifest', 'add', 'bases', `containers-storage:localhost/base:${arch}`);
   }
-  await buildah('manifest', 'push', '--tls-verify=false', '--all', 'bases', `docker://${host}/library/node:${baseTag()}`);
+  await buildah(
+    'manifest',
+    'push',
+    '--tls-verify=false',
+    '--all',
+    'bases',
+    `docker://${host}/library/node:${baseTag()}`,
+  );
 };
 
 /** Looks from inside the container, because only root can mount one for others to read. */
 const checkArchitecture = async (buildah, container, architecture) => {
   const { architectureFile } = await fromSuites('image/stand-in-base');
-  const evaluate = async (expression) => (await buildah('run', container, 'node', '--print', expression)).trim();
+  const evaluate = async (expression) =>
+    (await buildah('run', container, 'node', '--print', expression)).trim();
   const base = await evaluate(`fs.readFileSync('${architectureFile}', 'utf8')`);
-  assert.equal(base, architecture, `the image for ${architecture} is built on the base for ${base}`);
-  const machine = await evaluate(`String(fs.readFileSync('/app/bin/gardener-inplace-node-agent').readUInt16LE(18))`);
-  assert.equal(Number(machine), machines[architecture], `the image for ${architecture} has the agent of another architecture`);
+  assert.equal(
+    base,
+    architecture,
+    `the image for ${architecture} is built on the base for ${base}`,
+  );
+  const machine = await evaluate(
+    `String(fs.readFileSync('/app/bin/gardener-inplace-node-agent').readUInt16LE(18))`,
+  );
+  assert.equal(
+    Number(machine),
+    machines[architecture],
+    `the image for ${architecture} has the agent of another architecture`,
+  );
 };
 
 const checkImages = async ({ host, buildah }, version, results) => {
-  const get = (path, accept) => fetch(`http://${host}/v2/team/gardener-inplace/${path}`, { headers: { accept } });
+  const get = (path, accept) =>
+    fetch(`http://${host}/v2/team/gardener-inplace/${path}`, { headers: { accept } });
   const answer = await get(`manifests/${version}`, 'application/vnd.oci.image.index.v1+json');
   assert.equal(answer.headers.get('docker-content-digest'), results['image-digest']);
   const { manifests } = await answer.json();
-  assert.deepEqual(manifests.map(({ platform }) => `${platform.os}/${platform.architecture}`).sort(), ['linux/amd64', 'linux/arm64']);
+  assert.deepEqual(
+    manifests.map(({ platform }) => `${platform.os}/${platform.architecture}`).sort(),
+    ['linux/amd64', 'linux/arm64'],
+  );
   for (const { digest, mediaType, platform } of manifests) {
     const { config } = await (await get(`manifests/${digest}`, mediaType)).json();
     const {
@@ -84,29 +110,52 @@ const checkImages = async ({ host, buildah }, version, results) => {
       config: { Labels: labels },
     } = await (await get(`blobs/${config.digest}`, config.mediaType)).json();
     const label = (key) => labels[`org.opencontainers.image.${key}`];
-    assert.deepEqual([architecture, label('version'), label('source')], [platform.architecture, version, source]);
+    assert.deepEqual(
+      [architecture, label('version'), label('source')],
+      [platform.architecture, version, source],
+    );
 
     const container = (
-      await buildah('from', '--quiet', '--tls-verify=false', `--arch=${architecture}`, `${results.image}@${digest}`)
+      await buildah(
+        'from',
+        '--quiet',
+        '--tls-verify=false',
+        `--arch=${architecture}`,
+        `${results.image}@${digest}`,
+      )
     ).trim();
     await checkArchitecture(buildah, container, architecture);
     if (architecture !== process.arch.replace('x64', 'amd64')) continue;
     for (const folder of programs) {
       const program = folder === 'cli' ? 'kubectl-inplace' : `gardener-inplace-${folder}`;
-      assert.equal((await buildah('run', container, program, '--version')).trim(), `${program} ${version}`);
+      assert.equal(
+        (await buildah('run', container, program, '--version')).trim(),
+        `${program} ${version}`,
+      );
     }
   }
 };
 
 const checkSbom = (repository, version) => {
-  const { bomFormat, serialNumber, metadata, components } = readJson(join(repository, '.cache/release/sbom.cdx.json'));
-  assert.deepEqual([bomFormat, typeof serialNumber, metadata.component.version], ['CycloneDX', 'string', version]);
+  const { bomFormat, serialNumber, metadata, components } = readJson(
+    join(repository, '.cache/release/sbom.cdx.json'),
+  );
+  assert.deepEqual(
+    [bomFormat, typeof serialNumber, metadata.component.version],
+    ['CycloneDX', 'string', version],
+  );
   const listed = components.map(({ purl }) => decodeURIComponent(purl));
-  const inImage = published().filter(({ folder }) => !['simulation', 'state-machine', 'test-cluster'].includes(folder));
-  const manifests = inImage.map(({ folder }) => readJson(join(repository, 'packages', folder, 'package.json')));
+  const inImage = published().filter(
+    ({ folder }) => !['simulation', 'state-machine', 'test-cluster'].includes(folder),
+  );
+  const manifests = inImage.map(({ folder }) =>
+    readJson(join(repository, 'packages', folder, 'package.json')),
+  );
   const starts = [
     ...manifests.map(({ name, version: own }) => `pkg:npm/${name}@${own}`),
-    ...manifests.flatMap(({ dependencies = {} }) => Object.keys(dependencies).map((name) => `pkg:npm/${name}@`)),
+    ...manifests.flatMap(({ dependencies = {} }) =>
+      Object.keys(dependencies).map((name) => `pkg:npm/${name}@`),
+    ),
     'pkg:docker/library/node@',
     'pkg:generic/node@',
   ];
@@ -114,33 +163,59 @@ const checkSbom = (repository, version) => {
     starts.filter((start) => !listed.some((purl) => purl.startsWith(start))),
     [],
   );
-  assert.equal(listed.filter((purl) => purl.includes('/@gardener-inplace/')).length, inImage.length);
+  assert.equal(
+    listed.filter((purl) => purl.includes('/@gardener-inplace/')).length,
+    inImage.length,
+  );
   assert.equal(new Set(listed).size, listed.length);
 };
 
 const checkChart = async ({ folder, env }, version, results) => {
   const chart = [`oci://${results.chart}`, `--version=${version}`, '--plain-http'];
-  const helm = (...args) => runIn(folder, ['helm', ...args], { ...env, KUBECONFIG: join(folder, 'kubeconfig') });
+  const helm = (...args) =>
+    runIn(folder, ['helm', ...args], { ...env, KUBECONFIG: join(folder, 'kubeconfig') });
   const shown = await helm('show', 'all', ...chart);
-  for (const line of [`version: ${version}`, `appVersion: ${version}`, `- ${source}`]) assert.ok(shown.includes(`\n${line}\n`), line);
+  for (const line of [`version: ${version}`, `appVersion: ${version}`, `- ${source}`])
+    assert.ok(shown.includes(`\n${line}\n`), line);
   assert.doesNotMatch(shown, /\]\(\.\.?\/|REGISTRY/, 'the README works only in the repository');
 
   const { inCluster } = await fromSuites('in-cluster');
   await inCluster({}, async ({ controlPlane, client }) => {
     writeFiles(folder, { kubeconfig: controlPlane.kubeconfig() });
     const imagesAfter = async (...flags) => {
-      const notes = await helm('upgrade', '--install', 'inplace', ...chart, '--namespace=inplace', '--create-namespace', ...flags);
-      assert.ok(notes.includes(`${source}/tree/`), 'the notes name a file of the repository without its address');
-      const lists = await Promise.all(workloads.map((kind) => client.list(kind, { namespace: 'inplace' })));
+      const notes = await helm(
+        'upgrade',
+        '--install',
+        'inplace',
+        ...chart,
+        '--namespace=inplace',
+        '--create-namespace',
+        ...flags,
+      );
+      assert.ok(
+        notes.includes(`${source}/tree/`),
+        'the notes name a file of the repository without its address',
+      );
+      const lists = await Promise.all(
+        workloads.map((kind) => client.list(kind, { namespace: 'inplace' })),
+      );
       const pods = lists.flatMap(({ items }) => items.map(({ spec }) => spec.template.spec));
       assert.equal(pods.length, 3);
       return [
-        ...new Set(pods.flatMap(({ containers, initContainers = [] }) => [...containers, ...initContainers].map(({ image }) => image))),
+        ...new Set(
+          pods.flatMap(({ containers, initContainers = [] }) =>
+            [...containers, ...initContainers].map(({ image }) => image),
+          ),
+        ),
       ];
     };
-    assert.deepEqual(await imagesAfter(), [`${results.image}:${version}@${results['image-digest']}`]);
+    assert.deepEqual(await imagesAfter(), [
+      `${results.image}:${version}@${results['image-digest']}`,
+    ]);
     assert.deepEqual(await imagesAfter('--set=image.tag=next'), [`${results.image}:next`]);
-    assert.deepEqual(await imagesAfter('--set=image.repository=mirror.test/inplace'), [`mirror.test/inplace:${version}`]);
+    assert.deepEqual(await imagesAfter('--set=image.repository=mirror.test/inplace'), [
+      `mirror.test/inplace:${version}`,
+    ]);
   });
 };
 
@@ -152,12 +227,22 @@ export const publishImageAndChart = async ({ folder: home, repository }) => {
   const helm = await (await fromSuites('kubeadm/cluster/supplies')).findHelm();
   const { host, stop } = await startOciRegistry(join(folder, 'registry'));
   const env = environmentIn(folder, host, helm);
-  const place = { folder, host, env, buildah: (...args) => runIn(folder, ['buildah', ...args], env) };
+  const place = {
+    folder,
+    host,
+    env,
+    buildah: (...args) => runIn(folder, ['buildah', ...args], env),
+  };
   try {
     await pushStandInBase(place);
     const output = join(folder, 'output');
-    const settings = { GITHUB_REPOSITORY: 'example/rehearsal', RELEASE_REGISTRY: `${host}/team`, GITHUB_OUTPUT: output };
-    const publish = () => runIn(repository, ['node', 'scripts/release/publish-image.mjs'], { ...env, ...settings });
+    const settings = {
+      GITHUB_REPOSITORY: 'example/rehearsal',
+      RELEASE_REGISTRY: `${host}/team`,
+      GITHUB_OUTPUT: output,
+    };
+    const publish = () =>
+      runIn(repository, ['node', 'scripts/release/publish-image.mjs'], { ...env, ...settings });
     await publish();
     assert.match(await publish(), /published already/);
 

@@ -13,7 +13,13 @@ const isNewer = (mark, revision) => {
   const name = /^inplace\.gardener\.cloud\/([a-z-]+)$/.exec(mark)?.[1];
   if (name === undefined) return false;
   // Exit code 1 means that git has searched and found nothing.
-  return spawnSync('git', ['grep', '--quiet', '--fixed-strings', name, revision, '--', 'packages/*/src/*'], { cwd: root }).status === 1;
+  return (
+    spawnSync(
+      'git',
+      ['grep', '--quiet', '--fixed-strings', name, revision, '--', 'packages/*/src/*'],
+      { cwd: root },
+    ).status === 1
+  );
 };
 
 /** @type {(conclusion: Conclusion, revision: string) => Conclusion} */

@@ -7,8 +7,14 @@ const current = { controller: 'current', agents: 'current' };
 
 /** The programs of `later` take over when one node is done, the second runs `apply`, and the third waits. */
 export const mixes = [
-  { title: 'its agents under the new controller', first: { controller: 'current', agents: 'previous' } },
-  { title: 'the new agents under its controller', first: { controller: 'previous', agents: 'current' } },
+  {
+    title: 'its agents under the new controller',
+    first: { controller: 'current', agents: 'previous' },
+  },
+  {
+    title: 'the new agents under its controller',
+    first: { controller: 'previous', agents: 'current' },
+  },
   { title: 'a rollback in mid-rollout', first: current, later: previous },
   { title: 'an upgrade in mid-rollout', first: previous, later: current },
 ];
@@ -24,20 +30,34 @@ const isCordoned = ({ spec }) => spec?.unschedulable === true;
  */
 export const rollOutMixed = async ({ first, later }, releases, folder) => {
   const world = await startPoolCluster(folder, releases.current, { policy });
-  const run = ({ controller, agents }) => world.run({ controller: releases[controller], agents: releases[agents] });
+  const run = ({ controller, agents }) =>
+    world.run({ controller: releases[controller], agents: releases[agents] });
   let mostAway = 0;
-  world.cluster.onWrite(() => (mostAway = Math.max(mostAway, world.nodes().filter(isCordoned).length)));
+  world.cluster.onWrite(
+    () => (mostAway = Math.max(mostAway, world.nodes().filter(isCordoned).length)),
+  );
   try {
     for (const name of hostNames) world.write(name, { held: '' });
     await run(first);
     const waiting = new Set(hostNames);
     while (waiting.size > 0) {
-      const applying = () => [...waiting].find((name) => world.host(name).history.includes('apply'));
+      const applying = () =>
+        [...waiting].find((name) => world.host(name).history.includes('apply'));
       await world.until(() => applying() !== undefined);
       const name = applying();
-      assert.ok(isCordoned(world.nodes().find(({ metadata }) => metadata.name === name)), `${name} is not cordoned during apply`);
-      assert.ok(!world.pods().some(({ spec }) => spec.nodeName === name), `${name} has a pod during apply`);
-      assert.equal(JSON.parse(world.host(name).journal).pool.run.work.timeout, 45 * 60_000, `${name} has lost the pool's updateTimeout`);
+      assert.ok(
+        isCordoned(world.nodes().find(({ metadata }) => metadata.name === name)),
+        `${name} is not cordoned during apply`,
+      );
+      assert.ok(
+        !world.pods().some(({ spec }) => spec.nodeName === name),
+        `${name} has a pod during apply`,
+      );
+      assert.equal(
+        JSON.parse(world.host(name).journal).pool.run.work.timeout,
+        45 * 60_000,
+        `${name} has lost the pool's updateTimeout`,
+      );
       if (later !== undefined && waiting.size === 2) await run(later);
       world.remove(name, 'held');
       waiting.delete(name);
@@ -51,8 +71,22 @@ export const rollOutMixed = async ({ first, later }, releases, folder) => {
       const history = all.slice(all.lastIndexOf('prepare'));
       assert.equal(all.indexOf('apply'), all.lastIndexOf('apply'), `${name} has run apply twice`);
       assert.deepEqual(
-        { name, running, history, labels, isCordoned: isCordoned(node), taints: node.spec?.taints ?? [] },
-        { name, running: 'v2', history: ['prepare', 'apply', 'boot'], labels: { pool: 'metal' }, isCordoned: false, taints: [] },
+        {
+          name,
+          running,
+          history,
+          labels,
+          isCordoned: isCordoned(node),
+          taints: node.spec?.taints ?? [],
+        },
+        {
+          name,
+          running: 'v2',
+          history: ['prepare', 'apply', 'boot'],
+          labels: { pool: 'metal' },
+          isCordoned: false,
+          taints: [],
+        },
       );
     }
   } finally {

@@ -16,7 +16,9 @@ export const startOciRegistry = async (folder) => {
     http: { addr: '127.0.0.1:0' },
   };
   writeFiles(folder, { 'config.yaml': configuration });
-  const server = spawn('docker-registry', ['serve', join(folder, 'config.yaml')], { stdio: ['ignore', 'ignore', 'pipe'] });
+  const server = spawn('docker-registry', ['serve', join(folder, 'config.yaml')], {
+    stdio: ['ignore', 'ignore', 'pipe'],
+  });
   const ended = once(server, 'close');
   process.once('exit', () => server.kill());
   let log = '';

@@ -9,12 +9,17 @@ import { assertNeverAsked, assertOnly } from './installing.mjs';
 import { runIn, scope, writeFiles } from './sandbox.mjs';
 
 /** @type {Record<number, string>} */
-const pnpms = { 9: 'pnpm@9.15.9', 10: 'pnpm@10.34.11', 12: readJson(inRoot('package.json')).packageManager };
+const pnpms = {
+  9: 'pnpm@9.15.9',
+  10: 'pnpm@10.34.11',
+  12: readJson(inRoot('package.json')).packageManager,
+};
 
 const workerPool = ['api', 'declared-features', 'validation', 'worker-pool'];
 
 /** @type {(sandbox: Sandbox, cwd: string, ...args: string[]) => Promise<string>} */
-const install = ({ repository }, cwd, ...args) => runIn(cwd, ['node', join(repository, 'scripts/install.mjs'), ...args]);
+const install = ({ repository }, cwd, ...args) =>
+  runIn(cwd, ['node', join(repository, 'scripts/install.mjs'), ...args]);
 
 /**
  * What a colleague or CI has: the committed files in another place, and an empty store.
@@ -30,12 +35,16 @@ const installCopy = async (project, pnpm) => {
 /** @type {(major: number) => (sandbox: Sandbox) => Promise<void>} */
 export const installIntoPnpmProject = (major) => async (sandbox) => {
   const pnpm = await findPnpm(pnpms[major]);
-  const user = sandbox.project(`pnpm ${major}`, { 'package.json': { private: true, packageManager: pnpms[major] } });
+  const user = sandbox.project(`pnpm ${major}`, {
+    'package.json': { private: true, packageManager: pnpms[major] },
+  });
   await runIn(user, [pnpm, 'install']);
   await install(sandbox, user, 'worker-pool');
   await runIn(user, [pnpm, 'install', '--frozen-lockfile']);
   await install(sandbox, user, '--save-dev', 'node-state');
-  assert.deepEqual(Object.keys(readJson(join(user, 'package.json')).devDependencies), [`${scope}/node-state`]);
+  assert.deepEqual(Object.keys(readJson(join(user, 'package.json')).devDependencies), [
+    `${scope}/node-state`,
+  ]);
   assert.ok(!existsSync(join(user, 'package-lock.json')), 'npm must not run');
   await runIn(user, [pnpm, 'add', 'ms']);
   await assertOnly(await installCopy(user, pnpm), [...workerPool, 'node-state'].toSorted());
@@ -64,16 +73,26 @@ export const installIntoPnpmWorkspace = (major) => async (sandbox) => {
   }
   assert.equal(readdirSync(join(root, 'vendor')).length, workerPool.length);
 
-  const failing = { ...readJson(join(root, 'package.json')), scripts: { postinstall: 'test ! -e apps/b/node_modules/@*/node-state' } };
+  const failing = {
+    ...readJson(join(root, 'package.json')),
+    scripts: { postinstall: 'test ! -e apps/b/node_modules/@*/node-state' },
+  };
   await runIn(writeFiles(root, { 'package.json': failing }), ['git', 'init', '--quiet']);
   await runIn(root, ['git', 'add', '--all']);
   await assert.rejects(install(sandbox, join(root, 'apps/b'), 'node-state'), /pnpm failed/);
-  assert.doesNotMatch(await runIn(root, ['git', 'status', '--porcelain']), /^.\S/m, 'a failure must leave the files as they were');
+  assert.doesNotMatch(
+    await runIn(root, ['git', 'status', '--porcelain']),
+    /^.\S/m,
+    'a failure must leave the files as they were',
+  );
 
   for (const each of [root, await installCopy(root, pnpm)]) {
     await assertOnly(join(each, 'apps/a'), workerPool);
     await assertOnly(join(each, 'apps/b'), ['api']);
-    assert.match(readFileSync(join(each, 'apps/a/node_modules', scope, 'api/README.md'), 'utf8'), /Changed\.\n$/);
+    assert.match(
+      readFileSync(join(each, 'apps/a/node_modules', scope, 'api/README.md'), 'utf8'),
+      /Changed\.\n$/,
+    );
   }
   await assertNeverAsked(sandbox.registry);
 };

@@ -16,20 +16,24 @@ const limitMilliseconds = 600_000;
 const programs = {
   'bin/ask': 'test "$(cat running)" = "$TARGET"',
   'bin/prepare': 'echo prepare >> history',
-  'bin/apply': 'echo apply >> history; while test -e held; do sleep 0.1; done; test ! -e broken && printf %s "$TARGET" > installed',
+  'bin/apply':
+    'echo apply >> history; while test -e held; do sleep 0.1; done; test ! -e broken && printf %s "$TARGET" > installed',
   'bin/systemctl': 'test "$1" = reboot && touch rebooting',
 };
 
 const script = (line) => `#!/bin/sh\ncd "$INPLACE_ROOT" || exit 2\n${line}\n`;
 
 /** The flag that sets the clock of a Node process ahead. The clocks of the controller and the agent read `Date.now`. */
-const clockAhead = (milliseconds) => `--import=data:text/javascript,const { now } = Date; Date.now = () => now() + ${milliseconds};`;
+const clockAhead = (milliseconds) =>
+  `--import=data:text/javascript,const { now } = Date; Date.now = () => now() + ${milliseconds};`;
 
 export const podOn = (nodeName) => ({
   metadata: {
     namespace: 'default',
     name: `web-${nodeName}`,
-    ownerReferences: [{ apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'web', uid: 'web', controller: true }],
+    ownerReferences: [
+      { apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'web', uid: 'web', controller: true },
+    ],
   },
   spec: { nodeName },
   status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] },
@@ -44,41 +48,76 @@ export const podOn = (nodeName) => ({
  */
 export const startPoolCluster = async (folder, libraries, spec) => {
   const load = (name) => import(pathToFileURL(join(libraries, name, 'dist/index.js')).href);
-  const [{ resources }, { startTestCluster }] = await Promise.all([load('api'), load('test-cluster')]);
+  const [{ resources }, { startTestCluster }] = await Promise.all([
+    load('api'),
+    load('test-cluster'),
+  ]);
   let skippedMilliseconds = 0;
   const now = () => new Date(Date.now() + skippedMilliseconds);
   const cluster = await startTestCluster({ now });
   const { store } = cluster;
-  const read = (name, file) => (existsSync(join(folder, name, file)) ? readFileSync(join(folder, name, file), 'utf8') : undefined);
+  const read = (name, file) =>
+    existsSync(join(folder, name, file))
+      ? readFileSync(join(folder, name, file), 'utf8')
+      : undefined;
   const write = (name, files) => writeFiles(join(folder, name), files);
   const nodes = () => store.list(resources.nodes);
   const host = (name) => ({
     journal: read(name, journal),
     history: (read(name, 'history') ?? '').split('\n').filter(Boolean),
-    ...{ installed: read(name, 'installed'), running: read(name, 'running'), bootID: read(name, 'run/boot-id') },
+    ...{
+      installed: read(name, 'installed'),
+      running: read(name, 'running'),
+      bootID: read(name, 'run/boot-id'),
+    },
   });
   const postStatus = (name) => {
     const { bootID, running } = host(name);
     const nodeInfo = { bootID, osImage: running, kubeletVersion: 'v1.33.4' };
-    const node = nodes().find(({ metadata }) => metadata.name === name) ?? { metadata: { name, labels: { pool: 'metal' } } };
-    store.put(resources.nodes, { ...node, status: { conditions: [{ type: 'Ready', status: 'True' }], nodeInfo } });
+    const node = nodes().find(({ metadata }) => metadata.name === name) ?? {
+      metadata: { name, labels: { pool: 'metal' } },
+    };
+    store.put(resources.nodes, {
+      ...node,
+      status: { conditions: [{ type: 'Ready', status: 'True' }], nodeInfo },
+    });
   };
 
   const kubeconfig = join(writeFiles(folder, { kubeconfig: cluster.kubeconfig() }), 'kubeconfig');
-  write('controller', { config: { inPlacePools: true, namespace: 'default', kubeconfig, probePort: 0, leaderElection: false } });
+  write('controller', {
+    config: {
+      inPlacePools: true,
+      namespace: 'default',
+      kubeconfig,
+      probePort: 0,
+      leaderElection: false,
+    },
+  });
   for (const name of hostNames) {
     const root = join(folder, name);
     const systemctl = ['sh', join(root, 'bin/systemctl')];
     write(name, {
       ...Object.fromEntries(Object.entries(programs).map(([file, line]) => [file, script(line)])),
       ...{ installed: 'v1', running: 'v1', 'run/boot-id': 'boot-1' },
-      config: { inPlacePools: true, nodeName: name, root, server: cluster.url, systemctl, timeouts: { poll: '200ms' } },
+      config: {
+        inPlacePools: true,
+        nodeName: name,
+        root,
+        server: cluster.url,
+        systemctl,
+        timeouts: { poll: '200ms' },
+      },
     });
     postStatus(name);
     store.put(resources.pods, podOn(name));
   }
   const command = (name) => ['sh', '-c', `. "$INPLACE_ROOT/bin/${name}"`];
-  const commands = { upToDate: command('ask'), prepare: command('prepare'), apply: command('apply'), reboot: 'Always' };
+  const commands = {
+    upToDate: command('ask'),
+    prepare: command('prepare'),
+    apply: command('apply'),
+    reboot: 'Always',
+  };
   store.put(resources.inPlacePools, {
     metadata: { name: 'metal', generation: 1 },
     spec: { nodeSelector: { matchLabels: { pool: 'metal' } }, target: 'v2', ...commands, ...spec },
@@ -97,7 +136,8 @@ export const startPoolCluster = async (folder, libraries, spec) => {
     const flags = skippedMilliseconds === 0 ? [] : [clockAhead(skippedMilliseconds)];
     const args = [...flags, file, '--config', join(folder, name, 'config')];
     const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'pipe'] });
-    for (const stream of [child.stdout, child.stderr]) stream.on('data', (text) => (log = `${log}${name}: ${text}`.slice(-5000)));
+    for (const stream of [child.stdout, child.stderr])
+      stream.on('data', (text) => (log = `${log}${name}: ${text}`.slice(-5000)));
     processes.set(name, { file, child, ended: once(child, 'exit') });
   };
   const reboot = async (name) => {
@@ -105,7 +145,11 @@ export const startPoolCluster = async (folder, libraries, spec) => {
     await kill(name);
     rmSync(join(folder, name, 'rebooting'));
     const { installed, history } = host(name);
-    write(name, { running: installed, 'run/boot-id': `boot-${history.length}`, history: `${[...history, 'boot'].join('\n')}\n` });
+    write(name, {
+      running: installed,
+      'run/boot-id': `boot-${history.length}`,
+      history: `${[...history, 'boot'].join('\n')}\n`,
+    });
     postStatus(name);
     await start(name, file);
   };
@@ -115,7 +159,10 @@ export const startPoolCluster = async (folder, libraries, spec) => {
   return {
     ...{ cluster, kubeconfig, resources, now, nodes, pods, pool, host, write },
     remove: (name, file) => rmSync(join(folder, name, file), { force: true }),
-    isComplete: () => pool().status?.conditions.some(({ type, status }) => type === 'Complete' && status === 'True') === true,
+    isComplete: () =>
+      pool().status?.conditions.some(
+        ({ type, status }) => type === 'Complete' && status === 'True',
+      ) === true,
     /** Kills the programs that run, and starts those of these directories of packages. A running command goes on. */
     run: async ({ controller, agents }) => {
       await start('controller', join(controller, 'controller/dist/bin.js'));
@@ -133,8 +180,11 @@ export const startPoolCluster = async (folder, libraries, spec) => {
       for (const end = performance.now() + limitMilliseconds; !condition(); await sleep(10)) {
         const [dead] = [...processes].find(([, { child }]) => child.exitCode !== null) ?? [];
         if (dead !== undefined || performance.now() > end)
-          throw new Error(`${dead ? `${dead} has exited` : 'The pool is stuck'}: ${JSON.stringify(pool().status)}\n${log}`);
-        for (const { metadata } of pods()) if (metadata.deletionTimestamp) store.remove(resources.pods, metadata);
+          throw new Error(
+            `${dead ? `${dead} has exited` : 'The pool is stuck'}: ${JSON.stringify(pool().status)}\n${log}`,
+          );
+        for (const { metadata } of pods())
+          if (metadata.deletionTimestamp) store.remove(resources.pods, metadata);
         for (const name of hostNames) if (read(name, 'rebooting') !== undefined) await reboot(name);
       }
     },

@@ -12,7 +12,8 @@ import { programVersion, requireVersions } from './versions.mjs';
 
 const out = inRoot('.cache/release');
 
-const helm = (args, { isPlainHttp }) => execute('helm', [...args, ...(isPlainHttp ? ['--plain-http'] : [])]);
+const helm = (args, { isPlainHttp }) =>
+  execute('helm', [...args, ...(isPlainHttp ? ['--plain-http'] : [])]);
 
 /**
  * The chart goes last, so a version without one is unfinished and may be replaced. So may what an earlier attempt of the workflow has
@@ -23,10 +24,13 @@ const isPublished = async (release) => {
     ['show', 'chart', `oci://${release.charts}/${product}`, `--version=${release.version}`],
     release,
   );
-  const isOfEarlierAttempt = Number(process.env.GITHUB_RUN_ATTEMPT) > 1 && stdout.includes(release.commit);
+  const isOfEarlierAttempt =
+    Number(process.env.GITHUB_RUN_ATTEMPT) > 1 && stdout.includes(release.commit);
   if (ok) return !isOfEarlierAttempt;
   if (stderr.includes(`${product}:${release.version}: not found`)) return false;
-  throw new Error(`Cannot tell whether the chart ${release.version} is published. Is Helm installed, and are you logged in?\n${stderr}`);
+  throw new Error(
+    `Cannot tell whether the chart ${release.version} is published. Is Helm installed, and are you logged in?\n${stderr}`,
+  );
 };
 
 /** @returns {Promise<string>} the digest of the list of both images */
@@ -36,9 +40,25 @@ const pushImage = async ({ image, version, source, commit, isPlainHttp }) => {
   const labels = Object.entries({ version, source, revision: commit }).map(
     ([key, value]) => `--label=org.opencontainers.image.${key}=${value}`,
   );
-  await mustRun('buildah', ['build', tls, '--platform=linux/amd64,linux/arm64', `--manifest=${list}`, ...labels, root]);
+  await mustRun('buildah', [
+    'build',
+    tls,
+    '--platform=linux/amd64,linux/arm64',
+    `--manifest=${list}`,
+    ...labels,
+    root,
+  ]);
   const digestFile = join(out, 'image-digest');
-  await mustRun('buildah', ['manifest', 'push', tls, '--all', '--rm', `--digestfile=${digestFile}`, list, `docker://${image}:${version}`]);
+  await mustRun('buildah', [
+    'manifest',
+    'push',
+    tls,
+    '--all',
+    '--rm',
+    `--digestfile=${digestFile}`,
+    list,
+    `docker://${image}:${version}`,
+  ]);
   return readFileSync(digestFile, 'utf8').trim();
 };
 
@@ -50,18 +70,26 @@ const pushChart = async (release) => {
   writePublishedChart(folder, release);
   await mustRun('helm', ['lint', '--strict', folder]);
   await mustRun('helm', ['package', folder, `--destination=${out}`]);
-  const { ok, stdout, stderr } = await helm(['push', `${folder}-${release.version}.tgz`, `oci://${release.charts}`], release);
+  const { ok, stdout, stderr } = await helm(
+    ['push', `${folder}-${release.version}.tgz`, `oci://${release.charts}`],
+    release,
+  );
   const digest = /^Digest: (sha256:[0-9a-f]{64})$/m.exec(stdout + stderr)?.[1];
-  if (!ok || digest === undefined) throw new Error(`The chart was not pushed. Fix the cause and run this again.\n${stdout}${stderr}`);
+  if (!ok || digest === undefined)
+    throw new Error(
+      `The chart was not pushed. Fix the cause and run this again.\n${stdout}${stderr}`,
+    );
   return digest;
 };
 
 await asCommand(async () => {
-  if (process.argv.length > 2) throw new Error('publish-image.mjs takes no arguments. See docs/maintainers/releasing.md.');
+  if (process.argv.length > 2)
+    throw new Error('publish-image.mjs takes no arguments. See docs/maintainers/releasing.md.');
   requireVersions();
   const commit = execFileSync('git', ['rev-parse', 'HEAD'], { cwd: root, encoding: 'utf8' }).trim();
   const release = { ...readSettings(process.env), version: programVersion(), commit };
-  if (await isPublished(release)) return console.log(`The image and the chart ${release.version} are published already.`);
+  if (await isPublished(release))
+    return console.log(`The image and the chart ${release.version} are published already.`);
   if ((await install()) !== 0) throw new Error('The dependencies could not be installed.');
 
   rmSync(out, { recursive: true, force: true });
@@ -71,7 +99,12 @@ await asCommand(async () => {
   const chartDigest = await pushChart({ ...release, digest });
 
   // The workflow attests these.
-  const results = { image: release.image, 'image-digest': digest, chart: `${release.charts}/${product}`, 'chart-digest': chartDigest };
+  const results = {
+    image: release.image,
+    'image-digest': digest,
+    chart: `${release.charts}/${product}`,
+    'chart-digest': chartDigest,
+  };
   const lines = Object.entries(results).map(([key, value]) => `${key}=${value}\n`);
   if (process.env.GITHUB_OUTPUT) appendFileSync(process.env.GITHUB_OUTPUT, lines.join(''));
   console.log(`Published version ${release.version}:\n${lines.join('')}The SBOM is in ${out}.`);

@@ -22,8 +22,13 @@ const fail = (message) => {
 };
 
 const isOnNpm = async (pkg) => {
-  const { ok, stdout, stderr } = await execute('npm', ['view', '--json', releaseOf(pkg), 'version'], { cwd: root });
-  if (!ok && !stdout.includes('E404')) fail(`Cannot tell whether ${releaseOf(pkg)} is published:\n${stdout}${stderr}`);
+  const { ok, stdout, stderr } = await execute(
+    'npm',
+    ['view', '--json', releaseOf(pkg), 'version'],
+    { cwd: root },
+  );
+  if (!ok && !stdout.includes('E404'))
+    fail(`Cannot tell whether ${releaseOf(pkg)} is published:\n${stdout}${stderr}`);
   return ok && stdout.includes(pkg.manifest.version);
 };
 
@@ -33,7 +38,10 @@ const unpackWithAddress = ({ folder, tarball }, target, repository) => {
   execFileSync('tar', ['-xzf', tarball, '-C', target, '--strip-components=1']);
   const place = { repository, commit: git('rev-parse', 'HEAD'), directory: `packages/${folder}` };
   const [manifest, readme] = [join(target, 'package.json'), join(target, 'README.md')];
-  writeFileSync(manifest, `${JSON.stringify({ ...readJson(manifest), ...addressFields(place) }, null, 2)}\n`);
+  writeFileSync(
+    manifest,
+    `${JSON.stringify({ ...readJson(manifest), ...addressFields(place) }, null, 2)}\n`,
+  );
   writeFileSync(readme, withAbsoluteLinks(readFileSync(readme, 'utf8'), place));
 };
 
@@ -49,7 +57,9 @@ const readRepository = () => {
 // npm ignores a flag that it does not know, and never takes a version back.
 const flags = process.argv.slice(2);
 if (flags.some((flag) => flag !== '--dry-run' && flag !== '--provenance'))
-  fail('Usage: node scripts/release/publish.mjs [--dry-run] [--provenance]\n\nSee docs/maintainers/releasing.md.');
+  fail(
+    'Usage: node scripts/release/publish.mjs [--dry-run] [--provenance]\n\nSee docs/maintainers/releasing.md.',
+  );
 const repository = readRepository();
 if ((await build({ projects: workspacesIn('packages'), types: true })) !== 0) process.exit(1);
 
@@ -69,8 +79,14 @@ const isDryRun = flags.includes('--dry-run') || process.env.npm_config_dry_run =
 for (const pkg of pending.length === 0 ? [] : await pack(pending, scratch)) {
   unpackWithAddress(pkg, join(scratch, pkg.folder), repository);
   // By hand, npm asks for a second factor on the terminal.
-  if ((await run('npm', ['publish', join(scratch, pkg.folder), ...flags], { stdio: 'inherit' })) !== 0)
-    fail(`${releaseOf(pkg)} was not published. Fix the cause and run this again; it skips what is on npm.`);
+  if (
+    (await run('npm', ['publish', join(scratch, pkg.folder), ...flags], { stdio: 'inherit' })) !== 0
+  )
+    fail(
+      `${releaseOf(pkg)} was not published. Fix the cause and run this again; it skips what is on npm.`,
+    );
   if (!isDryRun) git('tag', releaseOf(pkg));
 }
-console.log(`${pending.length} of ${all.length} packages had a new version.${isDryRun ? ' This was a dry run.' : ''}`);
+console.log(
+  `${pending.length} of ${all.length} packages had a new version.${isDryRun ? ' This was a dry run.' : ''}`,
+);

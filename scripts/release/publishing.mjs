@@ -8,13 +8,17 @@ import { readJson } from '../stages/root.mjs';
 import { commitAll, runIn, scope, withNpm, writeFiles } from './sandbox.mjs';
 import { chartFolder, programs } from './versions.mjs';
 
-const manifestIn = (repository, folder) => readJson(join(repository, 'packages', folder, 'package.json'));
+const manifestIn = (repository, folder) =>
+  readJson(join(repository, 'packages', folder, 'package.json'));
 
 /** @returns {Promise<string[]>} every `name@version` in the registry, sorted */
 const releasesIn = async (registry) => {
   const lists = published().map(async ({ name }) => {
     const { versions = {} } = await (await fetch(registry + name)).json();
-    assert.doesNotMatch(JSON.stringify(Object.values(versions).map(({ dependencies }) => dependencies)), /workspace:/);
+    assert.doesNotMatch(
+      JSON.stringify(Object.values(versions).map(({ dependencies }) => dependencies)),
+      /workspace:/,
+    );
     return Object.keys(versions).map((version) => `${name}@${version}`);
   });
   return sorted((await Promise.all(lists)).flat());
@@ -30,11 +34,19 @@ export const changelogEntry = (repository, folder) =>
 
 /** @param {Sandbox} sandbox */
 export const version = async ({ repository }) => {
-  await assert.rejects(runIn(repository, ['npm', 'run', 'release:version', '--dry-run']), /has no dry run/);
+  await assert.rejects(
+    runIn(repository, ['npm', 'run', 'release:version', '--dry-run']),
+    /has no dry run/,
+  );
   await runIn(repository, ['npm', 'run', 'release:version']);
   for (const { folder, name, manifest } of published()) {
-    if (manifest.version === '0.0.0') assert.equal(manifestIn(repository, folder).version, '0.1.0', `${name} must start at 0.1.0`);
-    assert.notEqual(changelogEntry(repository, folder), '', `${name} has no changelog entry for its version`);
+    if (manifest.version === '0.0.0')
+      assert.equal(manifestIn(repository, folder).version, '0.1.0', `${name} must start at 0.1.0`);
+    assert.notEqual(
+      changelogEntry(repository, folder),
+      '',
+      `${name} has no changelog entry for its version`,
+    );
   }
   assert.deepEqual(readdirSync(join(repository, '.changeset')), ['config.json']);
   await commitAll(repository, 'Release');
@@ -57,17 +69,29 @@ export const publish = async ({ repository, registry, npmrc }) => {
   for (const { folder } of published()) {
     const manifest = manifestIn(repository, folder);
     writeFiles(repository, {
-      [`packages/${folder}/package.json`]: { ...manifest, publishConfig: { ...manifest.publishConfig, registry } },
+      [`packages/${folder}/package.json`]: {
+        ...manifest,
+        publishConfig: { ...manifest.publishConfig, registry },
+      },
     });
   }
-  assert.equal((await runIn(repository, ['npm', 'config', 'get', `${scope}:registry`])).trim(), registry, 'npm would publish elsewhere');
+  assert.equal(
+    (await runIn(repository, ['npm', 'config', 'get', `${scope}:registry`])).trim(),
+    registry,
+    'npm would publish elsewhere',
+  );
 
-  const expected = sorted(published().map(({ name, folder }) => `${name}@${manifestIn(repository, folder).version}`));
+  const expected = sorted(
+    published().map(({ name, folder }) => `${name}@${manifestIn(repository, folder).version}`),
+  );
   await assert.rejects(publishAsWorkflow(repository, registry, 11), /uncommitted changes/);
   await commitAll(repository, 'Publish to the sandbox');
   await assert.rejects(publishAsWorkflow(repository, registry, 11, '--dryrun'), /Usage/);
   await runIn(repository, ['git', 'tag', expected.at(-1)]);
-  await assert.rejects(publishAsWorkflow(repository, registry, 11), /tags name versions that npm does not have/);
+  await assert.rejects(
+    publishAsWorkflow(repository, registry, 11),
+    /tags name versions that npm does not have/,
+  );
   await runIn(repository, ['git', 'tag', '--delete', expected.at(-1)]);
   assert.deepEqual(await releasesIn(registry), []);
 
@@ -84,20 +108,33 @@ export const publishFix = async ({ repository, registry, project }) => {
   const name = `${scope}/validation`;
   const before = await releasesIn(registry);
   const next = ['validation', ...programs].map(
-    (folder) => `${scope}/${folder}@${manifestIn(repository, folder).version.replace(/\d+$/, (patch) => String(Number(patch) + 1))}`,
+    (folder) =>
+      `${scope}/${folder}@${manifestIn(repository, folder).version.replace(/\d+$/, (patch) => String(Number(patch) + 1))}`,
   );
-  appendFileSync(join(repository, 'packages/validation/src/index.ts'), "export const rehearsal = 'fixed';\n");
-  writeFiles(repository, { '.changeset/fix.md': `---\n'${name}': patch\n---\n\nA rehearsed fix.\n` });
+  appendFileSync(
+    join(repository, 'packages/validation/src/index.ts'),
+    "export const rehearsal = 'fixed';\n",
+  );
+  writeFiles(repository, {
+    '.changeset/fix.md': `---\n'${name}': patch\n---\n\nA rehearsed fix.\n`,
+  });
   await commitAll(repository, 'Fix validation');
   await runIn(repository, ['npm', 'run', 'release:version']);
   await commitAll(repository, 'Release the fix');
   await publishAsWorkflow(repository, registry, 12);
   assert.deepEqual(await releasesIn(registry), sorted([...before, ...next]));
   const { version: fixed } = manifestIn(repository, 'cli');
-  assert.ok(readFileSync(join(repository, chartFolder, 'Chart.yaml'), 'utf8').includes(`\nversion: ${fixed}\nappVersion: '${fixed}'\n`));
+  assert.ok(
+    readFileSync(join(repository, chartFolder, 'Chart.yaml'), 'utf8').includes(
+      `\nversion: ${fixed}\nappVersion: '${fixed}'\n`,
+    ),
+  );
 
   const user = project('after-fix');
   await runIn(user, ['npm', 'install', '--prefer-online', `${scope}/worker-pool`]);
   assert.equal(await runIn(user, ['node', '--print', `require('${name}').rehearsal`]), 'fixed\n');
-  assert.match(readFileSync(join(user, 'node_modules', name, 'CHANGELOG.md'), 'utf8'), /A rehearsed fix/);
+  assert.match(
+    readFileSync(join(user, 'node_modules', name, 'CHANGELOG.md'), 'utf8'),
+    /A rehearsed fix/,
+  );
 };

@@ -7,5 +7,6 @@ import { requireVersions } from './versions.mjs';
 await asCommand(() => {
   requireVersions();
   const { registry } = readSettings(process.env);
-  if (process.env.GITHUB_OUTPUT) appendFileSync(process.env.GITHUB_OUTPUT, `registry=${registry}\n`);
+  if (process.env.GITHUB_OUTPUT)
+    appendFileSync(process.env.GITHUB_OUTPUT, `registry=${registry}\n`);
 });

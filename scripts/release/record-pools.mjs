@@ -16,28 +16,43 @@ const week = 7 * 24 * 60 * 60_000;
 /** The journal's deadlines count from the boot. */
 const uptime = () => Number(process.hrtime.bigint() / 1_000_000n);
 
-const says = (world, reason) => world.pool().status?.conditions.some((each) => each.reason === reason) === true;
+const says = (world, reason) =>
+  world.pool().status?.conditions.some((each) => each.reason === reason) === true;
 
 const isFirstUpdated = (world) => world.pool().status?.updatedNodes === 1;
 
 const hasInRecord = (world, field) => world.pool().status?.record?.includes(`"${field}"`) === true;
 
-const isCordoned = (world, name) => world.nodes().some(({ metadata, spec }) => metadata.name === name && spec?.unschedulable === true);
+const isCordoned = (world, name) =>
+  world
+    .nodes()
+    .some(({ metadata, spec }) => metadata.name === name && spec?.unschedulable === true);
 
 /** The hosts run `prepare` at the same time, so now and then another one takes the turn of `node-1`. */
 const requireOrder = (world) => {
   const [first, ...others] = hostNames.map((name) => world.host(name).history.includes('apply'));
-  if (!first && others.includes(true)) throw new Error('Another node was updated before node-1. Record this course again.');
+  if (!first && others.includes(true))
+    throw new Error('Another node was updated before node-1. Record this course again.');
 };
 
 const changePool = (world, change) => {
   const { metadata, spec, ...pool } = world.pool();
-  const changed = { ...pool, metadata: { ...metadata, generation: metadata.generation + 1 }, spec: { ...spec, ...change } };
+  const changed = {
+    ...pool,
+    metadata: { ...metadata, generation: metadata.generation + 1 },
+    spec: { ...spec, ...change },
+  };
   world.cluster.store.put(world.resources.inPlacePools, changed);
 };
 
 const runPlugin = (world, ...args) =>
-  runIn(packages, [process.execPath, join(packages, 'cli/dist/bin.js'), ...args, '--kubeconfig', world.kubeconfig]);
+  runIn(packages, [
+    process.execPath,
+    join(packages, 'cli/dist/bin.js'),
+    ...args,
+    '--kubeconfig',
+    world.kubeconfig,
+  ]);
 
 const crashing = (pod) => {
   const container = {
@@ -47,7 +62,11 @@ const crashing = (pod) => {
     state: { waiting: { reason: 'CrashLoopBackOff' } },
     lastState: { terminated: { exitCode: 1 } },
   };
-  const status = { phase: 'Running', conditions: [{ type: 'Ready', status: 'False' }], containerStatuses: [container] };
+  const status = {
+    phase: 'Running',
+    conditions: [{ type: 'Ready', status: 'False' }],
+    containerStatuses: [container],
+  };
   return { ...pod, status };
 };
 
@@ -65,14 +84,18 @@ const crashOnCanary = async (world, until) => {
 const crashBesideHealthyPod = async (world, until) => {
   await until(() => isFirstUpdated(world));
   const pod = podOn('node-1');
-  world.cluster.store.put(world.resources.pods, { ...pod, metadata: { ...pod.metadata, name: 'web-bystander' } });
+  world.cluster.store.put(world.resources.pods, {
+    ...pod,
+    metadata: { ...pod.metadata, name: 'web-bystander' },
+  });
   await crashOnCanary(world, until);
 };
 
 /** The user cancels the drain of `node-1` while its pod is terminating. Evicted pods end only during `until`. */
 const cancelFirstDrain = async (world, until) => {
   await until(() => world.pods().some(({ metadata }) => metadata.deletionTimestamp !== undefined));
-  if (!isCordoned(world, 'node-1')) throw new Error('Another node was drained before node-1. Record this course again.');
+  if (!isCordoned(world, 'node-1'))
+    throw new Error('Another node was drained before node-1. Record this course again.');
   await runPlugin(world, 'hold', 'node-1', '--cancel-drain', '--reason', 'long job');
 };
 
@@ -86,7 +109,8 @@ const cachePodOn = (nodeName) => {
 /** The application that has stopped `v2` is deleted. A week later the pool gets `v3`, for which the verdict lapses. */
 const lapse = async (world, until) => {
   await crashOnCanary(world, until);
-  for (const { metadata } of world.pods()) world.cluster.store.remove(world.resources.pods, metadata);
+  for (const { metadata } of world.pods())
+    world.cluster.store.remove(world.resources.pods, metadata);
   await until(() => hasInRecord(world, 'goneSince'));
   await world.skip(week);
   changePool(world, { target: 'v3' });
@@ -106,12 +130,33 @@ const requestTwo = async (world, until) => {
 /** Each course ends half way. The pool is paused until all hosts have answered, so that `node-1` goes first. */
 const courses = {
   automatic: { spec: {}, isOver: (world) => world.host('node-2').history.includes('boot') },
-  soaking: { spec: { policy: { canary: 1, soak: '1h' } }, isOver: (world) => says(world, 'Soaking') },
-  failed: { spec: { policy: { vocabulary: 'shipped' } }, files: { broken: '' }, isOver: (world) => world.pool().status?.failedNodes === 1 },
+  soaking: {
+    spec: { policy: { canary: 1, soak: '1h' } },
+    isOver: (world) => says(world, 'Soaking'),
+  },
+  failed: {
+    spec: { policy: { vocabulary: 'shipped' } },
+    files: { broken: '' },
+    isOver: (world) => world.pool().status?.failedNodes === 1,
+  },
   manual: { spec: { orchestrationType: 'Manual' }, isOver: isFirstUpdated },
-  'load-balancers': { spec: { policy: { loadBalancerDelay: '20s' } }, isOver: isFirstUpdated, isForAgent: false },
-  verdict: { spec: { policy: { canary: 1, soak: '1m' } }, meanwhile: crashOnCanary, isOver: () => true, isForAgent: false },
-  lapsed: { spec: { policy: { canary: 1, soak: '1h' } }, meanwhile: lapse, isOver: (world) => says(world, 'Soaking'), isForAgent: false },
+  'load-balancers': {
+    spec: { policy: { loadBalancerDelay: '20s' } },
+    isOver: isFirstUpdated,
+    isForAgent: false,
+  },
+  verdict: {
+    spec: { policy: { canary: 1, soak: '1m' } },
+    meanwhile: crashOnCanary,
+    isOver: () => true,
+    isForAgent: false,
+  },
+  lapsed: {
+    spec: { policy: { canary: 1, soak: '1h' } },
+    meanwhile: lapse,
+    isOver: (world) => says(world, 'Soaking'),
+    isForAgent: false,
+  },
   requested: {
     spec: { target: 'v1' },
     files: { held: '' },
@@ -124,7 +169,12 @@ const courses = {
     isOver: (world) => isCordoned(world, 'node-2') || isCordoned(world, 'node-3'),
     isForAgent: false,
   },
-  'failed-pods': { spec: { policy: { canary: 1, soak: '1m' } }, meanwhile: crashBesideHealthyPod, isOver: () => true, isForAgent: false },
+  'failed-pods': {
+    spec: { policy: { canary: 1, soak: '1m' } },
+    meanwhile: crashBesideHealthyPod,
+    isOver: () => true,
+    isForAgent: false,
+  },
   'broken-before': {
     spec: { policy: { canary: 1, soak: '1h' } },
     pods: [crashing(cachePodOn('node-1')), crashing(cachePodOn('node-2')), cachePodOn('node-3')],
@@ -133,10 +183,18 @@ const courses = {
   },
 };
 
-const record = async (name, { spec, files = {}, pods = [], meanwhile, isOver, isForAgent = true }, folder) => {
+const record = async (
+  name,
+  { spec, files = {}, pods = [], meanwhile, isOver, isForAgent = true },
+  folder,
+) => {
   const world = await startPoolCluster(folder, packages, { ...spec, paused: true });
   const forController = createSeries((changes) => ({ now: world.now().toISOString(), changes }));
-  const forAgent = createSeries((changes) => ({ now: world.now().getTime(), uptime: uptime(), ...changes }));
+  const forAgent = createSeries((changes) => ({
+    now: world.now().getTime(),
+    uptime: uptime(),
+    ...changes,
+  }));
   const note = () => {
     const [pool, nodes] = [world.pool(), world.nodes()];
     forController.add(byKey([pool, ...nodes, ...world.pods()]));
@@ -153,10 +211,14 @@ const record = async (name, { spec, files = {}, pods = [], meanwhile, isOver, is
     for (const pod of pods) world.cluster.store.put(world.resources.pods, pod);
     world.cluster.onWrite(note);
     await world.run({ controller: packages, agents: packages });
-    await until(() => world.nodes().every(({ metadata }) => metadata.annotations?.[hostReport] !== undefined));
+    await until(() =>
+      world.nodes().every(({ metadata }) => metadata.annotations?.[hostReport] !== undefined),
+    );
     changePool(world, { paused: false });
     if (spec.orchestrationType === 'Manual') {
-      await until(() => world.nodes().every(({ metadata }) => metadata.labels[candidate] !== undefined));
+      await until(() =>
+        world.nodes().every(({ metadata }) => metadata.labels[candidate] !== undefined),
+      );
       const [node] = world.nodes();
       world.cluster.store.put(world.resources.nodes, {
         ...node,
@@ -174,9 +236,14 @@ const record = async (name, { spec, files = {}, pods = [], meanwhile, isOver, is
 
 const named = process.argv.slice(3);
 const unknown = named.find((name) => !Object.hasOwn(courses, name));
-if (unknown !== undefined) throw new Error(`There is no course ${unknown}. The courses are ${Object.keys(courses).join(', ')}.`);
+if (unknown !== undefined)
+  throw new Error(
+    `There is no course ${unknown}. The courses are ${Object.keys(courses).join(', ')}.`,
+  );
 
 for (const name of named.length > 0 ? named : Object.keys(courses)) {
   const folder = mkdtempSync(join(tmpdir(), 'gardener-inplace-pool-'));
-  await record(name, courses[name], folder).finally(() => rmSync(folder, { recursive: true, force: true, maxRetries: 3 }));
+  await record(name, courses[name], folder).finally(() =>
+    rmSync(folder, { recursive: true, force: true, maxRetries: 3 }),
+  );
 }

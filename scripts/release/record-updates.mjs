@@ -13,7 +13,9 @@ const { startTestCluster } = await load('test-cluster');
 const limitMilliseconds = 120_000;
 
 const hasNote = (store, word) =>
-  JSON.stringify(store.get(resources.leases, { namespace: 'kube-system', name: 'firmware-updates' }) ?? {}).includes(word);
+  JSON.stringify(
+    store.get(resources.leases, { namespace: 'kube-system', name: 'firmware-updates' }) ?? {},
+  ).includes(word);
 
 /** Ends when its signal aborts, as a flash that can be interrupted does. */
 const untilAborted = (signal) => once(signal, 'abort').then(() => Promise.reject(signal.reason));
@@ -40,12 +42,21 @@ const record = async ({ update, isOver }) => {
   const cluster = await startTestCluster();
   const { store } = cluster;
   for (const name of hostNames) {
-    const status = { conditions: [{ type: 'Ready', status: 'True' }], nodeInfo: { bootID: 'boot-1', systemUUID: `uuid-${name}` } };
+    const status = {
+      conditions: [{ type: 'Ready', status: 'True' }],
+      nodeInfo: { bootID: 'boot-1', systemUUID: `uuid-${name}` },
+    };
     store.put(resources.nodes, { metadata: { name, labels: { pool: 'metal' } }, status });
     store.put(resources.pods, podOn(name));
   }
   const series = createSeries((changes) => ({ now: new Date().toISOString(), changes }));
-  cluster.onWrite(() => series.add(byKey([resources.leases, resources.nodes, resources.pods].flatMap((kind) => store.list(kind)))));
+  cluster.onWrite(() =>
+    series.add(
+      byKey(
+        [resources.leases, resources.nodes, resources.pods].flatMap((kind) => store.list(kind)),
+      ),
+    ),
+  );
 
   const client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'firmware' });
   const world = { store, called: [], plan: undefined };
@@ -63,8 +74,10 @@ const record = async ({ update, isOver }) => {
   };
   const running = runNodeRollout(options, stopping.signal);
   for (const end = performance.now() + limitMilliseconds; !isOver(world); await sleep(10)) {
-    if (performance.now() > end) throw new Error(`The rollout is stuck: ${JSON.stringify(world.plan?.poolStatus)}`);
-    for (const { metadata } of store.list(resources.pods)) if (metadata.deletionTimestamp) store.remove(resources.pods, metadata);
+    if (performance.now() > end)
+      throw new Error(`The rollout is stuck: ${JSON.stringify(world.plan?.poolStatus)}`);
+    for (const { metadata } of store.list(resources.pods))
+      if (metadata.deletionTimestamp) store.remove(resources.pods, metadata);
   }
   stopping.abort();
   await running;
@@ -73,4 +86,5 @@ const record = async ({ update, isOver }) => {
   return series;
 };
 
-for (const [name, course] of Object.entries(courses)) storeSeries('controller', `update-${name}`, await record(course));
+for (const [name, course] of Object.entries(courses))
+  storeSeries('controller', `update-${name}`, await record(course));

@@ -5,10 +5,12 @@ import { pathToFileURL } from 'node:url';
 import { inRoot } from '../stages/root.mjs';
 import { writeFiles } from './sandbox.mjs';
 
-const keyOf = ({ kind, metadata }) => [kind, metadata.namespace, metadata.name].filter(Boolean).join(' ');
+const keyOf = ({ kind, metadata }) =>
+  [kind, metadata.namespace, metadata.name].filter(Boolean).join(' ');
 
 /** Objects by kind, namespace and name. */
-export const byKey = (objects) => Object.fromEntries(objects.map((object) => [keyOf(object), object]));
+export const byKey = (objects) =>
+  Object.fromEntries(objects.map((object) => [keyOf(object), object]));
 
 /**
  * Opens the checkout that the command line names.
@@ -16,9 +18,13 @@ export const byKey = (objects) => Object.fromEntries(objects.map((object) => [ke
  */
 export const openRelease = async (script) => {
   const [checkout] = process.argv.slice(2);
-  if (checkout === undefined) throw new Error(`usage: node scripts/release/${script} BUILT_CHECKOUT`);
+  if (checkout === undefined)
+    throw new Error(`usage: node scripts/release/${script} BUILT_CHECKOUT`);
   const packages = resolve(checkout, 'packages');
-  const release = execFileSync('git', ['rev-parse', '--short=7', 'HEAD'], { cwd: checkout, encoding: 'utf8' }).trim();
+  const release = execFileSync('git', ['rev-parse', '--short=7', 'HEAD'], {
+    cwd: checkout,
+    encoding: 'utf8',
+  }).trim();
   const load = (name) => import(pathToFileURL(join(packages, name, 'dist/index.js')).href);
   const { mergePatchOf } = await load('kube-runtime');
 
@@ -28,7 +34,10 @@ export const openRelease = async (script) => {
     let last = {};
     let lastSignature = '';
     const add = (state) => {
-      const signature = JSON.stringify(state).replaceAll(/\d{4}-\d\d-\d\dT[\d:.]+Z|"resourceVersion":"\d+"/g, '');
+      const signature = JSON.stringify(state).replaceAll(
+        /\d{4}-\d\d-\d\dT[\d:.]+Z|"resourceVersion":"\d+"/g,
+        '',
+      );
       if (signature === lastSignature) return;
       lines.push(`${JSON.stringify(lineOf(mergePatchOf(last, state)))}\n`);
       last = state;
@@ -38,7 +47,9 @@ export const openRelease = async (script) => {
   };
 
   const store = (program, name, { lines }) => {
-    writeFiles(inRoot('packages', program, 'test/stored', release), { [`${name}.golden.jsonl`]: lines.join('') });
+    writeFiles(inRoot('packages', program, 'test/stored', release), {
+      [`${name}.golden.jsonl`]: lines.join(''),
+    });
     console.log(`${name}: ${lines.length} states for ${program}`);
   };
 

@@ -3,7 +3,14 @@ import { build } from '../stages/build.mjs';
 import { stage } from '../stages/stage.mjs';
 import { publishToCompany } from './company-registry.mjs';
 import { publishImageAndChart } from './image-and-chart.mjs';
-import { installByName, installFromGit, installFromClone, installTarballs, npxFromGit, quickstartFromRegistry } from './installing.mjs';
+import {
+  installByName,
+  installFromGit,
+  installFromClone,
+  installTarballs,
+  npxFromGit,
+  quickstartFromRegistry,
+} from './installing.mjs';
 import { mixes } from './mixed-pools.mjs';
 import { installIntoPnpmProject, installIntoPnpmWorkspace } from './pnpm-projects.mjs';
 import { publish, publishFix, version } from './publishing.mjs';
@@ -43,18 +50,31 @@ const stepsFor = (all, previous) => [
     { title: `npm ${major}: a library and the plugin from a clone`, run: installFromClone(major) },
   ]),
   ...[9, 10, 12].flatMap((major) => [
-    { title: `pnpm ${major}: install.mjs in a project, and a frozen install`, run: installIntoPnpmProject(major) },
-    { title: `pnpm ${major}: install.mjs in a workspace, an update and a failure`, run: installIntoPnpmWorkspace(major) },
+    {
+      title: `pnpm ${major}: install.mjs in a project, and a frozen install`,
+      run: installIntoPnpmProject(major),
+    },
+    {
+      title: `pnpm ${major}: install.mjs in a workspace, an update and a failure`,
+      run: installIntoPnpmWorkspace(major),
+    },
   ]),
-  { title: "a company's registry: publish twice, and install with pnpm and npm", run: publishToCompany },
+  {
+    title: "a company's registry: publish twice, and install with pnpm and npm",
+    run: publishToCompany,
+  },
   { title: 'npm run pack, and its install line', run: installTarballs },
   { title: 'versions and changelogs', run: version, isEssential: true },
   { title: 'publish without a token', run: publish, isEssential: true },
   { title: 'the image, the SBOM and the chart', run: publishImageAndChart },
   { title: 'install by name with npm: ESM, CommonJS, types, programs', run: installByName('npm') },
   { title: 'the quickstart on the published packages', run: quickstartFromRegistry },
-  ...previous.map((revision) => stepWith(revision, 'it finishes a rollout of Machines', rollBackTo(revision))),
-  ...mixes.map((mix) => stepWith(previous.at(-1), `an InPlacePool with ${mix.title}`, mixWith(previous.at(-1), mix))),
+  ...previous.map((revision) =>
+    stepWith(revision, 'it finishes a rollout of Machines', rollBackTo(revision)),
+  ),
+  ...mixes.map((mix) =>
+    stepWith(previous.at(-1), `an InPlacePool with ${mix.title}`, mixWith(previous.at(-1), mix)),
+  ),
   ...(all ? extraSteps : []),
   { title: 'a second release publishes only what changed', run: publishFix },
 ];
@@ -68,7 +88,10 @@ const reportFailure = (error) => {
 const readOptions = (args) => {
   const flag = { type: 'boolean', default: false };
   try {
-    return parseArgs({ args, options: { all: flag, keep: flag, help: flag, only: { type: 'string', default: '' } } }).values;
+    return parseArgs({
+      args,
+      options: { all: flag, keep: flag, help: flag, only: { type: 'string', default: '' } },
+    }).values;
   } catch (error) {
     console.log(error.message);
     return undefined;
@@ -87,9 +110,11 @@ export const rehearse = async (args) => {
   }
   const { all, keep, only } = options;
   const previous = await previousReleases();
-  if (all && previous.includes(undefined)) return reportFailure(new Error(`Cannot rehearse everything: ${noHistory}.`));
+  if (all && previous.includes(undefined))
+    return reportFailure(new Error(`Cannot rehearse everything: ${noHistory}.`));
   const known = stepsFor(all, previous);
-  if (!known.some(({ title }) => title.includes(only))) return reportFailure(new Error(`No step has "${only}" in its title.`));
+  if (!known.some(({ title }) => title.includes(only)))
+    return reportFailure(new Error(`No step has "${only}" in its title.`));
   const steps = known.filter(({ title, isEssential }) => isEssential || title.includes(only));
   if ((await build({ projects: ['tests/suites'] })) !== 0) return 1;
 
@@ -109,6 +134,8 @@ export const rehearse = async (args) => {
     if (code !== 0 && isEssential) break;
   }
   await sandbox.stop();
-  console.log(`${counts.passed} passed, ${counts.failed} failed, ${steps.length - counts.passed - counts.failed} skipped`);
+  console.log(
+    `${counts.passed} passed, ${counts.failed} failed, ${steps.length - counts.passed - counts.failed} skipped`,
+  );
   return counts.failed === 0 ? 0 : 1;
 };

@@ -2,7 +2,15 @@
 // controller, node agent and kubectl plugin that starts is the previous release, and finds what this release has stored.
 /** @import { Sandbox } from './sandbox.mjs' */
 import assert from 'node:assert/strict';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  renameSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { execute } from '../packages/execute.mjs';
@@ -46,7 +54,11 @@ export const previousReleases = async () => {
   const git = (...args) => execute('git', args, { cwd: root });
   const tag = await git('describe', '--tags', '--abbrev=0', '--match', `${scope}/*`, 'HEAD^');
   if (tag.ok) return [tag.stdout.trim()];
-  const found = await Promise.all(beforeFirstRelease.map((commit) => git('rev-parse', '--verify', '--short', `${commit}^{commit}`)));
+  const found = await Promise.all(
+    beforeFirstRelease.map((commit) =>
+      git('rev-parse', '--verify', '--short', `${commit}^{commit}`),
+    ),
+  );
   return found.map(({ stdout }) => stdout.trim() || undefined);
 };
 
@@ -94,28 +106,44 @@ export const rollBackTo = (revision) => async (sandbox) => {
   // Below the npm project, whose third-party packages it shares.
   const project = sandbox.project(`npm/${folderOf(revision)}`, { 'starts.log': '' });
   const log = join(project, 'starts.log');
-  cpSync(join(project, '../node_modules', scope), join(project, 'node_modules', scope), { recursive: true });
+  cpSync(join(project, '../node_modules', scope), join(project, 'node_modules', scope), {
+    recursive: true,
+  });
   const replace = (name, file, text) => {
     const dist = join(project, 'node_modules', scope, name, 'dist');
     renameSync(join(dist, file), join(dist, 'current.js'));
     writeFileSync(join(dist, file), text);
   };
-  for (const name of programs) replace(name, 'bin.js', launcher(name, join(previous, 'packages', name, 'dist/bin.js'), log));
+  for (const name of programs)
+    replace(name, 'bin.js', launcher(name, join(previous, 'packages', name, 'dist/bin.js'), log));
   replace('simulation', 'index.js', simulation(revision));
   try {
-    assertRolledOut(await runIn(project, ['node', await copyQuickstart(join(project, 'quickstart'))]));
+    assertRolledOut(
+      await runIn(project, ['node', await copyQuickstart(join(project, 'quickstart'))]),
+    );
   } catch (error) {
     const isNew = (entry, name) => !entry.startsWith(`${versionIn(previous, name)}\n`);
     const warned = programs.find((name) => {
       const entry = changelogEntry(sandbox.repository, name);
       return entry.includes(warning) && isNew(entry, name);
     });
-    if (!warned) throw new Error(`${error.message}\nFix this, or add "${warning}, ..." to the changeset of the program.`, { cause: error });
-    console.log(`${revision} cannot finish the rollout; the changelog of ${warned} says what to do first.`);
+    if (!warned)
+      throw new Error(
+        `${error.message}\nFix this, or add "${warning}, ..." to the changeset of the program.`,
+        { cause: error },
+      );
+    console.log(
+      `${revision} cannot finish the rollout; the changelog of ${warned} says what to do first.`,
+    );
     return;
   }
   const starts = readFileSync(log, 'utf8').split('\n');
-  for (const start of ['current controller', 'current node-agent', 'previous controller', 'previous node-agent'])
+  for (const start of [
+    'current controller',
+    'current node-agent',
+    'previous controller',
+    'previous node-agent',
+  ])
     assert.ok(starts.includes(start), `the ${start} never ran`);
 };
 
@@ -130,4 +158,5 @@ export const mixWith = (revision, mix) => async (sandbox) => {
   await rollOutMixed(mix, { previous, current }, mkdtempSync(join(sandbox.folder, 'pool-')));
 };
 
-const versionIn = (checkout, name) => JSON.parse(readFileSync(join(checkout, 'packages', name, 'package.json'), 'utf8')).version;
+const versionIn = (checkout, name) =>
+  JSON.parse(readFileSync(join(checkout, 'packages', name, 'package.json'), 'utf8')).version;

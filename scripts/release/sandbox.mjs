@@ -2,7 +2,15 @@
 import assert from 'node:assert/strict';
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  realpathSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { execute } from '../packages/execute.mjs';
@@ -19,15 +27,22 @@ const toolsFolder = folderOf(tools);
 
 /** The oldest npm that has trusted publishing and the newest, each with a Node that it supports. */
 const node = `node-${process.platform}-${process.arch}`;
-const npms = { 11: ['npm@11.5.1', `${node}@${support.node[0]}`], 12: ['npm@12.2.3', `${node}@${support.node.at(-1)}`] };
+const npms = {
+  11: ['npm@11.5.1', `${node}@${support.node[0]}`],
+  12: ['npm@12.2.3', `${node}@${support.node.at(-1)}`],
+};
 
 /**
  * What `npm run` adds would let a user's project find this checkout, and git's variables would point git at it. GitHub's describe the
  * workflow around the rehearsal, not the one that it plays.
  */
 const isInherited = (name) =>
-  !/^(GIT(HUB)?_|INIT_CWD$|NODE_PATH$|npm_(package|lifecycle|execpath|node_execpath|config_(local_prefix|user_agent|loglevel)))/.test(name);
-const path = (process.env.PATH ?? '').split(delimiter).filter((folder) => !folder.endsWith(join('node_modules', '.bin')));
+  !/^(GIT(HUB)?_|INIT_CWD$|NODE_PATH$|npm_(package|lifecycle|execpath|node_execpath|config_(local_prefix|user_agent|loglevel)))/.test(
+    name,
+  );
+const path = (process.env.PATH ?? '')
+  .split(delimiter)
+  .filter((folder) => !folder.endsWith(join('node_modules', '.bin')));
 const environment = {
   ...Object.fromEntries(Object.entries(process.env).filter(([name]) => isInherited(name))),
   PATH: path.join(delimiter),
@@ -36,7 +51,9 @@ const environment = {
 };
 
 /** The environment in which a script finds pnpm and yarn. */
-export const withTools = { PATH: [join(toolsFolder, 'node_modules/.bin'), ...path].join(delimiter) };
+export const withTools = {
+  PATH: [join(toolsFolder, 'node_modules/.bin'), ...path].join(delimiter),
+};
 
 /**
  * Runs a program to its end, and throws its last output if it fails. Only pnpm and yarn find our tools on their PATH.
@@ -47,8 +64,15 @@ export const withTools = { PATH: [join(toolsFolder, 'node_modules/.bin'), ...pat
  */
 export const runIn = async (cwd, [program, ...args], env = {}) => {
   const toolPath = ['pnpm', 'yarn'].includes(program) && withTools;
-  const { ok, stdout, stderr } = await execute(program, args, { cwd, env: { ...environment, ...toolPath, ...env }, timeout: 3_600_000 });
-  if (!ok) throw new Error(`\`${[program, ...args].join(' ')}\` failed:\n${stdout.slice(-3000)}${stderr.slice(-3000)}`);
+  const { ok, stdout, stderr } = await execute(program, args, {
+    cwd,
+    env: { ...environment, ...toolPath, ...env },
+    timeout: 3_600_000,
+  });
+  if (!ok)
+    throw new Error(
+      `\`${[program, ...args].join(' ')}\` failed:\n${stdout.slice(-3000)}${stderr.slice(-3000)}`,
+    );
   return stdout;
 };
 
@@ -59,20 +83,35 @@ export const runIn = async (cwd, [program, ...args], env = {}) => {
 export const writeFiles = (folder, files) => {
   for (const [name, content] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
-    writeFileSync(join(folder, name), typeof content === 'string' ? content : `${JSON.stringify(content, null, 2)}\n`);
+    writeFileSync(
+      join(folder, name),
+      typeof content === 'string' ? content : `${JSON.stringify(content, null, 2)}\n`,
+    );
   }
   return folder;
 };
 
 export const commitAll = async (repository, message) => {
   await runIn(repository, ['git', 'add', '--all']);
-  await runIn(repository, ['git', 'commit', '--quiet', '--no-verify', '--allow-empty', '--message', message]);
+  await runIn(repository, [
+    'git',
+    'commit',
+    '--quiet',
+    '--no-verify',
+    '--allow-empty',
+    '--message',
+    message,
+  ]);
 };
 
 const installTools = async (packages) => {
   const folder = folderOf(packages);
   if (existsSync(join(folder, 'installed'))) return;
-  await runIn(writeFiles(folder, { 'package.json': { private: true } }), ['npm', 'install', ...packages]);
+  await runIn(writeFiles(folder, { 'package.json': { private: true } }), [
+    'npm',
+    'install',
+    ...packages,
+  ]);
   writeFiles(folder, { installed: '' });
 };
 
@@ -89,11 +128,20 @@ export const withNpm = async (major) => {
 
 /** The working tree, uncommitted changes included, as a new repository without a remote. */
 const copyRepository = async (target) => {
-  const files = (await runIn(root, ['git', 'ls-files', '-z', '--cached', '--others', '--exclude-standard'])).split('\0');
-  for (const file of files.filter((each) => each !== '' && existsSync(inRoot(each)))) cpSync(inRoot(file), join(target, file));
+  const files = (
+    await runIn(root, ['git', 'ls-files', '-z', '--cached', '--others', '--exclude-standard'])
+  ).split('\0');
+  for (const file of files.filter((each) => each !== '' && existsSync(inRoot(each))))
+    cpSync(inRoot(file), join(target, file));
   await runIn(target, ['git', 'init', '--quiet', '--initial-branch=main']);
-  const settings = { 'user.name': 'rehearsal', 'user.email': 'rehearsal@example.com', 'commit.gpgSign': 'false', 'tag.gpgSign': 'false' };
-  for (const setting of Object.entries(settings)) await runIn(target, ['git', 'config', ...setting]);
+  const settings = {
+    'user.name': 'rehearsal',
+    'user.email': 'rehearsal@example.com',
+    'commit.gpgSign': 'false',
+    'tag.gpgSign': 'false',
+  };
+  for (const setting of Object.entries(settings))
+    await runIn(target, ['git', 'config', ...setting]);
   await commitAll(target, 'Copy the working tree');
 };
 
@@ -131,7 +179,8 @@ export const startRegistry = async (storage) => {
  */
 export const createSandbox = async ({ keep }) => {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'gardener-inplace-release-')));
-  if (!keep) process.once('exit', () => rmSync(folder, { recursive: true, force: true, maxRetries: 3 }));
+  if (!keep)
+    process.once('exit', () => rmSync(folder, { recursive: true, force: true, maxRetries: 3 }));
   const repository = join(folder, 'gardener-inplace');
   await Promise.all([installTools(tools), copyRepository(repository)]);
 
@@ -143,7 +192,11 @@ export const createSandbox = async ({ keep }) => {
     registry,
     npmrc,
     project: (name, files) =>
-      writeFiles(join(folder, name), { 'package.json': { private: true, type: 'module' }, '.npmrc': npmrc, ...files }),
+      writeFiles(join(folder, name), {
+        'package.json': { private: true, type: 'module' },
+        '.npmrc': npmrc,
+        ...files,
+      }),
     stop,
   };
 };

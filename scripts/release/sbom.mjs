@@ -34,10 +34,17 @@ export const sbomOf = async ({ version, source }) => {
   const { metadata, components, dependencies, ...head } = JSON.parse(stdout);
 
   // pnpm lists only the packages of ours that another one needs, and names the private root as the whole.
-  const ours = withDependencies(published().filter(({ folder }) => programs.includes(folder))).map(({ name, manifest }) => ({
-    ...component('library', name, manifest.version, `pkg:npm/${name.replace('@', '%40')}@${manifest.version}`),
-    licenses: [{ license: { id: manifest.license } }],
-  }));
+  const ours = withDependencies(published().filter(({ folder }) => programs.includes(folder))).map(
+    ({ name, manifest }) => ({
+      ...component(
+        'library',
+        name,
+        manifest.version,
+        `pkg:npm/${name.replace('@', '%40')}@${manifest.version}`,
+      ),
+      licenses: [{ license: { id: manifest.license } }],
+    }),
+  );
   const parts = [...ours, ...runtimes()];
   const whole = {
     ...component('application', product, version, `pkg:generic/${product}@${version}`),
@@ -47,9 +54,17 @@ export const sbomOf = async ({ version, source }) => {
   return {
     ...head,
     metadata: { ...metadata, component: whole },
-    components: [...parts, ...components.filter(({ purl }) => !ours.some((each) => each.purl === purl))],
+    components: [
+      ...parts,
+      ...components.filter(({ purl }) => !ours.some((each) => each.purl === purl)),
+    ],
     dependencies: [
-      { ref: whole.purl, dependsOn: [...new Set([...parts.map(({ purl }) => purl), ...(workspace?.dependsOn ?? [])])] },
+      {
+        ref: whole.purl,
+        dependsOn: [
+          ...new Set([...parts.map(({ purl }) => purl), ...(workspace?.dependsOn ?? [])]),
+        ],
+      },
       ...dependencies.filter((each) => each !== workspace),
     ],
   };

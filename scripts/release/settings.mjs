@@ -23,9 +23,13 @@ export const readSettings = ({ GITHUB_REPOSITORY: repository = '', RELEASE_REGIS
     throw new Error('Set GITHUB_REPOSITORY to OWNER/NAME: all that is published links to it.');
   const namespace = given || `ghcr.io/${repository.split('/')[0]?.toLowerCase()}`;
   // Without a dot or a port in the first part, clients would take it for a user of Docker Hub.
-  const registry = /^([a-z0-9-]+(?:\.[a-z0-9.-]+(?::\d+)?|:\d+))(?:\/[a-z0-9][a-z0-9._-]*)*$/.exec(namespace)?.[1];
+  const registry = /^([a-z0-9-]+(?:\.[a-z0-9.-]+(?::\d+)?|:\d+))(?:\/[a-z0-9][a-z0-9._-]*)*$/.exec(
+    namespace,
+  )?.[1];
   if (registry === undefined)
-    throw new Error(`Set RELEASE_REGISTRY to HOST/PATH in lower case, such as registry.example/team, not to "${namespace}".`);
+    throw new Error(
+      `Set RELEASE_REGISTRY to HOST/PATH in lower case, such as registry.example/team, not to "${namespace}".`,
+    );
   return {
     repository,
     source: `https://github.com/${repository}`,

@@ -7,13 +7,16 @@ import { published } from '../packages/pack.mjs';
 import { pure } from '../packages/type-check-consumers.mjs';
 import { runIn, scope, support } from './sandbox.mjs';
 
-const entriesOf = (packages) => packages.flatMap(({ entries }) => entries).filter((entry) => !entry.endsWith('.json'));
+const entriesOf = (packages) =>
+  packages.flatMap(({ entries }) => entries).filter((entry) => !entry.endsWith('.json'));
 const reexports = (packages) =>
   entriesOf(packages)
     .map((entry, index) => `export * as entry${index} from '${entry}';\n`)
     .join('');
-const install = (project, packages, ...others) => runIn(project, ['npm', 'install', ...packages.map(({ name }) => name), ...others]);
-const runTool = (project, tool, ...args) => runIn(project, [join(project, 'node_modules/.bin', tool), ...args]);
+const install = (project, packages, ...others) =>
+  runIn(project, ['npm', 'install', ...packages.map(({ name }) => name), ...others]);
+const runTool = (project, tool, ...args) =>
+  runIn(project, [join(project, 'node_modules/.bin', tool), ...args]);
 
 /** @param {Sandbox} sandbox */
 export const vite = async (sandbox) => {
@@ -59,7 +62,10 @@ it('talks to a test cluster', async () => expect(await roundTrip()).toBe('node-1
 
 /** @param {Sandbox} sandbox */
 export const jest = async (sandbox) => {
-  const project = sandbox.project('with-jest', { 'package.json': { private: true }, 'user.test.js': suite('require') });
+  const project = sandbox.project('with-jest', {
+    'package.json': { private: true },
+    'user.test.js': suite('require'),
+  });
   await install(project, published(), 'jest@30');
   await runTool(project, 'jest', '--testTimeout=600000');
 };
@@ -79,8 +85,24 @@ export const oldestTypeScript = async (sandbox) => {
     export const wrong: number = comparisonResult('1.0', '<', '2.0');`;
   const project = sandbox.project('with-typescript', { 'esm.mts': source, 'cjs.cts': source });
   // Newer types of Node need a newer compiler themselves.
-  await install(project, published(), `typescript@${support.oldestTypeScript}`, '@types/node@20.11.30');
-  const tsc = (...args) => runTool(project, 'tsc', '--strict', '--noEmit', '--target', 'es2022', '--types', 'node', ...args);
+  await install(
+    project,
+    published(),
+    `typescript@${support.oldestTypeScript}`,
+    '@types/node@20.11.30',
+  );
+  const tsc = (...args) =>
+    runTool(
+      project,
+      'tsc',
+      '--strict',
+      '--noEmit',
+      '--target',
+      'es2022',
+      '--types',
+      'node',
+      ...args,
+    );
   await tsc('--module', 'node16', 'esm.mts', 'cjs.cts');
   await tsc('--module', 'esnext', '--moduleResolution', 'bundler', 'esm.mts');
 };

@@ -9,7 +9,9 @@ import { changesets, chartFolder, programVersion, readChart, versionedChart } fr
 
 const releasedBy = (file) => {
   const [, header = ''] = readFileSync(inRoot('.changeset', file), 'utf8').split(/^---\s*$/m);
-  return [...header.matchAll(/@gardener-inplace\/([\w-]+)['"]?\s*:\s*['"]?(?:major|minor|patch)/g)].map(([, folder]) => folder);
+  return [
+    ...header.matchAll(/@gardener-inplace\/([\w-]+)['"]?\s*:\s*['"]?(?:major|minor|patch)/g),
+  ].map(([, folder]) => folder);
 };
 
 /** Changesets releases a package for its dependencies, but not for the packages that its bundle contains. */
@@ -19,14 +21,19 @@ const addChangesetsForInlined = () => {
     const changed = inlinedIn(folder).filter((each) => released.has(each));
     if (changed.length === 0) continue;
     const summary = `Contains the new release of ${new Intl.ListFormat('en-GB').format(changed.map((each) => `\`${each}\``))}.`;
-    writeFileSync(inRoot('.changeset', `${folder}-inlined.md`), `---\n'${name}': patch\n---\n\n${summary}\n`);
+    writeFileSync(
+      inRoot('.changeset', `${folder}-inlined.md`),
+      `---\n'${name}': patch\n---\n\n${summary}\n`,
+    );
   }
 };
 
 await asCommand(async () => {
   // Without a `--`, npm takes --dry-run for its own, and runs the script anyway.
   if (process.argv.length > 2 || process.env.npm_config_dry_run === 'true')
-    throw new Error('release:version takes no arguments, and has no dry run. See docs/maintainers/releasing.md.');
+    throw new Error(
+      'release:version takes no arguments, and has no dry run. See docs/maintainers/releasing.md.',
+    );
   if ((await install()) !== 0) throw new Error('The dependencies could not be installed.');
   addChangesetsForInlined();
   await mustRun(inRoot('node_modules/.bin/changeset'), ['version']);

@@ -7,7 +7,8 @@ export const programs = ['cli', 'controller', 'admission', 'node-agent'];
 
 export const chartFolder = 'charts/gardener-inplace';
 
-export const changesets = () => readdirSync(inRoot('.changeset')).filter((file) => file.endsWith('.md') && file !== 'README.md');
+export const changesets = () =>
+  readdirSync(inRoot('.changeset')).filter((file) => file.endsWith('.md') && file !== 'README.md');
 
 /** @type {(folder: string) => string} */
 const versionOf = (folder) => readJson(inRoot('packages', folder, 'package.json')).version;
@@ -15,7 +16,8 @@ const versionOf = (folder) => readJson(inRoot('packages', folder, 'package.json'
 /** @throws Error if the programs disagree */
 export const programVersion = () => {
   const versions = [...new Set(programs.map(versionOf))];
-  if (versions.length > 1) throw new Error(`${programs.join(', ')} must have one version, not ${versions.join(' and ')}.`);
+  if (versions.length > 1)
+    throw new Error(`${programs.join(', ')} must have one version, not ${versions.join(' and ')}.`);
   return versionOf('cli');
 };
 
@@ -28,8 +30,12 @@ export const readChart = () => readFileSync(inRoot(chartFolder, 'Chart.yaml'), '
  */
 export const versionedChart = (chart, version) => {
   if (chart.match(/^version: /gm)?.length !== 1 || chart.match(/^appVersion: /gm)?.length !== 1)
-    throw new Error(`${chartFolder}/Chart.yaml must have one line for "version" and one for "appVersion".`);
-  return chart.replace(/^version: .*/m, `version: ${version}`).replace(/^appVersion: .*/m, `appVersion: '${version}'`);
+    throw new Error(
+      `${chartFolder}/Chart.yaml must have one line for "version" and one for "appVersion".`,
+    );
+  return chart
+    .replace(/^version: .*/m, `version: ${version}`)
+    .replace(/^appVersion: .*/m, `appVersion: '${version}'`);
 };
 
 /**
@@ -41,11 +47,18 @@ export const requireVersions = () => {
   const help = 'Run `npm run release:version` and commit the result first.';
   if (changesets().length > 0) throw new Error(`There are unreleased changesets. ${help}`);
   const unversioned = packageNames().find((folder) => versionOf(folder) === '0.0.0');
-  if (unversioned !== undefined) throw new Error(`packages/${unversioned} still has version 0.0.0, so it needs a changeset. ${help}`);
+  if (unversioned !== undefined)
+    throw new Error(
+      `packages/${unversioned} still has version 0.0.0, so it needs a changeset. ${help}`,
+    );
   if (versionedChart(readChart(), programVersion()) !== readChart())
     throw new Error(`The chart does not have the version of the programs. ${help}`);
-  const changes = execFileSync('git', ['status', '--short', '--untracked-files=normal'], { cwd: root, encoding: 'utf8' });
-  if (changes !== '') throw new Error(`There are uncommitted changes. Commit or remove them first:\n${changes}`);
+  const changes = execFileSync('git', ['status', '--short', '--untracked-files=normal'], {
+    cwd: root,
+    encoding: 'utf8',
+  });
+  if (changes !== '')
+    throw new Error(`There are uncommitted changes. Commit or remove them first:\n${changes}`);
 };
 
 /** @type {(file: string, pattern: RegExp) => string} */
@@ -59,4 +72,5 @@ const nodeIn = (file, pattern) => {
 export const baseTag = () => nodeIn('Dockerfile', /^FROM .+\/node:(\S+) AS base$/m);
 
 /** The version of Node inside the agent's executable. */
-export const agentNode = () => nodeIn('tools/agent-binary/src/node-release.ts', /nodeVersion = '([\d.]+)'/);
+export const agentNode = () =>
+  nodeIn('tools/agent-binary/src/node-release.ts', /nodeVersion = '([\d.]+)'/);

@@ -9,14 +9,22 @@ import { node, reporterTo, stage, toStderr } from './stage.mjs';
  * @param {import('node:child_process').StdioOptions} [stdio]
  */
 export const compile = (projects, stdio) =>
-  node([inRoot('node_modules/typescript/bin/tsc'), '-b', ...projects.map((project) => inRoot(project))], { stdio });
+  node(
+    [
+      inRoot('node_modules/typescript/bin/tsc'),
+      '-b',
+      ...projects.map((project) => inRoot(project)),
+    ],
+    { stdio },
+  );
 
 /**
  * Writes the declarations of compiled packages into their dist.
  * @param {string[]} names
  * @param {import('node:child_process').StdioOptions} [stdio]
  */
-export const emitTypes = (names, stdio) => node([inRoot('scripts/emit-types.mjs'), ...names], { stdio });
+export const emitTypes = (names, stdio) =>
+  node([inRoot('scripts/emit-types.mjs'), ...names], { stdio });
 
 /**
  * Installs, compiles and bundles what changed.

@@ -12,7 +12,9 @@ const isInlining = (name) => inlinedIn(name).length > 0;
 
 const inputsHash = (name) =>
   contentHash([
-    ...[name, ...inlinedIn(name)].flatMap((each) => ['src', 'package.json'].map((path) => inRoot('packages', each, path))),
+    ...[name, ...inlinedIn(name)].flatMap((each) =>
+      ['src', 'package.json'].map((path) => inRoot('packages', each, path)),
+    ),
     ...(isInlining(name)
       ? [inliningBundler, inRoot('tools/agent-binary/src/licenses.mjs')]
       : [
@@ -26,11 +28,15 @@ const inputsHash = (name) =>
 
 const outputs = (name) => {
   const { main, module, bin = {} } = readJson(inRoot('packages', name, 'package.json'));
-  return [main, module, ...Object.values(bin)].filter(Boolean).map((path) => inRoot('packages', name, path));
+  return [main, module, ...Object.values(bin)]
+    .filter(Boolean)
+    .map((path) => inRoot('packages', name, path));
 };
 
 const isFresh = (name, hash) =>
-  existsSync(stamp(name)) && readFileSync(stamp(name), 'utf8') === hash && outputs(name).every((path) => existsSync(path));
+  existsSync(stamp(name)) &&
+  readFileSync(stamp(name), 'utf8') === hash &&
+  outputs(name).every((path) => existsSync(path));
 
 /** Whether the package's bundle was made from its present sources. */
 export const isBundled = (name) => isFresh(name, inputsHash(name));
@@ -41,13 +47,17 @@ export const isBundled = (name) => isFresh(name, inputsHash(name));
  * @returns {Promise<number>} the exit code of the first that failed
  */
 export const bundle = async (stdio, names = packageNames(), onStart = (_name) => {}) => {
-  const stale = names.map((name) => ({ name, hash: inputsHash(name) })).filter(({ name, hash }) => !isFresh(name, hash));
+  const stale = names
+    .map((name) => ({ name, hash: inputsHash(name) }))
+    .filter(({ name, hash }) => !isFresh(name, hash));
   let failed = 0;
   const worker = async () => {
     for (let next = stale.shift(); next; next = stale.shift()) {
       const { name, hash } = next;
       onStart(name);
-      const bundler = isInlining(name) ? inliningBundler : inRoot('node_modules/tsup/dist/cli-default.js');
+      const bundler = isInlining(name)
+        ? inliningBundler
+        : inRoot('node_modules/tsup/dist/cli-default.js');
       const code = await node([bundler], { cwd: inRoot('packages', name), stdio });
       if (code !== 0) {
         console.error(`bundling packages/${name} failed`);

@@ -21,21 +21,55 @@ const program =
 
 /** @type {Readonly<Record<string, Check>>} */
 export const checks = {
-  format: { about: 'formatting, which `npm run format` corrects', run: program('node_modules/oxfmt/bin/oxfmt', '--check'), isQuick: true },
+  format: {
+    about: 'formatting, which `npm run format` corrects',
+    run: program('node_modules/oxfmt/bin/oxfmt', '--check'),
+    isQuick: true,
+  },
   // `site-lint` lints that folder, after it has installed the types that it needs.
-  lint: { about: 'oxlint, with types', run: program('node_modules/oxlint/bin/oxlint', '--ignore-pattern', '/site/**'), isQuick: true },
-  form: { about: 'widths, links and lengths of the pages', run: program('tools/docs/dist/main.js', '--form'), isQuick: true },
+  lint: {
+    about: 'oxlint, with types',
+    run: program('node_modules/oxlint/bin/oxlint', '--ignore-pattern', '/site/**'),
+    isQuick: true,
+  },
+  form: {
+    about: 'widths, links and lengths of the pages',
+    run: program('tools/docs/dist/main.js', '--form'),
+    isQuick: true,
+  },
   // It takes longest, so it starts first.
-  packages: { about: 'the tarballs, as a user installs and loads them', run: program('scripts/check-packages.mjs') },
-  leaks: { about: "a machine's paths, skipped tests, unfinished work", run: program('scripts/check-leaks.mjs') },
+  packages: {
+    about: 'the tarballs, as a user installs and loads them',
+    run: program('scripts/check-packages.mjs'),
+  },
+  leaks: {
+    about: "a machine's paths, skipped tests, unfinished work",
+    run: program('scripts/check-leaks.mjs'),
+  },
   bundles: {
     about: 'bundles for a browser stay under their ceilings',
-    run: (args, stdio) => node([...jestFlags, inRoot('tests/suites/dist/main.js'), 'browser', '-t', '^bundle: ', ...args], { stdio }),
+    run: (args, stdio) =>
+      node(
+        [...jestFlags, inRoot('tests/suites/dist/main.js'), 'browser', '-t', '^bundle: ', ...args],
+        { stdio },
+      ),
   },
-  knip: { about: 'unused files, exports and dependencies', run: program('node_modules/knip/bin/knip.js', '--no-progress') },
-  generated: { about: 'generated files are up to date', run: (_args, stdio) => checkGenerated(stdio) },
-  api: { about: 'no export, command, flag or configuration key is lost', run: program('tools/public-api/dist/main.js') },
-  floors: { about: 'imports between packages and folders, and cycles', run: program('tools/floors/dist/main.js') },
+  knip: {
+    about: 'unused files, exports and dependencies',
+    run: program('node_modules/knip/bin/knip.js', '--no-progress'),
+  },
+  generated: {
+    about: 'generated files are up to date',
+    run: (_args, stdio) => checkGenerated(stdio),
+  },
+  api: {
+    about: 'no export, command, flag or configuration key is lost',
+    run: program('tools/public-api/dist/main.js'),
+  },
+  floors: {
+    about: 'imports between packages and folders, and cycles',
+    run: program('tools/floors/dist/main.js'),
+  },
 };
 
 /**
@@ -66,7 +100,8 @@ export const runChecks = async (names) => {
   /** @type {[string, number][]} */
   const codes = [];
   const work = async () => {
-    for (let name = waiting.shift(); name !== undefined; name = waiting.shift()) codes.push([name, await runAside(name)]);
+    for (let name = waiting.shift(); name !== undefined; name = waiting.shift())
+      codes.push([name, await runAside(name)]);
   };
   await Promise.all([work(), work()]);
   return codes;

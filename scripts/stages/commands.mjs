@@ -17,20 +17,27 @@ const withClusters = ['e2e', 'interop', 'garden', 'server-conformance', 'docs'];
 
 const launch = (name, file, args, quiet = false, flags = []) => {
   const run = (env) => node([...flags, inRoot(file), ...args], { stdio: 'inherit', env });
-  return stage(name, () => (withClusters.includes(name) ? withLogs(name, run) : run({})), reporterTo(quiet ? 'stderr' : 'stdout'));
+  return stage(
+    name,
+    () => (withClusters.includes(name) ? withLogs(name, run) : run({})),
+    reporterTo(quiet ? 'stderr' : 'stdout'),
+  );
 };
 
 /** Builds a folder, then hands over to its program; its output and its exit code are the command's. */
 const program =
   (name, folder, { file = 'main.js', quiet = false } = {}) =>
   async (args) =>
-    (await build({ projects: [folder], quiet })) || launch(name, `${folder}/dist/${file}`, args, quiet);
+    (await build({ projects: [folder], quiet })) ||
+    launch(name, `${folder}/dist/${file}`, args, quiet);
 
 /** A jest project of tests/suites. */
 const suite = (name) => async (args) =>
-  (await build({ projects: ['tests/suites'] })) || launch(name, 'tests/suites/dist/main.js', [name, ...args], false, jestFlags);
+  (await build({ projects: ['tests/suites'] })) ||
+  launch(name, 'tests/suites/dist/main.js', [name, ...args], false, jestFlags);
 
-const afterBuild = (name, run) => async (args) => (await build({ types: true })) || stage(name, () => run(args));
+const afterBuild = (name, run) => async (args) =>
+  (await build({ types: true })) || stage(name, () => run(args));
 
 const agentBinary = program('agent-binary', 'tools/agent-binary');
 
@@ -45,15 +52,38 @@ const checkSite = async (args) => (await prepareSite()) || suite('site')(args);
 
 /** What `npm run check` can run. */
 const singles = {
-  ...Object.fromEntries(Object.entries(checks).map(([name, { about, run }]) => [name, { about, run: afterBuild(name, run) }])),
+  ...Object.fromEntries(
+    Object.entries(checks).map(([name, { about, run }]) => [
+      name,
+      { about, run: afterBuild(name, run) },
+    ]),
+  ),
   docs: { about: 'the form of every page, and the blocks of the manual', run: docs },
-  site: { about: "the manual's site in Chromium: links, pictures, search and the interactive pages", run: checkSite },
+  site: {
+    about: "the manual's site in Chromium: links, pictures, search and the interactive pages",
+    run: checkSite,
+  },
   'site-lint': { about: "the types and the lint of the site's own code", run: lintSite },
-  matrix: { about: 'the slow tests that run a sample in CI, with every kind of pool, state and seed', run: testMatrix },
-  explore: { about: 'the invariants, in every state of small pools', run: program('explore', 'tests/explore') },
-  years: { about: 'seeded years of weekly kernels, in which no alarm is answered', run: program('years', 'tests/mixed-clusters') },
-  oracle: { about: "our answers against those of upstream's Go libraries", run: program('oracle', 'tests/oracle') },
-  'server-conformance': { about: 'test-cluster against a real kube-apiserver', run: suite('server-conformance') },
+  matrix: {
+    about: 'the slow tests that run a sample in CI, with every kind of pool, state and seed',
+    run: testMatrix,
+  },
+  explore: {
+    about: 'the invariants, in every state of small pools',
+    run: program('explore', 'tests/explore'),
+  },
+  years: {
+    about: 'seeded years of weekly kernels, in which no alarm is answered',
+    run: program('years', 'tests/mixed-clusters'),
+  },
+  oracle: {
+    about: "our answers against those of upstream's Go libraries",
+    run: program('oracle', 'tests/oracle'),
+  },
+  'server-conformance': {
+    about: 'test-cluster against a real kube-apiserver',
+    run: suite('server-conformance'),
+  },
   garden: { about: "a Shoot's life and our predictions, in a real Gardener", run: suite('garden') },
   'agent-crashes': { about: 'the node agent, killed at every step', run: suite('agent-crashes') },
   'node-matrix': {
@@ -85,9 +115,11 @@ const upkeep = (args) =>
     ? program('picture', 'tests/suites', { file: 'browser/picture.js' })(args.slice(1))
     : program('upkeep', 'tools/upkeep')(args);
 
-const format = async (args) => (await stage('install', install)) || launch('format', 'node_modules/oxfmt/bin/oxfmt', args);
+const format = async (args) =>
+  (await stage('install', install)) || launch('format', 'node_modules/oxfmt/bin/oxfmt', args);
 
-const typecheck = async () => (await stage('install', install)) || stage('compile', () => compile(['.']));
+const typecheck = async () =>
+  (await stage('install', install)) || stage('compile', () => compile(['.']));
 
 export const commands = {
   start: program('start', 'examples/quickstart'),

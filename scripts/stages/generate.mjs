@@ -7,19 +7,23 @@ import { shortRunFlags } from './v8-flags.mjs';
 const generators = 'tools/generators';
 const floors = 'tools/floors';
 
-const run = (group, flags, stdio) => node([...shortRunFlags, inRoot(generators, 'dist/main.js'), group, ...flags], { stdio });
+const run = (group, flags, stdio) =>
+  node([...shortRunFlags, inRoot(generators, 'dist/main.js'), group, ...flags], { stdio });
 
 /** With `--check`, the package graph is left to the check of the floors. */
 const pages = async (flags) => {
-  const drawing = flags.length === 0 ? node([...shortRunFlags, inRoot(floors, 'dist/main.js'), '--draw']) : 0;
+  const drawing =
+    flags.length === 0 ? node([...shortRunFlags, inRoot(floors, 'dist/main.js'), '--draw']) : 0;
   return Math.max(...(await Promise.all([run('pages', flags), drawing])));
 };
 
 /** `npm run generate -- --check`, where everything is built already. */
-export const checkGenerated = async (stdio) => Math.max(await run('sources', ['--check'], stdio), await run('pages', ['--check'], stdio));
+export const checkGenerated = async (stdio) =>
+  Math.max(await run('sources', ['--check'], stdio), await run('pages', ['--check'], stdio));
 
 /** Types are checked by the build that follows: until the sources are written, the packages may not compile. */
-const compileGenerators = () => node([inRoot('node_modules/typescript/bin/tsc'), '-p', inRoot(generators), '--noCheck']);
+const compileGenerators = () =>
+  node([inRoot('node_modules/typescript/bin/tsc'), '-p', inRoot(generators), '--noCheck']);
 
 /**
  * Rewrites every generated file, or with `--check` only compares them.
@@ -35,5 +39,9 @@ export const generate = async (args) => {
   const prepared = await stage('generators', async () => (await install()) || compileGenerators());
   if (prepared !== 0) return prepared;
   const first = await stage('generated sources', () => run('sources', flags));
-  return (await build({ projects: [generators, floors] })) || (await stage('generated pages', () => pages(flags))) || first;
+  return (
+    (await build({ projects: [generators, floors] })) ||
+    (await stage('generated pages', () => pages(flags))) ||
+    first
+  );
 };

@@ -10,7 +10,11 @@ const stamp = () => inRoot('node_modules/.installed');
 const workspaces = () => ['packages', 'examples', 'tests', 'tools', '.'].flatMap(workspacesIn);
 
 const wanted = () =>
-  contentHash([inRoot('pnpm-lock.yaml'), inRoot('pnpm-workspace.yaml'), ...workspaces().map((folder) => inRoot(folder, 'package.json'))]);
+  contentHash([
+    inRoot('pnpm-lock.yaml'),
+    inRoot('pnpm-workspace.yaml'),
+    ...workspaces().map((folder) => inRoot(folder, 'package.json')),
+  ]);
 
 const hasDependencies = (folder) => {
   const { dependencies = {}, devDependencies = {} } = readJson(inRoot(folder, 'package.json'));
@@ -20,11 +24,17 @@ const hasDependencies = (folder) => {
 const isInstalled = (hash) =>
   existsSync(stamp()) &&
   readFileSync(stamp(), 'utf8') === hash &&
-  workspaces().every((folder) => !hasDependencies(folder) || existsSync(inRoot(folder, 'node_modules')));
+  workspaces().every(
+    (folder) => !hasDependencies(folder) || existsSync(inRoot(folder, 'node_modules')),
+  );
 
 /** @param {Parameters<typeof run>[2]} options */
 export const pnpmInstall = (options) =>
-  run('npx', ['-y', readJson(inRoot('package.json')).packageManager, 'install', '--frozen-lockfile'], options);
+  run(
+    'npx',
+    ['-y', readJson(inRoot('package.json')).packageManager, 'install', '--frozen-lockfile'],
+    options,
+  );
 
 /** Installs the dependencies of the lock file through the pnpm that package.json names; nothing to do costs nothing. */
 export const install = async (stdio) => {

@@ -7,7 +7,8 @@ import { inRoot, readJson, root } from './root.mjs';
 import { run } from './stage.mjs';
 
 const folders = () => published().map(({ folder }) => folder);
-const find = (wanted) => published().find(({ folder, name }) => wanted === folder || wanted === name);
+const find = (wanted) =>
+  published().find(({ folder, name }) => wanted === folder || wanted === name);
 
 /** @returns {number | undefined} the exit code, if the command ends with its usage */
 const answerWithUsage = (usage, args, problem) => {
@@ -28,7 +29,11 @@ const answerWithUsage = (usage, args, problem) => {
  */
 const withTarballs = async (names, use) => {
   const needed = withDependencies(names.map(find));
-  const built = await build({ projects: needed.map(({ folder }) => `packages/${folder}`), types: true, quiet: true });
+  const built = await build({
+    projects: needed.map(({ folder }) => `packages/${folder}`),
+    types: true,
+    quiet: true,
+  });
   return built === 0 ? use(await pack(needed, inRoot('tarballs'))) : built;
 };
 
@@ -39,8 +44,12 @@ const withTarballs = async (names, use) => {
 export const packCommand = async (args) =>
   answerWithUsage('npm run pack -- [PACKAGE...]\n\nWithout a name, it packs all.', args) ??
   withTarballs(args.length === 0 ? folders() : args, (packed) => {
-    console.error('\nIn a project that uses pnpm, Yarn or Bun, run scripts/install.mjs. With npm, you can also run this:\n');
-    console.log(`npm install ${noRegistry} ${packed.map(({ tarball }) => quoted(tarball)).join(' ')}`);
+    console.error(
+      '\nIn a project that uses pnpm, Yarn or Bun, run scripts/install.mjs. With npm, you can also run this:\n',
+    );
+    console.log(
+      `npm install ${noRegistry} ${packed.map(({ tarball }) => quoted(tarball)).join(' ')}`,
+    );
     return 0;
   });
 
@@ -59,7 +68,8 @@ const isJson = (path) => {
 
 /** Why nothing can be installed into this folder. */
 const folderProblem = (cwd) => {
-  if ((cwd + sep).startsWith(root + sep)) return 'Run this in the folder of your project, outside the clone.';
+  if ((cwd + sep).startsWith(root + sep))
+    return 'Run this in the folder of your project, outside the clone.';
   if (existsSync(join(cwd, 'package.json')) && !isJson(join(cwd, 'package.json')))
     return 'package.json is not valid JSON. Repair it first.';
   return statSync(join(cwd, 'vendor'), { throwIfNoEntry: false })?.isFile()
@@ -77,10 +87,19 @@ export const installCommand = async (args) => {
   const isGlobal = flags.includes('--global') || flags.includes('-g');
   const cwd = process.cwd();
   const problem = isGlobal ? undefined : folderProblem(cwd);
-  const usageCode = answerWithUsage(installUsage, names, names.length === 0 ? 'Name at least one package.' : problem);
+  const usageCode = answerWithUsage(
+    installUsage,
+    names,
+    names.length === 0 ? 'Name at least one package.' : problem,
+  );
   if (usageCode !== undefined) return usageCode;
   return withTarballs(names, async (packed) => {
-    if (isGlobal) return run('npm', ['install', '--global', noRegistry, ...packed.map(({ tarball }) => tarball)], { cwd });
+    if (isGlobal)
+      return run(
+        'npm',
+        ['install', '--global', noRegistry, ...packed.map(({ tarball }) => tarball)],
+        { cwd },
+      );
     // It imports `yaml`, which a new clone has only after the build.
     const { installInto } = await import('../installer/install.mjs');
     return installInto(cwd, packed, flags.length > 0);

@@ -7,7 +7,9 @@ const needed = { major: oldest[0], minor: oldest[1] };
 export const requireNode = () => {
   const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
   if (major > needed.major || (major === needed.major && minor >= needed.minor)) return;
-  console.error(`Node ${needed.major}.${needed.minor} or newer is needed, this is ${process.version}.`);
+  console.error(
+    `Node ${needed.major}.${needed.minor} or newer is needed, this is ${process.version}.`,
+  );
   process.exit(1);
 };
 

@@ -11,7 +11,10 @@ export const inRoot = (...parts) => join(root, ...parts);
 export const readJson = (file) => JSON.parse(readFileSync(file, 'utf8'));
 
 /** Names of the published packages. The folder may hold other things, such as the `.DS_Store` of macOS. */
-export const packageNames = () => readdirSync(inRoot('packages')).filter((name) => existsSync(inRoot('packages', name, 'package.json')));
+export const packageNames = () =>
+  readdirSync(inRoot('packages')).filter((name) =>
+    existsSync(inRoot('packages', name, 'package.json')),
+  );
 
 /**
  * The folders at or below `folder` that have a package.json, as paths from the root.

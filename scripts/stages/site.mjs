@@ -14,4 +14,5 @@ export const prepareSite = async () =>
   stage('compile the site', () => compile(['site', 'site/.vitepress']));
 
 export const lintSite = async () =>
-  (await prepareSite()) || stage('lint the site', () => node([inRoot('node_modules/oxlint/bin/oxlint'), 'site']));
+  (await prepareSite()) ||
+  stage('lint the site', () => node([inRoot('node_modules/oxlint/bin/oxlint'), 'site']));

@@ -21,7 +21,9 @@ export const stage = async (title, work, report = reporterTo('stdout')) => {
   const ended = (await work()) ?? 0;
   // Root commands fail with 1. The compiler reports a type error with 2.
   const code = ended === 2 ? 1 : ended;
-  report(`== ${title}: ${code === 0 ? 'done' : `FAILED with exit code ${code}`} in ${since(from)} (${since()} total)`);
+  report(
+    `== ${title}: ${code === 0 ? 'done' : `FAILED with exit code ${code}`} in ${since(from)} (${since()} total)`,
+  );
   return code;
 };
 
@@ -32,7 +34,11 @@ export const stage = async (title, work, report = reporterTo('stdout')) => {
  * @param {{ env?: Record<string, string>, cwd?: string, stdio?: import('node:child_process').StdioOptions }} [options]
  * @returns {Promise<number>} its exit code
  */
-export const run = (program, args, { env = {}, cwd = root, stdio = ['ignore', 'inherit', 'inherit'] } = {}) =>
+export const run = (
+  program,
+  args,
+  { env = {}, cwd = root, stdio = ['ignore', 'inherit', 'inherit'] } = {},
+) =>
   new Promise((resolve) => {
     const child = spawn(program, args, { cwd, stdio, env: { ...process.env, ...env } });
     child.on('error', (error) => {

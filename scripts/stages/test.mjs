@@ -13,7 +13,8 @@ const otherChecks = Object.keys(checks).filter((name) => !checks[name].isQuick);
 
 const lacking = existsSync('/proc/sys') ? "upstream's files" : "Linux's /proc, or upstream's files";
 
-const realPrograms = 'The manual and the suites against real programs: `.ci/run` and `npm run verify`. See tests/README.md.';
+const realPrograms =
+  'The manual and the suites against real programs: `.ci/run` and `npm run verify`. See tests/README.md.';
 const leftOutOfQuick = [
   `Left out: the files named *.slow.test.ts, and the checks ${otherChecks.join(', ')}.`,
   'Run everything with `npm run test:all`, some tests with `npm test -- PATTERN`, or one check with `npm run check -- NAME`.',
@@ -39,7 +40,8 @@ const runTests = async ({ names = [], jestArgs, level, notes = [] }) => {
   if (built === 0 && jestArgs !== undefined) codes.push(['jest', await stage('jest', jestStage)]);
 
   const failures = codes.filter(([, code]) => code !== 0);
-  if (counts.skipped > 0 && jestArgs?.length === 0) console.log(`The skipped tests need ${lacking}; see docs/maintainers/testing.md.`);
+  if (counts.skipped > 0 && jestArgs?.length === 0)
+    console.log(`The skipped tests need ${lacking}; see docs/maintainers/testing.md.`);
   for (const note of built === 0 ? notes : []) console.log(note);
   if (failures.length > 0) console.log(`failed: ${failures.map(([title]) => title).join(', ')}`);
   console.log(closingLine(counts));
@@ -48,7 +50,11 @@ const runTests = async ({ names = [], jestArgs, level, notes = [] }) => {
 
 /** @param {string[]} args for jest. With any, only jest runs, and it also finds the slow files. */
 export const test = (args) =>
-  runTests(args.length > 0 ? { jestArgs: args } : { names: quickChecks, jestArgs: [], level: 'quick', notes: leftOutOfQuick });
+  runTests(
+    args.length > 0
+      ? { jestArgs: args }
+      : { names: quickChecks, jestArgs: [], level: 'quick', notes: leftOutOfQuick },
+  );
 
 /** The test files and their helpers that read the variable. */
 const samplingFiles = () =>

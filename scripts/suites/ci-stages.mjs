@@ -22,10 +22,27 @@ export const parseStages = (table) => {
       .split('|')
       .map((cell) => cell.trim());
     const needs = knownNeeds.find((known) => known === need);
-    if (!title || !command || rest.length > 0 || !(Number(minutes) > 0 && Number(minutes) <= 600) || (need !== '' && needs === undefined))
-      throw new Error(`.ci/run: write "title | minutes | ${knownNeeds.join(', ')} or nothing | command", not "${line}"`);
-    if (/["'`&;$<>*\\]/.test(command)) throw new Error(`.ci/run: no shell reads the commands, so put this one in a script: ${command}`);
-    return { title, minutes: Number(minutes), needs, command, inBackground: inBackground.test(line) };
+    if (
+      !title ||
+      !command ||
+      rest.length > 0 ||
+      !(Number(minutes) > 0 && Number(minutes) <= 600) ||
+      (need !== '' && needs === undefined)
+    )
+      throw new Error(
+        `.ci/run: write "title | minutes | ${knownNeeds.join(', ')} or nothing | command", not "${line}"`,
+      );
+    if (/["'`&;$<>*\\]/.test(command))
+      throw new Error(
+        `.ci/run: no shell reads the commands, so put this one in a script: ${command}`,
+      );
+    return {
+      title,
+      minutes: Number(minutes),
+      needs,
+      command,
+      inBackground: inBackground.test(line),
+    };
   });
 };
 
@@ -63,7 +80,11 @@ export const chooseStages = (all, words) => {
 export const closingNotes = (all, chosen, failed) => {
   const leftOut = all.filter((stage) => !chosen.includes(stage));
   return [
-    ...(leftOut.length === 0 ? [] : [`This run was PARTIAL. It left out: ${namesOf(leftOut).join(' ')}`]),
-    ...(failed.length === 0 ? [] : [`Repeat the failed stages with: .ci/run ${failed.map(nameOf).join(' ')}`]),
+    ...(leftOut.length === 0
+      ? []
+      : [`This run was PARTIAL. It left out: ${namesOf(leftOut).join(' ')}`]),
+    ...(failed.length === 0
+      ? []
+      : [`Repeat the failed stages with: .ci/run ${failed.map(nameOf).join(' ')}`]),
   ];
 };

@@ -15,7 +15,10 @@ const run = async (args) => {
   const chosen = chooseStages(all, args);
   // The later stages rely on the build of the first.
   const built = chosen[0] === all[0] ? 0 : await node(['scripts/stages.mjs', 'build']);
-  return built || runStages(chosen, { maySkip: true, notes: (failed) => closingNotes(all, chosen, failed) });
+  return (
+    built ||
+    runStages(chosen, { maySkip: true, notes: (failed) => closingNotes(all, chosen, failed) })
+  );
 };
 
 requireNode();

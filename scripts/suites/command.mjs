@@ -36,7 +36,10 @@ const readProc = (file) => {
 /** @param {string} mark */
 const markedProcesses = (mark) =>
   (existsSync('/proc') ? readdirSync('/proc') : [])
-    .filter((pid) => /^\d+$/.test(pid) && readProc(`/proc/${pid}/environ`).includes(`${markName}=${mark}`))
+    .filter(
+      (pid) =>
+        /^\d+$/.test(pid) && readProc(`/proc/${pid}/environ`).includes(`${markName}=${mark}`),
+    )
     .map((pid) => ({ pid: Number(pid), line: readProc(`/proc/${pid}/cmdline`).join(' ').trim() }));
 
 /**
@@ -75,9 +78,17 @@ const killLeftOvers = async (mark, graceSeconds) => {
  * @param {CommandOptions} options
  * @returns {Promise<CommandEnd>}
  */
-export const runCommand = async ([program = '', ...args], { seconds, graceSeconds, env, onOutput, signal }) => {
+export const runCommand = async (
+  [program = '', ...args],
+  { seconds, graceSeconds, env, onOutput, signal },
+) => {
   const mark = randomUUID();
-  const child = spawn(program, args, { cwd: root, env: { ...env, [markName]: mark }, stdio: ['ignore', 'pipe', 'pipe'], detached: true });
+  const child = spawn(program, args, {
+    cwd: root,
+    env: { ...env, [markName]: mark },
+    stdio: ['ignore', 'pipe', 'pipe'],
+    detached: true,
+  });
   const streams = [child.stdout, child.stderr];
   for (const stream of streams) stream.setEncoding('utf8').on('data', onOutput);
   const closed = new Promise((resolve) => child.once('close', resolve));

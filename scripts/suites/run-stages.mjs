@@ -36,10 +36,14 @@ import { closingLine, judge } from './verdict.mjs';
  */
 const provideProgram = async (program) => {
   if (program === 'Go') {
-    const go = (await import('../../tests/cluster/control-plane/dist/assets/provide-go.js')).provideGo(console.log);
+    const go = (
+      await import('../../tests/cluster/control-plane/dist/assets/provide-go.js')
+    ).provideGo(console.log);
     return go.ok ? undefined : go.reason;
   }
-  const found = (await import('../../tests/suites/dist/browser/chromium.js')).findChromium({ install: true });
+  const found = (await import('../../tests/suites/dist/browser/chromium.js')).findChromium({
+    install: true,
+  });
   return 'missing' in found ? found.missing : undefined;
 };
 
@@ -62,7 +66,10 @@ const resultOf = ({ result, reason }) => (reason === undefined ? result : `${res
  * @param {Required<RunOptions>} options
  * @returns {Promise<Outcome>}
  */
-const runStage = async ({ title, command, minutes, needs }, { maySkip, provide, write, signal, logs, graceSeconds }) => {
+const runStage = async (
+  { title, command, minutes, needs },
+  { maySkip, provide, write, signal, logs, graceSeconds },
+) => {
   const begun = performance.now();
   const seconds = minutes * 60;
   write(`\n#### ${title} (at most ${formatDuration(seconds)}): ${command}\n`);
@@ -75,19 +82,37 @@ const runStage = async ({ title, command, minutes, needs }, { maySkip, provide, 
     write(text);
   };
   // If the installer throws, the stage may not skip.
-  const missing = needs === 'Go' || needs === 'Chromium' ? await provide(needs).catch((error) => onOutput(`${error}\n`)) : undefined;
+  const missing =
+    needs === 'Go' || needs === 'Chromium'
+      ? await provide(needs).catch((error) => onOutput(`${error}\n`))
+      : undefined;
   // Suites break their clusters on purpose, so they never get the developer's.
   const { KUBECONFIG: _, ...inherited } = process.env;
   const env = { ...inherited, [logsVariable]: folder };
-  const end = await runCommand(command.split(/ +/), { seconds, graceSeconds, env, onOutput, signal });
-  const verdict = judge(end, output, { seconds, missing: (maySkip && missing) || undefined, skipsUpstream: needs === 'upstream' });
+  const end = await runCommand(command.split(/ +/), {
+    seconds,
+    graceSeconds,
+    env,
+    onOutput,
+    signal,
+  });
+  const verdict = judge(end, output, {
+    seconds,
+    missing: (maySkip && missing) || undefined,
+    skipsUpstream: needs === 'upstream',
+  });
   /** @type {Outcome} */
   const outcome = { ...verdict, title, took: since(begun), details: [], files: timedFiles(output) };
   if (verdict.result === 'FAILED') {
     // The stage, or another of the same title, may have removed the folder.
     mkdirSync(folder, { recursive: true });
     writeFileSync(join(folder, 'output.txt'), output);
-    outcome.details = [`\n#### logs of ${title}`, ...logEnds(folder), 'end of output.txt:', ...lastLines(output, 30)];
+    outcome.details = [
+      `\n#### logs of ${title}`,
+      ...logEnds(folder),
+      'end of output.txt:',
+      ...lastLines(output, 30),
+    ];
   } else rmSync(folder, { recursive: true, force: true });
   write(`#### ${title} after ${outcome.took}: ${resultOf(outcome)}\n`);
   return outcome;
@@ -129,7 +154,9 @@ const summaryOf = (outcomes, begun, notes) => {
     ...outcomes.flatMap(({ details }) => details),
     ...slowestFiles(outcomes.flatMap(({ files }) => files)),
     '\n#### summary',
-    ...outcomes.map((outcome) => `${outcome.title.padEnd(20)}${outcome.took.padStart(12)}  ${resultOf(outcome)}`),
+    ...outcomes.map(
+      (outcome) => `${outcome.title.padEnd(20)}${outcome.took.padStart(12)}  ${resultOf(outcome)}`,
+    ),
     `stages: ${closingLine({ passed: stages.passed, failed: stages.FAILED, skipped: stages.SKIPPED })}, in ${since(begun)}`,
     ...notes,
     closingLine(checks),

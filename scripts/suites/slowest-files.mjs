@@ -12,7 +12,12 @@ const mostFiles = 20;
  * @returns {TimedFile[]} each file once, although jest repeats the failed ones
  */
 export const timedFiles = (output) => {
-  const times = new Map([...stripVTControlCharacters(output).matchAll(timed)].map(([, file = '', seconds]) => [file, Number(seconds)]));
+  const times = new Map(
+    [...stripVTControlCharacters(output).matchAll(timed)].map(([, file = '', seconds]) => [
+      file,
+      Number(seconds),
+    ]),
+  );
   return [...times].map(([file, seconds]) => ({ file, seconds }));
 };
 
@@ -22,6 +27,8 @@ export const timedFiles = (output) => {
  */
 export const slowestFiles = (files) => {
   const slowest = [...files].sort((a, b) => b.seconds - a.seconds).slice(0, mostFiles);
-  const rows = slowest.map(({ file, seconds }) => `${formatDuration(seconds).padStart(12)}  ${file}`);
+  const rows = slowest.map(
+    ({ file, seconds }) => `${formatDuration(seconds).padStart(12)}  ${file}`,
+  );
   return rows.length === 0 ? [] : ['\n#### slowest test files', ...rows];
 };

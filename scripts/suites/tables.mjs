@@ -5,12 +5,16 @@ import { parseStages } from './ci-stages.mjs';
 import { suites } from './suites.mjs';
 
 /** @type {(head: string[], rows: string[][]) => string} */
-const table = (head, rows) => `\n${[head, head.map(() => '---'), ...rows].map((row) => `| ${row.join(' | ')} |\n`).join('')}\n`;
+const table = (head, rows) =>
+  `\n${[head, head.map(() => '---'), ...rows].map((row) => `| ${row.join(' | ')} |\n`).join('')}\n`;
 
 /** @param {string} name */
-const betweenMarkers = (name) => new RegExp(`(?<=<!-- ${name}: written by .* -->\\n)[^]*?(?=<!-- end of ${name} -->)`);
+const betweenMarkers = (name) =>
+  new RegExp(`(?<=<!-- ${name}: written by .* -->\\n)[^]*?(?=<!-- end of ${name} -->)`);
 
-const stages = parseStages(/<<'STAGES'\n([^]*)\nSTAGES\n/.exec(readFileSync(inRoot('.ci/run'), 'utf8'))?.[1] ?? '');
+const stages = parseStages(
+  /<<'STAGES'\n([^]*)\nSTAGES\n/.exec(readFileSync(inRoot('.ci/run'), 'utf8'))?.[1] ?? '',
+);
 const stageTable = table(
   ['Stage', 'Command', 'Fails after'],
   stages.map(({ title, command, minutes, inBackground }) => [
@@ -22,7 +26,13 @@ const stageTable = table(
 const suiteTable = table(
   ['Suite', 'Run it when you change', 'Needs', 'Long form'],
   suites.map(({ name, after, long, needs, needsConda, builds, notOnGitHub }) => {
-    const needed = [(needs === 'Go' || builds !== undefined) && 'Go', needsConda && 'micromamba', notOnGitHub].filter(Boolean).join(', ');
+    const needed = [
+      (needs === 'Go' || builds !== undefined) && 'Go',
+      needsConda && 'micromamba',
+      notOnGitHub,
+    ]
+      .filter(Boolean)
+      .join(', ');
     return [`\`${name}\``, after, needed, long === undefined ? '' : 'yes'];
   }),
 );
@@ -36,7 +46,11 @@ export const outputs = [
   { path: 'docs/maintainers/testing.md', place: betweenMarkers('stages'), text: stageTable },
   { path: 'tests/README.md', place: betweenMarkers('suites'), text: suiteTable },
   { path: '.github/workflows/nightly.yaml', place: matrixPlace, text: renderMatrix(onGitHub) },
-  { path: '.github/workflows/release.yaml', place: matrixPlace, text: renderMatrix(beforePublishing) },
+  {
+    path: '.github/workflows/release.yaml',
+    place: matrixPlace,
+    text: renderMatrix(beforePublishing),
+  },
   {
     path: '.github/workflows/ci.yaml',
     place: /(?<=generate`\.\n +node-version: ').*(?=')/,

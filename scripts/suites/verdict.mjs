@@ -22,14 +22,19 @@ import { formatDuration } from '../stages/duration.mjs';
  * @returns {Counts | undefined}
  */
 const closingCounts = (output) => {
-  const last = [...output.matchAll(/^(\d+) passed, (\d+) failed, (\d+) (skipped|differ)$/gm)].at(-1);
+  const last = [...output.matchAll(/^(\d+) passed, (\d+) failed, (\d+) (skipped|differ)$/gm)].at(
+    -1,
+  );
   if (last === undefined) return undefined;
   const [passed = 0, failed = 0, rest = 0] = last.slice(1, 4).map(Number);
-  return last[4] === 'differ' ? { passed: passed + rest, failed, skipped: 0 } : { passed, failed, skipped: rest };
+  return last[4] === 'differ'
+    ? { passed: passed + rest, failed, skipped: 0 }
+    : { passed, failed, skipped: rest };
 };
 
 /** @param {Counts} counts */
-export const closingLine = ({ passed, failed, skipped }) => `${passed} passed, ${failed} failed, ${skipped} skipped`;
+export const closingLine = ({ passed, failed, skipped }) =>
+  `${passed} passed, ${failed} failed, ${skipped} skipped`;
 
 /**
  * A command without a closing line counts as one check.
@@ -38,25 +43,38 @@ export const closingLine = ({ passed, failed, skipped }) => `${passed} passed, $
  * @param {Allowances} allowances
  * @returns {Verdict}
  */
-export const judge = ({ code, isTimedOut, isInterrupted, leftOver }, output, { seconds, missing, skipsUpstream = false }) => {
+export const judge = (
+  { code, isTimedOut, isInterrupted, leftOver },
+  output,
+  { seconds, missing, skipsUpstream = false },
+) => {
   const reported = closingCounts(stripVTControlCharacters(output));
   const counts = reported ?? { passed: 1, failed: 0, skipped: 0 };
   /** @type {(reason: string) => Verdict} */
   const fail = (reason) => ({
     result: 'FAILED',
     reason,
-    counts: { passed: reported?.passed ?? 0, failed: Math.max(1, counts.failed), skipped: counts.skipped },
+    counts: {
+      passed: reported?.passed ?? 0,
+      failed: Math.max(1, counts.failed),
+      skipped: counts.skipped,
+    },
   });
   if (isTimedOut) return fail(`it did not end within ${formatDuration(seconds)}`);
   if (isInterrupted) return fail('interrupted');
   if (code !== 0) return fail(`exit code ${code}`);
   if (counts.failed > 0) return fail('it reported failures');
   if (leftOver.length > 0) return fail(`it left processes running: ${leftOver.join('; ')}`);
-  if (counts.skipped > 0 && missing !== undefined) return { result: 'SKIPPED', reason: missing, counts };
+  if (counts.skipped > 0 && missing !== undefined)
+    return { result: 'SKIPPED', reason: missing, counts };
   if (counts.skipped > 0 && !skipsUpstream) {
     const why = /^(?:== .*: )?skip(?:ped)?[:,]? (.+)$/m.exec(output)?.[1];
     return fail(`it skipped ${counts.skipped} of its checks${why === undefined ? '' : `: ${why}`}`);
   }
   if (counts.passed === 0) return fail('it checked nothing');
-  return { result: 'passed', counts, ...(counts.skipped > 0 && { reason: `${counts.skipped} skipped for lack of upstream's files` }) };
+  return {
+    result: 'passed',
+    counts,
+    ...(counts.skipped > 0 && { reason: `${counts.skipped} skipped for lack of upstream's files` }),
+  };
 };

@@ -10,7 +10,9 @@ session.connect();
 
 session.on('Debugger.scriptParsed', ({ params: { url, scriptId, sourceMapURL = '', endLine } }) => {
   if (url !== file && url !== pathToFileURL(file).href) return;
-  const map = new SourceMap(JSON.parse(Buffer.from(sourceMapURL.slice(sourceMapURL.indexOf(',') + 1), 'base64').toString()));
+  const map = new SourceMap(
+    JSON.parse(Buffer.from(sourceMapURL.slice(sourceMapURL.indexOf(',') + 1), 'base64').toString()),
+  );
   /** @param {number} compiledLine */
   const isWanted = (compiledLine) => {
     const entry = map.findEntry(compiledLine, Infinity);

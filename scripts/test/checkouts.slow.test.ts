@@ -15,7 +15,11 @@ function write(file: string, text: string): void {
 }
 
 function git(...args: string[]): void {
-  const settings = ['user.name=test', 'user.email=test@example.com', 'commit.gpgsign=false'].flatMap((setting) => ['-c', setting]);
+  const settings = [
+    'user.name=test',
+    'user.email=test@example.com',
+    'commit.gpgsign=false',
+  ].flatMap((setting) => ['-c', setting]);
   execFileSync('git', [...settings, ...args], { cwd: checkout, stdio: 'pipe' });
 }
 
@@ -25,10 +29,14 @@ function commit(): void {
 }
 
 function run(program: string): { status: number | null; output: string } {
-  const { status, stdout, stderr } = spawnSync(process.execPath, ['--input-type=module', '--eval', program], {
-    cwd: checkout,
-    encoding: 'utf8',
-  });
+  const { status, stdout, stderr } = spawnSync(
+    process.execPath,
+    ['--input-type=module', '--eval', program],
+    {
+      cwd: checkout,
+      encoding: 'utf8',
+    },
+  );
   return { status, output: stdout + stderr };
 }
 
@@ -70,12 +78,16 @@ describe('the check for leaks', () => {
 
   it('passes an archive of the sources, which cannot be committed from', () => {
     rmSync(join(checkout, '.git'), { recursive: true });
-    expect(check()).toEqual({ status: 0, output: expect.stringContaining('no git repository here') });
+    expect(check()).toEqual({
+      status: 0,
+      output: expect.stringContaining('no git repository here'),
+    });
   });
 });
 
 describe('the versions of a release', () => {
-  const check = () => run(`import { requireVersions } from './scripts/release/versions.mjs'; requireVersions();`);
+  const check = () =>
+    run(`import { requireVersions } from './scripts/release/versions.mjs'; requireVersions();`);
   const manifest = (version: string) => JSON.stringify({ version });
 
   beforeEach(() => {
@@ -93,7 +105,11 @@ describe('the versions of a release', () => {
     ['.changeset/fix.md', 'A fix.', 'There are unreleased changesets'],
     ['packages/new/package.json', manifest('0.0.0'), 'packages/new still has version 0.0.0'],
     ['packages/cli/package.json', manifest('1.2.4'), 'must have one version'],
-    [`${chartFolder}/Chart.yaml`, "version: 1.2.2\nappVersion: '1.2.3'\n", 'The chart does not have the version of the programs'],
+    [
+      `${chartFolder}/Chart.yaml`,
+      "version: 1.2.2\nappVersion: '1.2.3'\n",
+      'The chart does not have the version of the programs',
+    ],
   ])('are refused with a wrong %s', (file, text, message) => {
     write(file, text);
     commit();
@@ -103,11 +119,18 @@ describe('the versions of a release', () => {
 
 describe('a run of jest', () => {
   const runNamed = (name: string) =>
-    run(`import { jest } from './scripts/stages/jest.mjs'; process.exitCode = (await jest(['-t', '${name}'])).code;`);
+    run(
+      `import { jest } from './scripts/stages/jest.mjs'; process.exitCode = (await jest(['-t', '${name}'])).code;`,
+    );
 
   beforeEach(() => {
     symlinkSync(inRoot('node_modules'), join(checkout, 'node_modules'));
-    const settings = { roots: ['test'], transform: {}, cacheDirectory: '.cache', reporters: ['./scripts/jest-summary.mjs'] };
+    const settings = {
+      roots: ['test'],
+      transform: {},
+      cacheDirectory: '.cache',
+      reporters: ['./scripts/jest-summary.mjs'],
+    };
     write('jest.config.json', JSON.stringify(settings));
     write('test/sum.test.js', "it('adds', () => expect(1 + 1).toBe(2));");
   });

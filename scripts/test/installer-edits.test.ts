@@ -1,5 +1,10 @@
 import { describe, expect, it } from '@jest/globals';
-import { addDependencies, overrideInManifest, overrideInWorkspace, updateDependencies } from '../installer/edits.mjs';
+import {
+  addDependencies,
+  overrideInManifest,
+  overrideInWorkspace,
+  updateDependencies,
+} from '../installer/edits.mjs';
 
 const ours = { '@s/a': 'file:a' };
 const line = "'@s/a': 'file:a'";
@@ -7,23 +12,36 @@ const line = "'@s/a': 'file:a'";
 describe('an override in pnpm-workspace.yaml changes nothing else', () => {
   it.each([
     ['in a new file', '', `overrides:\n  ${line}\n`],
-    ['without a final line break', 'packages: [ "a" ]   # why', `packages: [ "a" ]   # why\noverrides:\n  ${line}\n`],
-    ['among others', 'overrides: # a\n    # b\n    ms: "2"\n\nx: 1\n', `overrides: # a\n    ${line}\n    # b\n    ms: "2"\n\nx: 1\n`],
+    [
+      'without a final line break',
+      'packages: [ "a" ]   # why',
+      `packages: [ "a" ]   # why\noverrides:\n  ${line}\n`,
+    ],
+    [
+      'among others',
+      'overrides: # a\n    # b\n    ms: "2"\n\nx: 1\n',
+      `overrides: # a\n    ${line}\n    # b\n    ms: "2"\n\nx: 1\n`,
+    ],
     ['under an empty heading', 'overrides:\nx: 1\n', `overrides:\n  ${line}\nx: 1\n`],
     ['in empty braces', 'overrides: {}\n', `overrides: {${line}}\n`],
     ['in braces', 'overrides: { ms: 2 }\n', `overrides: { ${line}, ms: 2 }\n`],
-    ['in place of an earlier one', 'overrides:\n  "@s/a": file:old # why\n', `overrides:\n  "@s/a": 'file:a' # why\n`],
+    [
+      'in place of an earlier one',
+      'overrides:\n  "@s/a": file:old # why\n',
+      `overrides:\n  "@s/a": 'file:a' # why\n`,
+    ],
     ['with CRLF', 'overrides:\r\n  ms: 2\r\n', `overrides:\r\n  ${line}\r\n  ms: 2\r\n`],
   ])('%s', (_title, before, after) => {
     expect(overrideInWorkspace(before, ours)).toBe(after);
   });
 
-  it.each(['{ packages: [a] }', 'x: &x { ms: 2 }\noverrides: *x\n', 'overrides: &x\n  ms: 2\ncatalog: *x\n'])(
-    'or is refused: %j',
-    (text) => {
-      expect(() => overrideInWorkspace(text, ours)).toThrow('Cannot add overrides');
-    },
-  );
+  it.each([
+    '{ packages: [a] }',
+    'x: &x { ms: 2 }\noverrides: *x\n',
+    'overrides: &x\n  ms: 2\ncatalog: *x\n',
+  ])('or is refused: %j', (text) => {
+    expect(() => overrideInWorkspace(text, ours)).toThrow('Cannot add overrides');
+  });
 });
 
 describe('package.json', () => {
@@ -34,7 +52,11 @@ describe('package.json', () => {
     [{}, true, { devDependencies: ours }],
     [{ dependencies: old }, true, { dependencies: ours }],
     [{ optionalDependencies: old }, false, { optionalDependencies: ours }],
-    [{ devDependencies: { ...old, ms: '2' } }, false, { dependencies: ours, devDependencies: { ms: '2' } }],
+    [
+      { devDependencies: { ...old, ms: '2' } },
+      false,
+      { dependencies: ours, devDependencies: { ms: '2' } },
+    ],
   ])('%j, with --save-dev %s, becomes %j', (before, isDev, after) => {
     expect(JSON.parse(addDependencies(JSON.stringify(before), ours, isDev))).toEqual(after);
   });
@@ -46,12 +68,17 @@ describe('package.json', () => {
   });
 
   it('keeps its own overrides and settings', () => {
-    const edited = overrideInManifest(JSON.stringify({ pnpm: { overrides: { ms: '2' }, other: true } }), ours);
+    const edited = overrideInManifest(
+      JSON.stringify({ pnpm: { overrides: { ms: '2' }, other: true } }),
+      ours,
+    );
     expect(JSON.parse(edited)).toEqual({ pnpm: { overrides: { ms: '2', ...ours }, other: true } });
   });
 
   it('of another member changes only if it has the package', () => {
-    expect(JSON.parse(updateDependencies(JSON.stringify({ devDependencies: old }), ours))).toEqual({ devDependencies: ours });
+    expect(JSON.parse(updateDependencies(JSON.stringify({ devDependencies: old }), ours))).toEqual({
+      devDependencies: ours,
+    });
     expect(updateDependencies('{ "files": ["a"] }', ours)).toBe('{ "files": ["a"] }');
   });
 });

@@ -21,7 +21,9 @@ function write(files: Files): string {
   return top;
 }
 
-const engine = (packageManager: object): Files => ({ 'package.json': { devEngines: { packageManager } } });
+const engine = (packageManager: object): Files => ({
+  'package.json': { devEngines: { packageManager } },
+});
 const pinned = (packageManager: string): Files => ({ 'package.json': { packageManager } });
 const workspace = (...packages: string[]): Files => ({ 'pnpm-workspace.yaml': { packages } });
 
@@ -43,7 +45,10 @@ describe('the package manager of a project', () => {
   });
 
   it.each<[Files, RegExp]>([
-    [{ 'pnpm-lock.yaml': '', 'package-lock.json': '' }, /npm: .*package-lock.json\n {2}pnpm: .*pnpm-lock.yaml\nRemove/],
+    [
+      { 'pnpm-lock.yaml': '', 'package-lock.json': '' },
+      /npm: .*package-lock.json\n {2}pnpm: .*pnpm-lock.yaml\nRemove/,
+    ],
     [{ ...pinned('pnpm@10.1.0'), 'node_modules/.package-lock.json': '' }, /more than one/],
     [pinned('other@1.0.0'), /knows only/],
     [{ 'package.json': '[]' }, /Repair it/],
@@ -56,7 +61,10 @@ describe('the folder apps/a', () => {
   const find = (files: Files) => findProject(join(write(files), 'apps/a'));
 
   it.each<[string, Files]>([
-    ...['apps/*', './apps/a/', '**', 'apps/**', '{apps,libs}/*'].map((pattern): [string, Files] => ['pnpm', workspace(pattern)]),
+    ...['apps/*', './apps/a/', '**', 'apps/**', '{apps,libs}/*'].map((pattern): [string, Files] => [
+      'pnpm',
+      workspace(pattern),
+    ]),
     ['yarn', { 'package.json': { workspaces: { packages: ['apps/*'] } }, 'yarn.lock': '' }],
     ['npm', { 'package.json': { workspaces: ['apps/*'] } }],
   ])('is a member of the %s workspace %j', (manager, files) => {
@@ -75,7 +83,9 @@ describe('the folder apps/a', () => {
   });
 
   it('may not contradict its workspace', () => {
-    expect(() => find({ ...workspace('apps/*'), 'apps/a/package-lock.json': '' })).toThrow('more than one');
+    expect(() => find({ ...workspace('apps/*'), 'apps/a/package-lock.json': '' })).toThrow(
+      'more than one',
+    );
   });
 });
 
@@ -93,7 +103,9 @@ describe('pnpm', () => {
   });
 
   it('is not guessed for a lock file that it would replace', () => {
-    expect(() => versionToFetch(write({ 'pnpm-lock.yaml': "lockfileVersion: '6.0'" }), undefined)).toThrow('older than 9');
+    expect(() =>
+      versionToFetch(write({ 'pnpm-lock.yaml': "lockfileVersion: '6.0'" }), undefined),
+    ).toThrow('older than 9');
   });
 
   const inManifest = { 'package.json': { pnpm: { overrides: { ms: '2' } } } };
@@ -103,7 +115,11 @@ describe('pnpm', () => {
     ['10.34.0', {}, ['pnpm-workspace.yaml']],
     ['10.34.0', inManifest, ['package.json']],
     ['10.34.0', { 'package.json': { resolutions: { ms: '2' } } }, ['package.json']],
-    ['10.34.0', { ...inManifest, 'pnpm-workspace.yaml': 'overrides: { a: b }' }, ['package.json', 'pnpm-workspace.yaml']],
+    [
+      '10.34.0',
+      { ...inManifest, 'pnpm-workspace.yaml': 'overrides: { a: b }' },
+      ['package.json', 'pnpm-workspace.yaml'],
+    ],
     ['11.0.0', inManifest, ['pnpm-workspace.yaml']],
   ])('%s with %j gets overrides in %j', (version, files, wanted) => {
     expect(filesForOverrides(write(files), version)).toEqual(wanted);

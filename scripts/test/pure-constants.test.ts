@@ -20,10 +20,15 @@ const computed = [
 ];
 
 const load = async (code: string): Promise<unknown> =>
-  ((await import(`data:text/javascript,${encodeURIComponent(`${code}\nexport { value };`)}`)) as { value: unknown }).value;
+  (
+    (await import(`data:text/javascript,${encodeURIComponent(`${code}\nexport { value };`)}`)) as {
+      value: unknown;
+    }
+  ).value;
 
 it.each(computed)('lets a bundler drop an unused %j', (value) => {
-  const left = (code: string): string => transformSync(code, { format: 'esm', treeShaking: true }).code;
+  const left = (code: string): string =>
+    transformSync(code, { format: 'esm', treeShaking: true }).code;
   const code = `${preamble}var value = ${value};`;
   expect(left(code)).not.toBe('');
   expect(left(pureConstants(code))).toBe('');

@@ -50,7 +50,11 @@ it.each([
   ['right after the scope has got a registry', `${setRegistry} &&`, 0],
   ['that also runs if setting the registry fails', setRegistry, 1],
   ['whose registry may be empty', `${setRegistry.replace(':?', '')} &&`, 1],
-  ['after another scope has got a registry', `${setRegistry.replace('gardener-inplace', 'other')} &&`, 1],
+  [
+    'after another scope has got a registry',
+    `${setRegistry.replace('gardener-inplace', 'other')} &&`,
+    1,
+  ],
   ['further down', `${setRegistry} &&\n  true`, 1],
 ])('judges an install by name %s', (_title, before, problems) => {
   expect(unownedAddresses(`${before}\n  pnpm add @gardener-inplace/api`)).toHaveLength(problems);

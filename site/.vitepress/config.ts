@@ -9,8 +9,12 @@ const content = fileURLToPath(new URL('../.cache/content', import.meta.url));
 
 /** Readers paste their Shoots here, so the browser is told to contact no other host and to run no other script. */
 function withSecurityPolicy(html: string): string {
-  const inlineScripts = [...html.matchAll(/<script[^>]*>(.*?)<\/script>/gs)].map(([, code = '']) => code).filter((code) => code !== '');
-  const hashes = inlineScripts.map((code) => `'sha256-${createHash('sha256').update(code).digest('base64')}'`);
+  const inlineScripts = [...html.matchAll(/<script[^>]*>(.*?)<\/script>/gs)]
+    .map(([, code = '']) => code)
+    .filter((code) => code !== '');
+  const hashes = inlineScripts.map(
+    (code) => `'sha256-${createHash('sha256').update(code).digest('base64')}'`,
+  );
   const policy = [
     "default-src 'self'",
     `script-src 'self' ${hashes.join(' ')}`,
@@ -19,7 +23,10 @@ function withSecurityPolicy(html: string): string {
     "base-uri 'none'",
     "form-action 'none'",
   ];
-  return html.replace('<head>', `<head><meta http-equiv="Content-Security-Policy" content="${policy.join('; ')}">`);
+  return html.replace(
+    '<head>',
+    `<head><meta http-equiv="Content-Security-Policy" content="${policy.join('; ')}">`,
+  );
 }
 
 export default defineConfig({
@@ -30,7 +37,11 @@ export default defineConfig({
   outDir: 'dist',
   cacheDir: '.cache/vitepress',
   metaChunk: true,
-  markdown: { anchor: { slugify: (heading) => slug(heading) }, attrs: { disable: true }, config: extendMarkdown },
+  markdown: {
+    anchor: { slugify: (heading) => slug(heading) },
+    attrs: { disable: true },
+    config: extendMarkdown,
+  },
   transformHtml: withSecurityPolicy,
   transformPageData: ({ relativePath, frontmatter }) => {
     if (relativePath.startsWith('repository/')) frontmatter['next'] = false;

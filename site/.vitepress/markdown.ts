@@ -22,7 +22,8 @@ function labelCells({ core }: MarkdownRenderer): void {
     for (const [index, token] of tokens.entries()) {
       if (token.type === 'table_open') titles = [];
       if (token.type === 'tr_open') column = 0;
-      if (token.type === 'th_open') titles.push((tokens[index + 1]?.children ?? []).map(({ content }) => content).join(''));
+      if (token.type === 'th_open')
+        titles.push((tokens[index + 1]?.children ?? []).map(({ content }) => content).join(''));
       if (token.type === 'td_open') token.attrSet('data-column', titles[column++] ?? '');
     }
   });
@@ -36,7 +37,8 @@ function anchorRows({ core }: MarkdownRenderer): void {
     for (const [index, token] of tokens.entries()) {
       const [cell, text] = tokens.slice(index + 1, index + 3);
       const isBodyRow = token.type === 'tr_open' && cell?.type === 'td_open';
-      if (isBodyRow && text && /^`\S+`$/.test(text.content)) token.attrSet('id', `row-${slugger.slug(text.content)}`);
+      if (isBodyRow && text && /^`\S+`$/.test(text.content))
+        token.attrSet('id', `row-${slugger.slug(text.content)}`);
     }
   });
 }
@@ -51,7 +53,11 @@ export function extendMarkdown(markdown: MarkdownRenderer): void {
 const notSearched = /^(index\.md|architecture\.md|maintainers\/|repository\/(?!SECURITY))/;
 
 /** The search makes one result of each heading with the text below it. */
-export function renderForSearch(source: string, env: MarkdownEnv, markdown: Pick<MarkdownRenderer, 'render'>): string {
+export function renderForSearch(
+  source: string,
+  env: MarkdownEnv,
+  markdown: Pick<MarkdownRenderer, 'render'>,
+): string {
   if (notSearched.test(env.relativePath)) return '';
   const html = markdown.render(source.replace(/^## Next steps$.*/ms, ''), env);
   return html.replaceAll(/<tr id="(.+?)">\s*<td.*?>(.*?)<\/td>/g, '<h6>$2<a href="#$1"></a></h6>');

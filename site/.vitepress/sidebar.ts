@@ -6,7 +6,9 @@ import { repository } from '../src/folders.js';
 
 /** The sidebar is the list "All pages" of docs/README.md: a group for each of its headings. */
 export function readSidebar(content: string): DefaultTheme.SidebarItem[] {
-  const [, contents = ''] = readFileSync(join(repository, 'docs/README.md'), 'utf8').split('\n## All pages\n');
+  const [, contents = ''] = readFileSync(join(repository, 'docs/README.md'), 'utf8').split(
+    '\n## All pages\n',
+  );
   const groups = contents
     .split('\n### ')
     .slice(1)
@@ -21,8 +23,11 @@ export function readSidebar(content: string): DefaultTheme.SidebarItem[] {
 
   const listed = groups.flatMap(({ items }) => items.map(({ link }) => link));
   const missing = readdirSync(content, { recursive: true, encoding: 'utf8' })
-    .filter((path) => path.endsWith('.md') && path !== 'index.md' && !path.startsWith('repository/'))
+    .filter(
+      (path) => path.endsWith('.md') && path !== 'index.md' && !path.startsWith('repository/'),
+    )
     .filter((path) => !listed.includes(`/${path}`));
-  if (missing.length > 0) throw new Error(`Add these pages to "All pages" in docs/README.md: ${missing.join(', ')}`);
+  if (missing.length > 0)
+    throw new Error(`Add these pages to "All pages" in docs/README.md: ${missing.join(', ')}`);
   return groups;
 }

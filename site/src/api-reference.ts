@@ -14,19 +14,26 @@ import { content, repository, site } from './folders.js';
 
 interface Manifest {
   readonly name: string;
-  readonly exports: Readonly<Record<string, string | { readonly '@gardener-inplace/source'?: string }>>;
+  readonly exports: Readonly<
+    Record<string, string | { readonly '@gardener-inplace/source'?: string }>
+  >;
 }
 
 /** The source of each entry, with the name by which programs import it. Only our own packages may import `/internal`. */
 function readEntries(): Map<string, string> {
   const packages = join(repository, 'packages');
   const entries = new Map<string, string>();
-  for (const { name: folderName } of readdirSync(packages, { withFileTypes: true }).filter((each) => each.isDirectory())) {
+  for (const { name: folderName } of readdirSync(packages, { withFileTypes: true }).filter((each) =>
+    each.isDirectory(),
+  )) {
     const folder = join(packages, folderName);
-    const { name, exports } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as Manifest;
+    const { name, exports } = JSON.parse(
+      readFileSync(join(folder, 'package.json'), 'utf8'),
+    ) as Manifest;
     for (const [key, target] of Object.entries(exports)) {
       const source = typeof target === 'string' ? undefined : target['@gardener-inplace/source'];
-      if (source !== undefined && key !== './internal') entries.set(join(folder, source), name + key.slice(1));
+      if (source !== undefined && key !== './internal')
+        entries.set(join(folder, source), name + key.slice(1));
     }
   }
   return entries;
@@ -36,13 +43,16 @@ function readEntries(): Map<string, string> {
 function warnOfBareExports(app: Application, project: ProjectReflection): void {
   for (const each of (project.children ?? []).flatMap((entry) => entry.children ?? [])) {
     const hasComment = [each, ...each.getAllSignatures()].some((part) => part.hasComment());
-    if (!hasComment && !each.isReference()) app.logger.warn(`${each.getFriendlyFullName()} needs a doc comment`);
+    if (!hasComment && !each.isReference())
+      app.logger.warn(`${each.getFriendlyFullName()} needs a doc comment`);
   }
 }
 
 /** The exports that the first comment of an entry links to. */
 function mainApiOf(entry: DeclarationReflection): DeclarationReflection[] {
-  const names = (entry.comment?.summary ?? []).filter(({ kind }) => kind === 'inline-tag').map(({ text }) => text.trim());
+  const names = (entry.comment?.summary ?? [])
+    .filter(({ kind }) => kind === 'inline-tag')
+    .map(({ text }) => text.trim());
   return [...new Set(names)].map((name) => {
     const found = entry.children?.find((each) => each.name === name);
     if (found === undefined || found.isDeprecated())
@@ -53,7 +63,8 @@ function mainApiOf(entry: DeclarationReflection): DeclarationReflection[] {
 
 function firstSentenceOf(declaration: DeclarationReflection): string {
   const target = declaration.isReference() ? declaration.getTargetReflectionDeep() : declaration;
-  const comment = target.comment ?? (target.isDeclaration() ? target.signatures?.[0]?.comment : undefined);
+  const comment =
+    target.comment ?? (target.isDeclaration() ? target.signatures?.[0]?.comment : undefined);
   const [sentence = ''] = (comment?.summary ?? [])
     .map(({ text }) => text)
     .join('')
@@ -66,13 +77,20 @@ function listExports(app: Application, project: ProjectReflection, base: string)
   const router = new KindRouter(app);
   router.buildPages(project);
   // Without a target, VitePress would look for a page of its own.
-  const link = (to: DeclarationReflection, text: string) => `<a href="${base}api/${router.getFullUrl(to)}" target="_self">${text}</a>`;
+  const link = (to: DeclarationReflection, text: string) =>
+    `<a href="${base}api/${router.getFullUrl(to)}" target="_self">${text}</a>`;
   const section = (entry: DeclarationReflection): string => {
-    const names = (entry.children ?? []).toSorted((a, b) => a.name.localeCompare(b.name, 'en')).map((each) => link(each, each.name));
+    const names = (entry.children ?? [])
+      .toSorted((a, b) => a.name.localeCompare(b.name, 'en'))
+      .map((each) => link(each, each.name));
     const all = `<details><summary>All exports</summary>${names.join(', ')}</details>`;
-    const rows = mainApiOf(entry).map((each) => `| \`${each.name}\` | ${firstSentenceOf(each)} ${link(each, 'Details')} |`);
+    const rows = mainApiOf(entry).map(
+      (each) => `| \`${each.name}\` | ${firstSentenceOf(each)} ${link(each, 'Details')} |`,
+    );
     const table = rows.length === 0 ? [] : ['| Main API | What it is |', '| --- | --- |', ...rows];
-    return [`## ${entry.name}`, link(entry, 'Open the reference'), table.join('\n'), all].join('\n\n');
+    return [`## ${entry.name}`, link(entry, 'Open the reference'), table.join('\n'), all].join(
+      '\n\n',
+    );
   };
   return (project.children ?? []).map(section).join('\n\n');
 }
@@ -91,22 +109,34 @@ export async function writeApiReference(base: string): Promise<string> {
     // The build checks the types, with a newer compiler.
     skipErrorChecking: true,
     blockTags: [...OptionDefaults.blockTags, '@source', '@pattern'],
-    modifierTags: [...OptionDefaults.modifierTags, '@open', '@defaulted', '@integer', '@quantities'],
+    modifierTags: [
+      ...OptionDefaults.modifierTags,
+      '@open',
+      '@defaulted',
+      '@integer',
+      '@quantities',
+    ],
     validation: { notExported: false },
     logLevel: 'Warn',
   });
   app.converter.on(Converter.EVENT_CREATE_DECLARATION, (context, reflection) => {
     if (!reflection.kindOf(ReflectionKind.Module)) return;
-    const file = context.getSymbolFromReflection(reflection)?.valueDeclaration?.getSourceFile().fileName;
+    const file = context
+      .getSymbolFromReflection(reflection)
+      ?.valueDeclaration?.getSourceFile().fileName;
     reflection.name = entries.get(file ?? '') ?? reflection.name;
   });
   // Without it, browsers ask for /favicon.ico, which is outside the site.
-  app.renderer.hooks.on('head.end', () => JSX.createElement('link', { rel: 'icon', href: 'data:,' }));
+  app.renderer.hooks.on('head.end', () =>
+    JSX.createElement('link', { rel: 'icon', href: 'data:,' }),
+  );
   const project = await app.convert();
-  if (project === undefined) throw new Error('typedoc could not read the packages; see its messages above');
+  if (project === undefined)
+    throw new Error('typedoc could not read the packages; see its messages above');
   app.validate(project);
   warnOfBareExports(app, project);
   await app.generateDocs(project, join(content, 'public/api'));
-  if (app.logger.hasWarnings() || app.logger.hasErrors()) throw new Error('Correct the doc comments that typedoc names above.');
+  if (app.logger.hasWarnings() || app.logger.hasErrors())
+    throw new Error('Correct the doc comments that typedoc names above.');
   return listExports(app, project, base);
 }

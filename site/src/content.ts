@@ -12,40 +12,67 @@ const insert = /^<!-- site: (\S+) -->$.*?^<!-- end of site -->$/gms;
 /** Matches code, which stays as it is, or captures the path of a relative link. */
 const codeOrLink = /(`+)[^]*?\1|(?<=\]\(|^\[[^\]\n]+\]: )(?![a-z]+:)([^\s)#]+)/gm;
 
-const languages: Readonly<Record<string, string>> = { '.ts': 'ts', '.mjs': 'js', '.yaml': 'yaml', '.json': 'json', '.sh': 'sh' };
+const languages: Readonly<Record<string, string>> = {
+  '.ts': 'ts',
+  '.mjs': 'js',
+  '.yaml': 'yaml',
+  '.json': 'json',
+  '.sh': 'sh',
+};
 
 const isImage = (path: string): boolean => /\.(png|svg)$/.test(path);
 
 /** Files that git ignores, such as build output, never reach the site. */
 function listFiles(): string[] {
-  const listed = execFileSync('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], {
-    cwd: repository,
-    encoding: 'utf8',
-  });
+  const listed = execFileSync(
+    'git',
+    ['ls-files', '-z', '--cached', '--others', '--exclude-standard'],
+    {
+      cwd: repository,
+      encoding: 'utf8',
+    },
+  );
   return listed.split('\0').filter((path) => path !== '' && existsSync(join(repository, path)));
 }
 
 /** Where a file or folder of the repository is on the site. VitePress skips names that start with a dot, and reads others as downloads. */
 export function pageOf(path: string): string {
   if (path === 'docs/README.md') return 'index.md';
-  if (path.startsWith('docs/') && (path.endsWith('.md') || isImage(path))) return path.slice('docs/'.length);
+  if (path.startsWith('docs/') && (path.endsWith('.md') || isImage(path)))
+    return path.slice('docs/'.length);
   return isImage(path) ? `repository/${path}` : `repository/${path.replaceAll('.', '-')}.md`;
 }
 
 function markdownOf(path: string, files: readonly string[]): string {
   if (!files.includes(path)) {
-    const names = files.filter((file) => file.startsWith(`${path}/`)).map((file) => file.slice(path.length + 1));
+    const names = files
+      .filter((file) => file.startsWith(`${path}/`))
+      .map((file) => file.slice(path.length + 1));
     const item = (name: string): string =>
-      path.startsWith('examples/') ? `- [${name}](${posix.basename(path)}/${name})` : `- \`${name}\``;
-    return [`# ${path}`, '', 'This folder of the repository has these files:', '', ...names.map(item)].join('\n');
+      path.startsWith('examples/')
+        ? `- [${name}](${posix.basename(path)}/${name})`
+        : `- \`${name}\``;
+    return [
+      `# ${path}`,
+      '',
+      'This folder of the repository has these files:',
+      '',
+      ...names.map(item),
+    ].join('\n');
   }
   const text = readFileSync(join(repository, path), 'utf8');
   if (path.endsWith('.md')) return text;
   const fence = '`'.repeat(8);
   const language = languages[posix.extname(path)] ?? 'text';
-  return [`# ${posix.basename(path)}`, '', `This is \`${path}\` in the repository.`, '', fence + language, text.trimEnd(), fence].join(
-    '\n',
-  );
+  return [
+    `# ${posix.basename(path)}`,
+    '',
+    `This is \`${path}\` in the repository.`,
+    '',
+    fence + language,
+    text.trimEnd(),
+    fence,
+  ].join('\n');
 }
 
 /** Like GitHub, it shows a folder's README in place of the folder. */
@@ -62,16 +89,22 @@ export function writeContent(inserts: Inserts): void {
   const wanted = new Set(files.filter((path) => path.startsWith('docs/') && path.endsWith('.md')));
 
   function convert(path: string): string {
-    const linked = markdownOf(path, files).replaceAll(codeOrLink, (code, _fence, target: string | undefined) => {
-      if (target === undefined) return code;
-      const found = resolveLink(path, target, files);
-      wanted.add(found);
-      return `./${posix.relative(posix.dirname(pageOf(path)), pageOf(found))}`;
-    });
+    const linked = markdownOf(path, files).replaceAll(
+      codeOrLink,
+      (code, _fence, target: string | undefined) => {
+        if (target === undefined) return code;
+        const found = resolveLink(path, target, files);
+        wanted.add(found);
+        return `./${posix.relative(posix.dirname(pageOf(path)), pageOf(found))}`;
+      },
+    );
     if (!path.endsWith('.md')) return linked;
     return linked.replaceAll(insert, (_, name: string) => {
       const markdown = inserts[name];
-      if (markdown === undefined) throw new Error(`${path} asks for "${name}", but the site has only ${Object.keys(inserts).join(', ')}`);
+      if (markdown === undefined)
+        throw new Error(
+          `${path} asks for "${name}", but the site has only ${Object.keys(inserts).join(', ')}`,
+        );
       return markdown;
     });
   }

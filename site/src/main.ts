@@ -22,7 +22,8 @@ async function serve(base: string): Promise<void> {
   const notFound = readFileSync(join(output, '404.html'));
   const files = sirv(output, {
     dev: true,
-    onNoMatch: (_, response) => response.writeHead(404, { 'content-type': 'text/html' }).end(notFound),
+    onNoMatch: (_, response) =>
+      response.writeHead(404, { 'content-type': 'text/html' }).end(notFound),
   });
   const server = createServer((request, response) => {
     const { url = '' } = request;
@@ -31,12 +32,20 @@ async function serve(base: string): Promise<void> {
     else response.writeHead(404).end(`The manual is below ${base}`);
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
-  console.log(`The manual is at http://127.0.0.1:${(server.address() as AddressInfo).port}${base}\nPress Ctrl-C to stop.`);
+  console.log(
+    `The manual is at http://127.0.0.1:${(server.address() as AddressInfo).port}${base}\nPress Ctrl-C to stop.`,
+  );
 }
 
 function readFlags() {
   try {
-    return parseArgs({ options: { serve: { type: 'boolean' }, base: { type: 'string' }, help: { type: 'boolean', short: 'h' } } }).values;
+    return parseArgs({
+      options: {
+        serve: { type: 'boolean' },
+        base: { type: 'string' },
+        help: { type: 'boolean', short: 'h' },
+      },
+    }).values;
   } catch (error) {
     throw new Error(`${(error as Error).message}\n${usage}`);
   }
@@ -46,7 +55,8 @@ async function main(): Promise<void> {
   const values = readFlags();
   const { base = '/' } = values;
   if (values.help) return console.log(usage);
-  if (!/^\/([\w.-]+\/)*$/.test(base)) throw new Error(`--base takes a path that starts and ends with a slash, not "${base}"`);
+  if (!/^\/([\w.-]+\/)*$/.test(base))
+    throw new Error(`--base takes a path that starts and ends with a slash, not "${base}"`);
 
   rmSync(content, { recursive: true, force: true });
   writeContent({

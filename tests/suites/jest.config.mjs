@@ -16,7 +16,9 @@ const project = (name) => ({
   cacheDirectory: join(import.meta.dirname, '../../.cache/jest-suites'),
 });
 
-const hasSuite = (entry) => entry.isDirectory() && readdirSync(join(source, entry.name)).some((file) => file.endsWith('.suite.ts'));
+const hasSuite = (entry) =>
+  entry.isDirectory() &&
+  readdirSync(join(source, entry.name)).some((file) => file.endsWith('.suite.ts'));
 
 export default {
   rootDir: import.meta.dirname,

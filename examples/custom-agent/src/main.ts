@@ -18,12 +18,20 @@ function save(journal: Journal): void {
   renameSync(`${journalFile}.new`, journalFile);
 }
 
-const os = (question: 'version' | 'boot-id'): string => execFileSync(osTool, [question], { encoding: 'utf8' }).trim();
+const os = (question: 'version' | 'boot-id'): string =>
+  execFileSync(osTool, [question], { encoding: 'utf8' }).trim();
 
 async function request(options: RequestInit): Promise<object> {
   const token = readFileSync(tokenFile, 'utf8').trim();
-  const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/merge-patch+json' };
-  const response = await fetch(`${nodeUrl}`, { ...options, headers, signal: AbortSignal.timeout(10_000) });
+  const headers = {
+    authorization: `Bearer ${token}`,
+    'content-type': 'application/merge-patch+json',
+  };
+  const response = await fetch(`${nodeUrl}`, {
+    ...options,
+    headers,
+    signal: AbortSignal.timeout(10_000),
+  });
   if (!response.ok) throw new Error(await response.text());
   return (await response.json()) as object;
 }
@@ -40,8 +48,12 @@ function work({ order, next }: Journal, isWithdrawn: boolean): Journal['next'] {
   if (target === undefined) throw new Error('the controller has named no target');
   const running = os('version');
   if (running === target) return 'report';
-  if (os('boot-id') !== bootID) throw new Error(`the machine has booted ${running} instead of ${target}`);
-  if (isWithdrawn) throw new Error('the node was uncordoned or its update was canceled, so it may have pods again');
+  if (os('boot-id') !== bootID)
+    throw new Error(`the machine has booted ${running} instead of ${target}`);
+  if (isWithdrawn)
+    throw new Error(
+      'the node was uncordoned or its update was canceled, so it may have pods again',
+    );
   if (next === 'install') execFileSync(osTool, ['install', target], { stdio: 'inherit' });
   // The shutdown may kill this command, so its end says nothing. If no reboot follows, the controller's timeout fails the node.
   else spawnSync(osTool, ['reboot'], { stdio: 'inherit' });
@@ -51,7 +63,8 @@ function work({ order, next }: Journal, isWithdrawn: boolean): Journal['next'] {
 async function step(): Promise<void> {
   const node = await request({ method: 'GET' });
   if (!existsSync(journalFile)) {
-    if (mayStart(node)) save({ order: orderOf(node, { now: new Date(), bootID: os('boot-id') }), next: 'install' });
+    if (mayStart(node))
+      save({ order: orderOf(node, { now: new Date(), bootID: os('boot-id') }), next: 'install' });
     return;
   }
   const journal = JSON.parse(readFileSync(journalFile, 'utf8')) as Journal;

@@ -1,7 +1,15 @@
 import { setInterval as every, setTimeout as sleep } from 'node:timers/promises';
 import { createEvictionMemory, sendWrites } from '@gardener-inplace/controller';
 import { planNodes } from '@gardener-inplace/rollout';
-import { CoreV1Api, KubeConfig, type KubernetesObject, type ListPromise, ListWatch, PolicyV1Api, Watch } from '@kubernetes/client-node';
+import {
+  CoreV1Api,
+  KubeConfig,
+  type KubernetesObject,
+  type ListPromise,
+  ListWatch,
+  PolicyV1Api,
+  Watch,
+} from '@kubernetes/client-node';
 
 const config = new KubeConfig();
 config.loadFromDefault();
@@ -20,25 +28,41 @@ async function startInformer<T extends KubernetesObject>(path: string, list: Lis
 }
 const nodeCache = await startInformer('/api/v1/nodes', () => core.listNode());
 const podCache = await startInformer('/api/v1/pods', () => core.listPodForAllNamespaces());
-const budgetCache = await startInformer('/apis/policy/v1/poddisruptionbudgets', () => policyApi.listPodDisruptionBudgetForAllNamespaces());
+const budgetCache = await startInformer('/apis/policy/v1/poddisruptionbudgets', () =>
+  policyApi.listPodDisruptionBudgetForAllNamespaces(),
+);
 
 async function reconcile() {
   const stored = await core.readNamespacedConfigMap(configMap);
   const { pool, target = '', policy = '{}', record } = stored.data ?? {};
-  const isInPool = (node: KubernetesObject) => pool !== undefined && node.metadata?.labels?.['pool'] === pool;
+  const isInPool = (node: KubernetesObject) =>
+    pool !== undefined && node.metadata?.labels?.['pool'] === pool;
   const facts = { target, record, budgets: budgetCache.list(), evictions: memory.answers() };
   let [nodes, pods] = [nodeCache.list(), podCache.list()];
-  const planNow = () => planNodes({ ...facts, nodes: nodes.filter(isInPool), otherNodes: nodes, pods }, JSON.parse(policy), new Date());
+  const planNow = () =>
+    planNodes(
+      { ...facts, nodes: nodes.filter(isInPool), otherNodes: nodes, pods },
+      JSON.parse(policy),
+      new Date(),
+    );
   // A watch can lag, so read the nodes whose health is judged from the server.
   for (const name of planNow().reliesOn) {
     const live = await core.listPodForAllNamespaces({ fieldSelector: `spec.nodeName=${name}` });
     pods = [...pods.filter((pod) => pod.spec?.nodeName !== name), ...live.items];
-    nodes = [...nodes.filter((node) => node.metadata?.name !== name), await core.readNode({ name })];
+    nodes = [
+      ...nodes.filter((node) => node.metadata?.name !== name),
+      await core.readNode({ name }),
+    ];
   }
   const plan = planNow();
-  stored.data = { ...stored.data, record: plan.record, status: plan.isComplete ? `${target} is complete` : (plan.blocker?.detail ?? '') };
+  stored.data = {
+    ...stored.data,
+    record: plan.record,
+    status: plan.isComplete ? `${target} is complete` : (plan.blocker?.detail ?? ''),
+  };
   await core.replaceNamespacedConfigMap({ ...configMap, body: stored }); // before any write; throws if it has changed since it was read
-  for (const { subject, why, writes } of plan.decisions) console.log(subject, why, await sendWrites(writes, config, { evictions: memory }));
+  for (const { subject, why, writes } of plan.decisions)
+    console.log(subject, why, await sendWrites(writes, config, { evictions: memory }));
   dueAt = Math.min(dueAt, Date.now() + (plan.requeueAfter ?? Infinity));
 }
 

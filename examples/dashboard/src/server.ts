@@ -19,7 +19,11 @@ async function bundle(): Promise<string> {
     format: 'esm',
     write: false,
     logLevel: 'error',
-    define: { __VUE_OPTIONS_API__: 'false', __VUE_PROD_DEVTOOLS__: 'false', __VUE_PROD_HYDRATION_MISMATCH_DETAILS__: 'false' },
+    define: {
+      __VUE_OPTIONS_API__: 'false',
+      __VUE_PROD_DEVTOOLS__: 'false',
+      __VUE_PROD_HYDRATION_MISMATCH_DETAILS__: 'false',
+    },
   });
   return outputFiles.map(({ text }) => text).join('');
 }
@@ -33,9 +37,15 @@ export async function serveDashboard(): Promise<{ readonly url: string; close():
   ]);
   const server = createServer(({ url = '' }, response) => {
     const [type, body] = files.get(url) ?? ['text/plain', 'Not found'];
-    response.writeHead(files.has(url) ? 200 : 404, { 'content-type': `${type}; charset=utf-8`, 'content-security-policy': policy });
+    response.writeHead(files.has(url) ? 200 : 404, {
+      'content-type': `${type}; charset=utf-8`,
+      'content-security-policy': policy,
+    });
     response.end(body);
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
-  return { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`, close: () => server.close().closeAllConnections() };
+  return {
+    url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`,
+    close: () => server.close().closeAllConnections(),
+  };
 }

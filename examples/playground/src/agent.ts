@@ -17,7 +17,8 @@ import { claimId, readMarks } from '@gardener-inplace/node-state/marks';
 /** The level from which an agent obeys requests. */
 const agentLevel = 5;
 const renewalMilliseconds = 6 * 60 * 60_000;
-const notRebooted = 'NOT_REBOOTED: the node was deselected, uncordoned or registered again before its reboot; retry to finish the update';
+const notRebooted =
+  'NOT_REBOOTED: the node was deselected, uncordoned or registered again before its reboot; retry to finish the update';
 
 interface HostState {
   /** The kernel that runs. */
@@ -40,7 +41,11 @@ interface Run {
 const isOutdated = ({ running, installed }: HostState): boolean => running !== installed;
 
 /** Returns a function that decides the agent's next step. It remembers the update that is under way. */
-export function createAgent(): (node: Node, pools: readonly InPlacePool[], host: HostState) => Step {
+export function createAgent(): (
+  node: Node,
+  pools: readonly InPlacePool[],
+  host: HostState,
+) => Step {
   let run: Run | undefined;
   return (node, pools, host) => {
     run ??= orderedRun(node, pools, host);
@@ -58,7 +63,13 @@ function dutiesOf(node: Node, pools: readonly InPlacePool[]) {
   return obeyed.map((pool) => {
     const { revision = '', isClaimed, isClaimedOnRequest } = assignmentOf(node, [pool]);
     const view = poolView(node, nameOf(pool), obeyed.length > 1);
-    return { view, revision, isClaimed, isClaimedOnRequest, request: request?.pool === nameOf(pool) ? request.value : undefined };
+    return {
+      view,
+      revision,
+      isClaimed,
+      isClaimedOnRequest,
+      request: request?.pool === nameOf(pool) ? request.value : undefined,
+    };
   });
 }
 
@@ -66,35 +77,56 @@ function orderedRun(node: Node, pools: readonly InPlacePool[], host: HostState):
   const duty = dutiesOf(node, pools).find(({ isClaimed }) => isClaimed);
   if (duty === undefined || !mayStart(node)) return undefined;
   const order = orderOf(node, host);
-  const isFirstTryOnRequest = duty.isClaimedOnRequest === true && readiness(node).attempt?.target !== order.attempt.target;
+  const isFirstTryOnRequest =
+    duty.isClaimedOnRequest === true && readiness(node).attempt?.target !== order.attempt.target;
   // A new kernel must not get past the canaries under a request.
   if (isFirstTryOnRequest && isOutdated(host)) return undefined;
   return { order, request: duty.request ?? (isFirstTryOnRequest ? '' : undefined) };
 }
 
 /** Undefined when the run has nothing left to write. */
-function continueRun({ order, request }: Run, node: Node, pools: readonly InPlacePool[], host: HostState): Step {
+function continueRun(
+  { order, request }: Run,
+  node: Node,
+  pools: readonly InPlacePool[],
+  host: HostState,
+): Step {
   const { isRecorded, isWithdrawn, due, recordPatch, endPatch } = orderView(node, order);
   if (!isRecorded) return recordPatch();
-  const needsReboot = order.attempt.bootID === host.bootID && (isOutdated(host) || request !== undefined);
+  const needsReboot =
+    order.attempt.bootID === host.bootID && (isOutdated(host) || request !== undefined);
   if (needsReboot && due === 'result' && !isWithdrawn) return 'reboot';
   if (needsReboot) return endPatch(host.now, notRebooted);
   if (isOutdated(host)) {
     const output = `runs ${host.running} instead of ${host.installed}`;
-    return endPatch(host.now, `STILL_OUTDATED: after the update, upToDate: exit status 1, output: ${output}`);
+    return endPatch(
+      host.now,
+      `STILL_OUTDATED: after the update, upToDate: exit status 1, output: ${output}`,
+    );
   }
   const end = endPatch(host.now);
   if (end === undefined) return undefined;
   // One patch ends the attempt and its request, and says that the host is up to date.
   const isServed = request !== undefined && annotationsOf(node)[marks.updateRequest] === request;
   const served = isServed ? { [marks.updateRequest]: null } : {};
-  const reports = changedReports(mergePatch(node, { metadata: { annotations: served } }) as Node, pools, host);
+  const reports = changedReports(
+    mergePatch(node, { metadata: { annotations: served } }) as Node,
+    pools,
+    host,
+  );
   const { metadata } = end as Node;
-  return { ...end, metadata: { ...metadata, annotations: { ...metadata?.annotations, ...reports, ...served } } };
+  return {
+    ...end,
+    metadata: { ...metadata, annotations: { ...metadata?.annotations, ...reports, ...served } },
+  };
 }
 
 /** The annotations that must change for the Node to show one current report for each of its pools. */
-function changedReports(node: Node, pools: readonly InPlacePool[], host: HostState): Record<string, string | null> {
+function changedReports(
+  node: Node,
+  pools: readonly InPlacePool[],
+  host: HostState,
+): Record<string, string | null> {
   const { claim, lastUpdate = '' } = readMarks(node);
   const heard = claim === undefined ? lastUpdate : claimId(claim);
   const shownKeys = poolView(node, '').keys.filter((key) => key.startsWith(marks.hostReport));
@@ -102,10 +134,13 @@ function changedReports(node: Node, pools: readonly InPlacePool[], host: HostSta
   for (const { view, revision, request } of dutiesOf(node, pools)) {
     const onRequest = (request !== undefined && !isOutdated(host)) || undefined;
     const state = isOutdated(host) || onRequest ? 'outdated' : 'up-to-date';
-    const textAt = (at: string): string => JSON.stringify({ revision, state, at, agentLevel, heard, onRequest } satisfies HostReport);
+    const textAt = (at: string): string =>
+      JSON.stringify({ revision, state, at, agentLevel, heard, onRequest } satisfies HostReport);
     const key = view.keyOf(marks.hostReport);
     const shownAt = hostReportOf(view.node)?.at ?? '';
-    const isShown = annotationsOf(node)[key] === textAt(shownAt) && Date.parse(host.now) - Date.parse(shownAt) < renewalMilliseconds;
+    const isShown =
+      annotationsOf(node)[key] === textAt(shownAt) &&
+      Date.parse(host.now) - Date.parse(shownAt) < renewalMilliseconds;
     if (isShown) wanted.delete(key);
     else wanted.set(key, textAt(host.now));
   }

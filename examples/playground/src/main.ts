@@ -23,7 +23,11 @@ async function main(): Promise<void> {
   });
   if (values.help) return console.log(usage);
   const inPlacePool = values['in-place-pool'] ?? false;
-  console.log(inPlacePool ? 'Starting 4 simulated hosts...' : 'Starting 15 simulated nodes and updating the automatic pool...');
+  console.log(
+    inPlacePool
+      ? 'Starting 4 simulated hosts...'
+      : 'Starting 15 simulated nodes and updating the automatic pool...',
+  );
   const playground = await startPlayground({
     inPlacePool,
     nodesOnly: values['nodes-only'] ?? false,
@@ -33,7 +37,10 @@ async function main(): Promise<void> {
   const folder = await mkdtemp(join(tmpdir(), 'playground-'));
   try {
     await writeFile(join(folder, 'kubeconfig'), playground.kubeconfig, { mode: 0o600 });
-    await symlink(join(import.meta.dirname, '../../../packages/cli/dist/bin.js'), join(folder, 'kubectl-inplace'));
+    await symlink(
+      join(import.meta.dirname, '../../../packages/cli/dist/bin.js'),
+      join(folder, 'kubectl-inplace'),
+    );
     const script = `#!/bin/sh\nexec node "${join(import.meta.dirname, 'install-kernel.js')}" "$@"\n`;
     if (inPlacePool) await writeFile(join(folder, 'install-kernel'), script, { mode: 0o755 });
     console.log(`

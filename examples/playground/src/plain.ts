@@ -1,10 +1,20 @@
 // A cluster without Gardener: four hosts, a workload with a budget, and the real controller with one InPlacePool.
 import { until } from '@gardener-inplace-tests/cluster/until';
-import { type InPlacePool, type Pod, type PodDisruptionBudget, resources } from '@gardener-inplace/api';
+import {
+  type InPlacePool,
+  type Pod,
+  type PodDisruptionBudget,
+  resources,
+} from '@gardener-inplace/api';
 import { findCondition, isReady } from '@gardener-inplace/api/helpers';
 import { runInPlacePools } from '@gardener-inplace/controller';
 import type { KubeClient, Logger } from '@gardener-inplace/kube-runtime';
-import { startKubelets, startScheduler, startWorkloads, type Workload } from '@gardener-inplace/simulation';
+import {
+  startKubelets,
+  startScheduler,
+  startWorkloads,
+  type Workload,
+} from '@gardener-inplace/simulation';
 import type { TestCluster } from '@gardener-inplace/test-cluster';
 import { runHost } from './hosts.js';
 import type { Scene } from './scene.js';
@@ -14,12 +24,18 @@ const [names, labels, replicas] = [['metal-1', 'metal-2', 'metal-3', 'metal-4'],
 
 const pool: InPlacePool = {
   metadata: { name: 'reboot' },
-  spec: { nodeSelector: {}, upToDate: ['runs-newest-kernel'], reboot: 'Always', policy: { canary: 1, soak: '5s', maxUnavailable: 2 } },
+  spec: {
+    nodeSelector: {},
+    upToDate: ['runs-newest-kernel'],
+    reboot: 'Always',
+    policy: { canary: 1, soak: '5s', maxUnavailable: 2 },
+  },
 };
 
 export const plainScene = (cluster: TestCluster, client: KubeClient, log: Logger): Scene => ({
   namespace: 'default',
-  control: (recorder, signal) => runInPlacePools({ client, namespace: 'default', log, recorder }, signal),
+  control: (recorder, signal) =>
+    runInPlacePools({ client, namespace: 'default', log, recorder }, signal),
 
   surround(signal) {
     const kubelets = startKubelets({ client, log }, signal);
@@ -35,13 +51,35 @@ export const plainScene = (cluster: TestCluster, client: KubeClient, log: Logger
   async begin(signal) {
     const patience = { seconds: 120, pauseMilliseconds: 100, signal };
     const [metadata, selector] = [{ name: 'web', namespace: 'default' }, { matchLabels: labels }];
-    const template = { metadata: { labels }, spec: { containers: [{ name: 'web', image: 'web' }] } };
-    await until('the nodes', async () => (await client.list(resources.nodes)).items.length === names.length, patience);
-    await client.create<Workload>(resources.deployments, { metadata, spec: { replicas, selector, template } });
-    await client.create<PodDisruptionBudget>(resources.podDisruptionBudgets, { metadata, spec: { minAvailable: 2, selector } });
-    await until('the pods', async () => (await client.list<Pod>(resources.pods)).items.filter(isReady).length === replicas, patience);
+    const template = {
+      metadata: { labels },
+      spec: { containers: [{ name: 'web', image: 'web' }] },
+    };
+    await until(
+      'the nodes',
+      async () => (await client.list(resources.nodes)).items.length === names.length,
+      patience,
+    );
+    await client.create<Workload>(resources.deployments, {
+      metadata,
+      spec: { replicas, selector, template },
+    });
+    await client.create<PodDisruptionBudget>(resources.podDisruptionBudgets, {
+      metadata,
+      spec: { minAvailable: 2, selector },
+    });
+    await until(
+      'the pods',
+      async () =>
+        (await client.list<Pod>(resources.pods)).items.filter(isReady).length === replicas,
+      patience,
+    );
     await client.create(resources.inPlacePools, pool);
     const stored = () => client.get<InPlacePool>(resources.inPlacePools, { name: 'reboot' });
-    await until('the pool', async () => findCondition(await stored(), 'Complete')?.status === 'True', patience);
+    await until(
+      'the pool',
+      async () => findCondition(await stored(), 'Complete')?.status === 'True',
+      patience,
+    );
   },
 });

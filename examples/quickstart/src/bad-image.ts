@@ -4,7 +4,13 @@ import { join } from 'node:path';
 import { marks, type Node, resources } from '@gardener-inplace/api';
 import { run } from '@gardener-inplace/cli';
 import { badImage, gpusOf, manual, technicalID } from '@gardener-inplace-tests/cluster';
-import { checkStopped, recordCordons, type Stage, whyNoBadImage, withBadImage } from '@gardener-inplace-tests/cluster/demo';
+import {
+  checkStopped,
+  recordCordons,
+  type Stage,
+  whyNoBadImage,
+  withBadImage,
+} from '@gardener-inplace-tests/cluster/demo';
 
 const policy = [
   'maxUnavailable: 2',
@@ -33,8 +39,20 @@ export async function stopBadImage(stage: Stage): Promise<void> {
   const file = join(landscape.directory, 'policy.yaml');
   await writeFile(file, `${policy.join('\n')}\n`);
   // `run` is the plugin as a function. A process would be the previous release in the rollback rehearsal, and might not know these keys.
-  const args = ['roll', manual, '--policy', file, '--yes', '-n', technicalID, '--kubeconfig', landscape.kubeconfig];
-  const { code, errors } = await wait.forCommand(`kubectl inplace roll ${manual}`, (io) => run(args, io));
+  const args = [
+    'roll',
+    manual,
+    '--policy',
+    file,
+    '--yes',
+    '-n',
+    technicalID,
+    '--kubeconfig',
+    landscape.kubeconfig,
+  ];
+  const { code, errors } = await wait.forCommand(`kubectl inplace roll ${manual}`, (io) =>
+    run(args, io),
+  );
   for (const line of errors.trim().split('\n')) screen.line(line);
 
   const { canary, spared } = checkStopped(stage, { before, cordoned, code, errors });

@@ -4,9 +4,23 @@ import { renderTimeline } from '@gardener-inplace/cli';
 import { createObserver } from '@gardener-inplace/simulation';
 import { startTestCluster } from '@gardener-inplace/test-cluster';
 import { automatic, expectationsOf, manual, readManifests } from '@gardener-inplace-tests/cluster';
-import { recordPhases, runDemo, showSummary, startStage, writeTimeline } from '@gardener-inplace-tests/cluster/demo';
+import {
+  recordPhases,
+  runDemo,
+  showSummary,
+  startStage,
+  writeTimeline,
+} from '@gardener-inplace-tests/cluster/demo';
 import { stopBadImage } from './bad-image.js';
-import { createShoot, planPath, requestUpdate, rollAutomaticPool, selectByHand, showResult, skipMinorVersion } from './update.js';
+import {
+  createShoot,
+  planPath,
+  requestUpdate,
+  rollAutomaticPool,
+  selectByHand,
+  showResult,
+  skipMinorVersion,
+} from './update.js';
 
 // runDemo reads the options, reports errors, and carries out `undo` however the run ends.
 await runDemo(async ({ options, screen, undo }) => {
@@ -22,7 +36,14 @@ await runDemo(async ({ options, screen, undo }) => {
   const phases = recordPhases(cluster);
 
   // Our webhook, controller and node agents run as processes. The rest of Gardener and Kubernetes is simulated.
-  const stage = await startStage({ cluster, observer, manifests, screen, undo, keep: options.keep });
+  const stage = await startStage({
+    cluster,
+    observer,
+    manifests,
+    screen,
+    undo,
+    keep: options.keep,
+  });
 
   await createShoot(stage);
   await skipMinorVersion(stage);
@@ -34,7 +55,10 @@ await runDemo(async ({ options, screen, undo }) => {
   showSummary(stage);
 
   const { maxUnavailable } = stage.views.report(automatic).budget;
-  const page = renderTimeline('The rollout of the demo Shoot', [phases.timeline(automatic, maxUnavailable), phases.timeline(manual)]);
+  const page = renderTimeline('The rollout of the demo Shoot', [
+    phases.timeline(automatic, maxUnavailable),
+    phases.timeline(manual),
+  ]);
   screen.line(`open the timeline in a browser: ${await writeTimeline(page, options.timeline)}`);
 
   await stopBadImage(stage);

@@ -15,14 +15,26 @@ import {
   wanted,
   withVersions,
 } from '@gardener-inplace-tests/cluster';
-import { check, checkExit, checkRules, checkUpdated, type Stage } from '@gardener-inplace-tests/cluster/demo';
+import {
+  check,
+  checkExit,
+  checkRules,
+  checkUpdated,
+  type Stage,
+} from '@gardener-inplace-tests/cluster/demo';
 
 /** The `trainer` pods of workloads.yaml need this feature, so they only run on nodes that declare it. */
 const feature = 'RestartAllContainersOnContainerExits';
 const declaresFeature = ({ status }: Node) => status?.declaredFeatures?.includes(feature);
 
 /** The Shoot's pools become machines, the machines join as nodes, and the pods are scheduled. */
-export async function createShoot({ landscape, manifests, screen, views, wait }: Stage): Promise<void> {
+export async function createShoot({
+  landscape,
+  manifests,
+  screen,
+  views,
+  wait,
+}: Stage): Promise<void> {
   screen.act('Creating a Shoot with two worker pools');
   await landscape.client.create(resources.shoots, manifests.shoot);
   const total = await wait.forNodes();
@@ -39,10 +51,17 @@ export async function createShoot({ landscape, manifests, screen, views, wait }:
 export async function skipMinorVersion({ landscape, screen, views }: Stage): Promise<void> {
   screen.act(`Requesting Kubernetes ${skipping}, which skips a minor version`);
   const next = withVersions(views.shoot()!, { ...wanted, kubernetes: skipping });
-  const answer = await landscape.client.replace(resources.shoots, next).catch((error: unknown) => error);
-  check(isKubeError(answer) && answer.code === 422, 'Shoot/demo', 'an update that skips a minor was not refused');
+  const answer = await landscape.client
+    .replace(resources.shoots, next)
+    .catch((error: unknown) => error);
+  check(
+    isKubeError(answer) && answer.code === 422,
+    'Shoot/demo',
+    'an update that skips a minor was not refused',
+  );
 
-  for (const { field = '', message = '' } of answer.causes) screen.line(`refused: ${field}: ${message}`);
+  for (const { field = '', message = '' } of answer.causes)
+    screen.line(`refused: ${field}: ${message}`);
   checkRules(answer.causes, 'spec.kubernetes.version', 'V-SHOOT-12');
 }
 
@@ -58,15 +77,22 @@ export function planPath({ manifests: { cloudProfile }, screen, views }: Stage):
     now: new Date().toISOString(),
   });
   for (const [index, { kubernetes, image }] of steps.entries())
-    screen.line(`step ${index + 1}: Kubernetes ${kubernetes}, image ${image.name} ${image.version}`);
+    screen.line(
+      `step ${index + 1}: Kubernetes ${kubernetes}, image ${image.name} ${image.version}`,
+    );
   const isOnPath = steps.some(({ kubernetes }) => kubernetes === wanted.kubernetes);
-  check(isOnPath, 'planUpdatePath', `the path to ${skipping} does not include ${wanted.kubernetes}`);
+  check(
+    isOnPath,
+    'planUpdatePath',
+    `the path to ${skipping} does not include ${wanted.kubernetes}`,
+  );
 
   // The CloudProfile also says from which version an image can be reached in place.
   const offered = cloudProfile.spec?.machineImages?.find((image) => image.name === name);
   const target = offered?.versions.find((each) => each.version === wanted.image);
   const minimum = target && inPlaceConfigOf(target).value?.minVersionForUpdate;
-  const condition = minimum === undefined ? 'is not supported' : `requires image ${minimum} or newer`;
+  const condition =
+    minimum === undefined ? 'is not supported' : `requires image ${minimum} or newer`;
   screen.line(`an in-place update to image ${wanted.image} ${condition}`);
 }
 
@@ -78,15 +104,26 @@ const fates: Readonly<Record<string, string>> = {
 };
 
 /** `reviewShoot` says what a change would do to each pool. Then the change is applied: Kubernetes 1.36 and a newer image. */
-export async function requestUpdate({ landscape, manifests: { cloudProfile }, observer, screen, views }: Stage): Promise<void> {
+export async function requestUpdate({
+  landscape,
+  manifests: { cloudProfile },
+  observer,
+  screen,
+  views,
+}: Stage): Promise<void> {
   screen.act(`Requesting Kubernetes ${wanted.kubernetes} and image ${wanted.image}`);
   const old = views.shoot()!;
   const shoot = withVersions(old, wanted);
-  const { allowed, pools } = reviewShoot({ old, shoot, cloudProfile }, { now: new Date() }).impact();
+  const { allowed, pools } = reviewShoot(
+    { old, shoot, cloudProfile },
+    { now: new Date() },
+  ).impact();
   check(allowed, 'reviewShoot', 'a valid change was refused');
   for (const { pool, fate, drains, triggers } of pools) {
     const fields = triggers.map(({ path }) => path).join(', ');
-    screen.line(`${pool}: ${fates[fate] ?? fate}${drains ? ', with a drain' : ''}; triggered by ${fields}`);
+    screen.line(
+      `${pool}: ${fates[fate] ?? fate}${drains ? ', with a drain' : ''}; triggered by ${fields}`,
+    );
   }
 
   observer.resetFigures();
@@ -98,12 +135,18 @@ export async function requestUpdate({ landscape, manifests: { cloudProfile }, ob
 export async function rollAutomaticPool({ landscape, screen, views, wait }: Stage): Promise<void> {
   screen.act('Updating the automatic pool within its maxUnavailable; the manual pool waits');
   const pools = [automatic, manual];
-  await wait.until('the new templates', () => pools.every((pool) => views.report(pool).updated === 0));
-  await wait.until('first updated nodes', () => views.report(automatic).updated >= restartAfter, { show: pools });
+  await wait.until('the new templates', () =>
+    pools.every((pool) => views.report(pool).updated === 0),
+  );
+  await wait.until('first updated nodes', () => views.report(automatic).updated >= restartAfter, {
+    show: pools,
+  });
 
   screen.line('killing the controller (kill -9) and starting it again');
   await landscape.controller.killAndRestart();
-  await wait.until('the automatic pool updated', () => views.report(automatic).isComplete, { show: pools });
+  await wait.until('the automatic pool updated', () => views.report(automatic).isComplete, {
+    show: pools,
+  });
 
   const { nodes } = views.report(manual);
   const areWaiting = nodes.every(({ phase }) => phase === 'Candidate');
@@ -122,7 +165,10 @@ export async function selectByHand({ landscape, screen, views, wait }: Stage): P
     checkExit(result, `kubectl inplace select ${name}`, landscape);
     screen.line(result.output);
 
-    const isDone = () => views.report(manual).nodes.some(({ node, isUpdated, phase }) => node === name && isUpdated && phase === 'Idle');
+    const isDone = () =>
+      views
+        .report(manual)
+        .nodes.some(({ node, isUpdated, phase }) => node === name && isUpdated && phase === 'Idle');
     await wait.until(`node ${name} updated`, isDone, { show: [manual] });
   }
 }
@@ -140,5 +186,7 @@ export async function showResult({ screen, views, wait }: Stage): Promise<void> 
   const nodes = [automatic, manual].flatMap(views.nodes);
   checkUpdated(nodes, wanted);
   const versions = `kubelet v${wanted.kubernetes} on Garden Linux ${wanted.image}`;
-  screen.line(`all ${nodes.length} nodes run ${versions}; ${nodes.filter(declaresFeature).length} declare ${feature}`);
+  screen.line(
+    `all ${nodes.length} nodes run ${versions}; ${nodes.filter(declaresFeature).length} declare ${feature}`,
+  );
 }

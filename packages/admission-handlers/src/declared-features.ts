@@ -1,5 +1,10 @@
 import { type Input, nearMisses, type Node, requireOptions } from '@gardener-inplace/api';
-import { admit, type ClusterNodes, type Component, forVersion } from '@gardener-inplace/declared-features';
+import {
+  admit,
+  type ClusterNodes,
+  type Component,
+  forVersion,
+} from '@gardener-inplace/declared-features';
 import { refuseNearMisses, requireFunction } from './options.js';
 import { allowed, type Handler, withWarnings } from './review.js';
 
@@ -21,8 +26,14 @@ interface HandlerInput extends Omit<DeclaredFeaturesHandlerOptions, 'nodes'> {
 
 /** Names the feature gates that are probably typos of gates that the handlers read. Gates that they don't read are ignored. */
 export function featureGateWarnings(featureGates: unknown): readonly string[] {
-  const ofFeatures = forVersion('latest').features.flatMap(({ requirements }) => requirements.featureGates ?? []);
-  return nearMisses(featureGates, ['InPlaceNodeUpdates', 'NodeDeclaredFeatures', ...ofFeatures], 'feature gate');
+  const ofFeatures = forVersion('latest').features.flatMap(
+    ({ requirements }) => requirements.featureGates ?? [],
+  );
+  return nearMisses(
+    featureGates,
+    ['InPlaceNodeUpdates', 'NodeDeclaredFeatures', ...ofFeatures],
+    'feature gate',
+  );
 }
 
 /**
@@ -42,9 +53,14 @@ export function declaredFeaturesHandler(options: HandlerInput): Handler {
   refuseNearMisses(server, ['version', 'release', 'registry', 'featureGates']);
   const warnings = featureGateWarnings(server.featureGates);
   return ({ operation, resource, subResource, object, oldObject }) => {
-    const isOtherResource = typeof resource.resource === 'string' && !['pods', 'resourceslices'].includes(resource.resource);
+    const isOtherResource =
+      typeof resource.resource === 'string' &&
+      !['pods', 'resourceslices'].includes(resource.resource);
     if (isOtherResource)
-      return withWarnings(allowed, ['this webhook checks only pods and ResourceSlices: correct its rules or its path', ...warnings]);
+      return withWarnings(allowed, [
+        'this webhook checks only pods and ResourceSlices: correct its rules or its path',
+        ...warnings,
+      ]);
     const verdict = admit(
       { operation, resource: resource.resource, subresource: subResource ?? '', object, oldObject },
       { nodes, isReady: isReady() },

@@ -1,4 +1,10 @@
-import type { CloudProfile, Input, MachineDeployment, NamespacedCloudProfile, Shoot } from '@gardener-inplace/api';
+import type {
+  CloudProfile,
+  Input,
+  MachineDeployment,
+  NamespacedCloudProfile,
+  Shoot,
+} from '@gardener-inplace/api';
 import { kindProblem, offeredProfile } from '@gardener-inplace/api/helpers';
 import {
   checkStructure,
@@ -23,10 +29,18 @@ import {
   type ShootOptions,
   unknownOptions,
 } from './options.js';
-import { type AdmissionRequest, allowed, type Handler, type Verdict, withWarnings } from './review.js';
+import {
+  type AdmissionRequest,
+  allowed,
+  type Handler,
+  type Verdict,
+  withWarnings,
+} from './review.js';
 
 /** Where `shootHandler` finds CloudProfiles, and how it judges. Default of `now`: the time of each request. */
-export interface ShootHandlerOptions<Custom extends ShootRule = Rule<ShootUpdate>> extends ShootOptions<Custom> {
+export interface ShootHandlerOptions<
+  Custom extends ShootRule = Rule<ShootUpdate>,
+> extends ShootOptions<Custom> {
   /** Looks up the CloudProfile of a Shoot. If it returns undefined, see `shootHandler`. */
   readonly cloudProfileOf: (shoot: Shoot) => CloudProfile | undefined;
   /** For options that change while the webhook runs. Called for each request; its options win, and its rules are added. */
@@ -34,12 +48,13 @@ export interface ShootHandlerOptions<Custom extends ShootRule = Rule<ShootUpdate
 }
 
 /** `ShootHandlerOptions` with a lookup that may be asynchronous. */
-export interface AsyncShootHandlerOptions<Custom extends ShootRule = Rule<ShootUpdate>> extends Omit<
-  ShootHandlerOptions<Custom>,
-  'cloudProfileOf'
-> {
+export interface AsyncShootHandlerOptions<
+  Custom extends ShootRule = Rule<ShootUpdate>,
+> extends Omit<ShootHandlerOptions<Custom>, 'cloudProfileOf'> {
   /** Looks up the CloudProfile of a Shoot. If the result is undefined, see `shootHandler`. */
-  readonly cloudProfileOf: (shoot: Shoot) => CloudProfile | undefined | PromiseLike<CloudProfile | undefined>;
+  readonly cloudProfileOf: (
+    shoot: Shoot,
+  ) => CloudProfile | undefined | PromiseLike<CloudProfile | undefined>;
 }
 
 type Profile = Input<CloudProfile> | Input<NamespacedCloudProfile> | undefined;
@@ -93,17 +108,33 @@ export function shootHandler(options: AnyShootHandlerOptions): Handler {
     const old = request.operation === 'CREATE' ? undefined : (request.oldObject ?? {});
     const current = optionsOf();
     const isMaintenance = request.userInfo?.username === maintenanceUser;
-    const settings = { ...optionsNow(() => current, fixed), ...decoded, ...(isMaintenance && { strict: false }) };
+    const settings = {
+      ...optionsNow(() => current, fixed),
+      ...decoded,
+      ...(isMaintenance && { strict: false }),
+    };
     const ignored = unknownOptions({ ...fixed, ...current });
     const answer = (errors: readonly FieldError[]) =>
       firstRefusal(request, { kind: 'Shoot', group: 'core.gardener.cloud' }, [() => errors]);
     const judge = (found: unknown): Verdict => {
       const problem = kindProblem(offeredProfile(found), 'CloudProfile');
       const isUsable = Boolean(found) && problem === undefined;
-      const { errors, refusedBy, warnings = [] } = judgeShoot({ old, shoot, cloudProfile: isUsable ? found : { spec: {} } }, settings);
-      const isUnknown = !isUsable && (refusedBy === 'cloudProfile' || (refusedBy === undefined && needsProfile(shoot, old)));
-      const verdict = answer(isUnknown ? [unknownProfile('spec.cloudProfile', profileNameOf(shoot))] : errors);
-      return withWarnings(verdict, [...(problem ? [`cloudProfileOf must return ${problem}`] : []), ...ignored, ...warnings]);
+      const {
+        errors,
+        refusedBy,
+        warnings = [],
+      } = judgeShoot({ old, shoot, cloudProfile: isUsable ? found : { spec: {} } }, settings);
+      const isUnknown =
+        !isUsable &&
+        (refusedBy === 'cloudProfile' || (refusedBy === undefined && needsProfile(shoot, old)));
+      const verdict = answer(
+        isUnknown ? [unknownProfile('spec.cloudProfile', profileNameOf(shoot))] : errors,
+      );
+      return withWarnings(verdict, [
+        ...(problem ? [`cloudProfileOf must return ${problem}`] : []),
+        ...ignored,
+        ...warnings,
+      ]);
     };
     // The lookup may have failed because the Shoot is malformed, which is then the better answer.
     const recover = (failure: unknown): Verdict => {
@@ -125,7 +156,8 @@ export function shootHandler(options: AnyShootHandlerOptions): Handler {
 const needsProfile = ({ metadata, spec }: Shoot, old: Partial<Shoot> | undefined): boolean =>
   old === undefined || (!metadata?.deletionTimestamp && !semanticallyEqual(old.spec, spec));
 
-const profileNameOf = ({ spec }: Shoot): string | undefined => spec.cloudProfile?.name ?? spec.cloudProfileName;
+const profileNameOf = ({ spec }: Shoot): string | undefined =>
+  spec.cloudProfile?.name ?? spec.cloudProfileName;
 
 const unknownProfile = (field: string, value: string | undefined): FieldError => ({
   rule: 'PROFILE-01',
@@ -144,7 +176,11 @@ export function cloudProfileHandler(optionsOf: OptionsOf = () => ({})): Handler 
       ? allowed
       : firstRefusal(request, { kind: 'CloudProfile', group: 'core.gardener.cloud' }, [
           () => structure('CloudProfile', request),
-          () => validateCloudProfile(request.object as CloudProfile, { ...optionsNow(optionsOf), old: request.oldObject as CloudProfile }),
+          () =>
+            validateCloudProfile(request.object as CloudProfile, {
+              ...optionsNow(optionsOf),
+              old: request.oldObject as CloudProfile,
+            }),
         ]);
 }
 
@@ -154,7 +190,9 @@ export function cloudProfileHandler(optionsOf: OptionsOf = () => ({})): Handler 
  * @param parentOf looks up the parent. If the result is undefined, the profile is refused.
  */
 export function namespacedCloudProfileHandler(
-  parentOf: (profile: NamespacedCloudProfile) => CloudProfile | undefined | PromiseLike<CloudProfile | undefined>,
+  parentOf: (
+    profile: NamespacedCloudProfile,
+  ) => CloudProfile | undefined | PromiseLike<CloudProfile | undefined>,
   optionsOf: OptionsOf = () => ({}),
 ): Handler {
   requireFunction('parentOf', parentOf);
@@ -164,11 +202,16 @@ export function namespacedCloudProfileHandler(
     const profile = request.object as NamespacedCloudProfile;
     const old = request.oldObject as NamespacedCloudProfile | null | undefined;
     const answer = (errors: readonly FieldError[]) =>
-      firstRefusal(request, { kind: 'NamespacedCloudProfile', group: 'core.gardener.cloud' }, [() => errors]);
+      firstRefusal(request, { kind: 'NamespacedCloudProfile', group: 'core.gardener.cloud' }, [
+        () => errors,
+      ]);
     const judge = (parent: CloudProfile | undefined): Verdict =>
       answer(
         parent
-          ? validateNamespacedCloudProfile({ profile, ...(old ? { old } : {}), parent }, optionsNow(optionsOf))
+          ? validateNamespacedCloudProfile(
+              { profile, ...(old ? { old } : {}), parent },
+              optionsNow(optionsOf),
+            )
           : [unknownProfile('spec.parent', profile.spec?.parent?.name)],
       );
     const malformed = structure('NamespacedCloudProfile', request);
@@ -186,7 +229,8 @@ export function machineDeploymentHandler(optionsOf: OptionsOf = () => ({})): Han
       ? allowed
       : firstRefusal(request, { kind: 'MachineDeployment', group: 'machine.sapcloud.io' }, [
           () => structure('MachineDeployment', request),
-          () => validateMachineDeployment(request.object as MachineDeployment, optionsNow(optionsOf)),
+          () =>
+            validateMachineDeployment(request.object as MachineDeployment, optionsNow(optionsOf)),
         ]);
 }
 
@@ -205,8 +249,15 @@ export function firstRefusal(
   for (const check of checks) {
     const errors = check();
     if (errors.length === 0) continue;
-    const { code, reason, details, ...status } = toStatus(kind, nameOf(request), errors.slice(0, mostCauses));
-    const message = errors.length > mostCauses ? `${status.message}, and ${errors.length - mostCauses} more errors` : status.message;
+    const { code, reason, details, ...status } = toStatus(
+      kind,
+      nameOf(request),
+      errors.slice(0, mostCauses),
+    );
+    const message =
+      errors.length > mostCauses
+        ? `${status.message}, and ${errors.length - mostCauses} more errors`
+        : status.message;
     const causes = details.causes.map((cause, index) => ({
       ...cause,
       message: `${cause.message} (rule ${errors[index]?.rule ?? 'unknown'})`,
@@ -217,4 +268,6 @@ export function firstRefusal(
 }
 
 const nameOf = ({ name, object }: AdmissionRequest): string =>
-  name ?? (object as { readonly metadata?: { readonly name?: string } } | undefined)?.metadata?.name ?? '';
+  name ??
+  (object as { readonly metadata?: { readonly name?: string } } | undefined)?.metadata?.name ??
+  '';

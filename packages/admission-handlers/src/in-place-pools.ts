@@ -5,7 +5,8 @@ import { requireFunction } from './options.js';
 import { judgeInPlacePool } from './pool-verdict.js';
 import { allowed, type Handler, withWarnings } from './review.js';
 
-const notRead = 'the nodes and the other pools could not be read, so only the controller checks the version and the order';
+const notRead =
+  'the nodes and the other pools could not be read, so only the controller checks the version and the order';
 
 /**
  * Judges InPlacePools with `judgeInPlacePool`. A write that adds no error passes, so an invalid pool can be paused, annotated and deleted.
@@ -13,7 +14,10 @@ const notRead = 'the nodes and the other pools could not be read, so only the co
  * @param surroundingsOf reads the nodes and pools. If the result is undefined, the pool is judged alone, with a warning.
  */
 export function inPlacePoolHandler(
-  surroundingsOf: () => InPlacePoolSurroundings | undefined | PromiseLike<InPlacePoolSurroundings | undefined>,
+  surroundingsOf: () =>
+    | InPlacePoolSurroundings
+    | undefined
+    | PromiseLike<InPlacePoolSurroundings | undefined>,
 ): Handler {
   requireFunction('surroundingsOf', surroundingsOf);
   return async (request) => {
@@ -21,10 +25,15 @@ export function inPlacePoolHandler(
     const pool = request.object as InPlacePool;
     const old = request.oldObject as InPlacePool | null | undefined;
     // Stopping a rollout must not depend on reading the cluster.
-    const keepsSpec = old && semanticallyEqual({ ...old.spec, paused: true }, { ...pool?.spec, paused: true });
+    const keepsSpec =
+      old && semanticallyEqual({ ...old.spec, paused: true }, { ...pool?.spec, paused: true });
     const surroundings = keepsSpec ? {} : await surroundingsOf();
     const { newErrors, warnings } = judgeInPlacePool(pool, { ...surroundings, old });
-    const verdict = firstRefusal(request, { kind: 'InPlacePool', group: 'inplace.gardener.cloud' }, [() => newErrors]);
+    const verdict = firstRefusal(
+      request,
+      { kind: 'InPlacePool', group: 'inplace.gardener.cloud' },
+      [() => newErrors],
+    );
     return withWarnings(verdict, surroundings === undefined ? [...warnings, notRead] : warnings);
   };
 }

@@ -32,4 +32,8 @@ export {
 export { inPlacePoolHandler } from './in-place-pools.js';
 export { judgeInPlacePool, type InPlacePoolVerdict } from './pool-verdict.js';
 export { extenderRoute, reviewRoute, type Answer, type Route } from './routes.js';
-export { declaredFeaturesHandler, featureGateWarnings, type DeclaredFeaturesHandlerOptions } from './declared-features.js';
+export {
+  declaredFeaturesHandler,
+  featureGateWarnings,
+  type DeclaredFeaturesHandlerOptions,
+} from './declared-features.js';

@@ -3,7 +3,12 @@ import { type InPlacePool, type Input, isRecord, nearMisses } from '@gardener-in
 import { sameContent, warnOfKind } from '@gardener-inplace/api/helpers';
 import { checkPolicy, type PolicyError } from '@gardener-inplace/rollout';
 import { policyWarnings } from '@gardener-inplace/rollout/policy';
-import { type FieldError, type InPlacePoolReview, type InPlacePoolSurroundings, reviewInPlacePool } from '@gardener-inplace/validation';
+import {
+  type FieldError,
+  type InPlacePoolReview,
+  type InPlacePoolSurroundings,
+  reviewInPlacePool,
+} from '@gardener-inplace/validation';
 
 /** The result of `judgeInPlacePool`. `planInPlacePool` takes it as `review`. */
 export interface InPlacePoolVerdict extends InPlacePoolReview {
@@ -27,7 +32,11 @@ export function judgeInPlacePool(
     readonly old?: Input<InPlacePool> | null | undefined;
   } = {},
 ): InPlacePoolVerdict {
-  const [misspelt] = nearMisses(options, ['old', 'pools', 'nodes', 'serverVersion', 'namespace'], 'option');
+  const [misspelt] = nearMisses(
+    options,
+    ['old', 'pools', 'nodes', 'serverVersion', 'namespace'],
+    'option',
+  );
   if (misspelt !== undefined) throw new TypeError(`judgeInPlacePool: ${misspelt}`);
   warnOfKind(options, 'set of options');
   const { old, ...surroundings } = options;
@@ -45,20 +54,39 @@ export function judgeInPlacePool(
   return {
     ...review,
     newErrors: errors.filter((error) => !kept.includes(error)),
-    warnings: [...kept.map(({ field, detail }) => `${field}: is still invalid: ${detail}`), ...review.warnings],
+    warnings: [
+      ...kept.map(({ field, detail }) => `${field}: is still invalid: ${detail}`),
+      ...review.warnings,
+    ],
   };
 }
 
-function reviewWithPolicy(pool: Input<InPlacePool>, surroundings: InPlacePoolSurroundings): InPlacePoolReview {
+function reviewWithPolicy(
+  pool: Input<InPlacePool>,
+  surroundings: InPlacePoolSurroundings,
+): InPlacePoolReview {
   const review = reviewInPlacePool(pool, surroundings);
   const written = pool?.spec?.policy;
   if (!isRecord(written)) return review;
   const policy = checkPolicy(written);
-  if (!policy.ok) return { ...review, errors: [...review.errors, ...policy.errors.map(asFieldError)] };
-  const ofKeys = policyWarnings(policy.value, 'nodes', pool.spec?.orchestrationType === 'Manual' ? 'Manual' : 'Auto');
-  const warnings = [...ofKeys.map(({ detail, help }) => `${detail}; ${help}`), ...bareSelector(policy.value.drainPodSelector)];
+  if (!policy.ok)
+    return { ...review, errors: [...review.errors, ...policy.errors.map(asFieldError)] };
+  const ofKeys = policyWarnings(
+    policy.value,
+    'nodes',
+    pool.spec?.orchestrationType === 'Manual' ? 'Manual' : 'Auto',
+  );
+  const warnings = [
+    ...ofKeys.map(({ detail, help }) => `${detail}; ${help}`),
+    ...bareSelector(policy.value.drainPodSelector),
+  ];
   const { errors, versionErrors, refusals } = review;
-  return { errors, versionErrors, refusals, warnings: [...warnings.map((warning) => `spec.policy: ${warning}`), ...review.warnings] };
+  return {
+    errors,
+    versionErrors,
+    refusals,
+    warnings: [...warnings.map((warning) => `spec.policy: ${warning}`), ...review.warnings],
+  };
 }
 
 /** It has no value, because that might be a secret. */
@@ -73,21 +101,32 @@ const asFieldError = ({ code, field, detail }: PolicyError): FieldError => ({
 /** A single word is more often a slip than the key of a label. */
 const bareSelector = (text = 'none'): readonly string[] =>
   text !== 'none' && /^[\w-]+$/.test(text)
-    ? [`drainPodSelector drains only pods that have a label named ${text}; to drain no pod, write none`]
+    ? [
+        `drainPodSelector drains only pods that have a label named ${text}; to drain no pod, write none`,
+      ]
     : [];
 
 /** After an error of these rules, `reviewInPlacePool` checks no others. */
 const decisiveRules = ['STRUCTURE-01', 'V-POOL-01'];
 
 /** The errors that the stored pool has too. Each stored error excuses only one, so a copy of a bad entry is new. */
-function keptErrors(errors: readonly FieldError[], pool: unknown, old: unknown, before: InPlacePoolReview): readonly FieldError[] {
+function keptErrors(
+  errors: readonly FieldError[],
+  pool: unknown,
+  old: unknown,
+  before: InPlacePoolReview,
+): readonly FieldError[] {
   const stored = before.errors.map((error) => identityOf(error, old));
   const hiding = before.errors.filter(({ rule }) => decisiveRules.includes(rule));
-  const onlyMends = hiding.length > 0 && sameContent(specBeside(pool, hiding), specBeside(old, hiding));
+  const onlyMends =
+    hiding.length > 0 && sameContent(specBeside(pool, hiding), specBeside(old, hiding));
   return errors.filter((error) => {
     const index = stored.indexOf(identityOf(error, pool));
     if (index >= 0) stored.splice(index, 1);
-    const wasHidden = onlyMends && error.rule !== 'POLICY_INVALID' && sameContent(valueAt(pool, error.field), valueAt(old, error.field));
+    const wasHidden =
+      onlyMends &&
+      error.rule !== 'POLICY_INVALID' &&
+      sameContent(valueAt(pool, error.field), valueAt(old, error.field));
     return index >= 0 || wasHidden;
   });
 }
@@ -95,20 +134,29 @@ function keptErrors(errors: readonly FieldError[], pool: unknown, old: unknown, 
 /** The fields of the spec that none of these errors is about. */
 function specBeside(pool: unknown, errors: readonly FieldError[]): object {
   const named = ['paused', ...errors.map(({ field }) => field.split(/[.[]/)[1])];
-  return Object.fromEntries(Object.entries(valueAt(pool, 'spec') ?? {}).filter(([key]) => !named.includes(key)));
+  return Object.fromEntries(
+    Object.entries(valueAt(pool, 'spec') ?? {}).filter(([key]) => !named.includes(key)),
+  );
 }
 
 /** An error stays the same when its entry moves in a list, or the list or object that it is about is edited. Another bad value is new. */
 function identityOf({ rule, field, detail }: FieldError, pool: unknown): string {
   const value = valueAt(pool, field);
-  return JSON.stringify([rule, field.replace(/\[\d+\]/g, ''), detail, typeof value === 'object' ? undefined : value]);
+  return JSON.stringify([
+    rule,
+    field.replace(/\[\d+\]/g, ''),
+    detail,
+    typeof value === 'object' ? undefined : value,
+  ]);
 }
 
 /** Keys may contain dots, so the path cannot be split. It may also lead into a string, such as a window in its short form. */
 function valueAt(value: unknown, field: string): unknown {
   if (field === '' || typeof value !== 'object' || value === null) return value;
   for (const [key, inner] of Object.entries(value)) {
-    const step = [key, `[${key}]`].find((each) => field === each || field.startsWith(`${each}.`) || field.startsWith(`${each}[`));
+    const step = [key, `[${key}]`].find(
+      (each) => field === each || field.startsWith(`${each}.`) || field.startsWith(`${each}[`),
+    );
     if (step) return valueAt(inner, field.slice(step.length).replace(/^\./, ''));
   }
   return undefined;

@@ -2,7 +2,11 @@
 export interface AdmissionRequest {
   readonly uid: string;
   readonly operation: 'CREATE' | 'UPDATE' | 'DELETE' | 'CONNECT';
-  readonly resource: { readonly group: string; readonly version: string; readonly resource: string };
+  readonly resource: {
+    readonly group: string;
+    readonly version: string;
+    readonly resource: string;
+  };
   readonly subResource?: string;
   readonly name?: string;
   readonly namespace?: string;
@@ -16,7 +20,11 @@ export interface AdmissionRequest {
 /** A handler's decision on a request. */
 export type Verdict =
   | { readonly allowed: true; readonly warnings?: readonly string[] }
-  | { readonly allowed: false; readonly status: VerdictStatus; readonly warnings?: readonly string[] };
+  | {
+      readonly allowed: false;
+      readonly status: VerdictStatus;
+      readonly warnings?: readonly string[];
+    };
 
 /** The Status that the API server returns to its client. */
 export interface VerdictStatus {
@@ -59,7 +67,9 @@ export function reviewProblem(body: unknown): string | undefined {
   if (typeof request !== 'object' || request === null) return 'the review has no request';
   const { uid, resource } = request as Readonly<Record<string, unknown>>;
   if (typeof uid !== 'string' || uid === '') return 'the request has no uid';
-  return typeof resource === 'object' && resource !== null ? undefined : 'the request names no resource';
+  return typeof resource === 'object' && resource !== null
+    ? undefined
+    : 'the request names no resource';
 }
 
 /**
@@ -68,7 +78,11 @@ export function reviewProblem(body: unknown): string | undefined {
  * @param onFailure receives what the handler threw; pass your logger
  * @example const answer = await answerReview(JSON.parse(body), shootHandler({ cloudProfileOf }));
  */
-export async function answerReview(review: AdmissionReview, handler: Handler, onFailure?: FailureListener): Promise<AdmissionReview> {
+export async function answerReview(
+  review: AdmissionReview,
+  handler: Handler,
+  onFailure?: FailureListener,
+): Promise<AdmissionReview> {
   const request = review?.request ?? undefined;
   const uid = request?.uid ?? '';
   const verdict = request === undefined ? failed : await judge(request, handler, onFailure);
@@ -85,7 +99,11 @@ export async function answerReview(review: AdmissionReview, handler: Handler, on
   };
 }
 
-async function judge(request: AdmissionRequest, handler: Handler, onFailure?: FailureListener): Promise<Verdict> {
+async function judge(
+  request: AdmissionRequest,
+  handler: Handler,
+  onFailure?: FailureListener,
+): Promise<Verdict> {
   try {
     return await handler(request);
   } catch (error) {
@@ -95,7 +113,10 @@ async function judge(request: AdmissionRequest, handler: Handler, onFailure?: Fa
 }
 
 /** The cause is only logged. The client learns just that nothing was stored. */
-const failed: Verdict = { allowed: false, status: { code: 500, reason: 'InternalError', message: 'the request could not be checked' } };
+const failed: Verdict = {
+  allowed: false,
+  status: { code: 500, reason: 'InternalError', message: 'the request could not be checked' },
+};
 
 /** The verdict that admits a request, for handlers of your own. */
 export const allowed: Verdict = { allowed: true };

@@ -1,6 +1,17 @@
 import type { Input, Node } from '@gardener-inplace/api';
-import { type ClusterNodes, extenderFilter, type ExtenderArgs, type Scheduler } from '@gardener-inplace/declared-features';
-import { type AdmissionReview, answerReview, type FailureListener, type Handler, reviewProblem } from './review.js';
+import {
+  type ClusterNodes,
+  extenderFilter,
+  type ExtenderArgs,
+  type Scheduler,
+} from '@gardener-inplace/declared-features';
+import {
+  type AdmissionReview,
+  answerReview,
+  type FailureListener,
+  type Handler,
+  reviewProblem,
+} from './review.js';
 
 /** An HTTP response. */
 export interface Answer {
@@ -25,7 +36,11 @@ export const reviewRoute =
  * unknown nodes instead would leave the pod pending for minutes.
  */
 export const extenderRoute =
-  (scheduler: Scheduler, nodes?: Pick<ClusterNodes<Input<Node>>, 'get'>, isReady: () => boolean = () => true): Route =>
+  (
+    scheduler: Scheduler,
+    nodes?: Pick<ClusterNodes<Input<Node>>, 'get'>,
+    isReady: () => boolean = () => true,
+  ): Route =>
   (body) =>
     isReady()
       ? { code: 200, body: extenderFilter(body as ExtenderArgs, scheduler, nodes) }

@@ -10,8 +10,16 @@ export const cloudProfile: CloudProfile = {
       {
         name: 'gardenlinux',
         versions: [
-          { version: '1592.4.0', architectures: ['amd64'], inPlaceUpdates: { supported: true, minVersionForUpdate: '1443.8.0' } },
-          { version: '1443.8.0', architectures: ['amd64'], inPlaceUpdates: { supported: true, minVersionForUpdate: '1312.3.0' } },
+          {
+            version: '1592.4.0',
+            architectures: ['amd64'],
+            inPlaceUpdates: { supported: true, minVersionForUpdate: '1443.8.0' },
+          },
+          {
+            version: '1443.8.0',
+            architectures: ['amd64'],
+            inPlaceUpdates: { supported: true, minVersionForUpdate: '1312.3.0' },
+          },
           { version: '1443.7.0', architectures: ['amd64'] },
         ],
       },
@@ -37,7 +45,11 @@ export const shoot = (kubernetes: string, image: string): Shoot => ({
           maxSurge: 0,
           maxUnavailable: 1,
           updateStrategy: 'AutoInPlaceUpdate',
-          machine: { type: 'metal.large', architecture: 'amd64', image: { name: 'gardenlinux', version: image } },
+          machine: {
+            type: 'metal.large',
+            architecture: 'amd64',
+            image: { name: 'gardenlinux', version: image },
+          },
           cri: { name: 'containerd' },
         },
       ],

@@ -28,11 +28,21 @@ describe('custom rules in shootHandler', () => {
   it.each([
     ['given once', { rules: [refusing('A')] }, ['A']],
     ['given for each request', { optionsOf: () => ({ rules: [refusing('B')] }) }, ['B']],
-    ['given both ways', { rules: [refusing('A')], optionsOf: () => ({ rules: [refusing('B')] }) }, ['A', 'B']],
-    ['beside an undefined list', { rules: [refusing('A')], optionsOf: () => ({ rules: undefined as never }) }, ['A']],
+    [
+      'given both ways',
+      { rules: [refusing('A')], optionsOf: () => ({ rules: [refusing('B')] }) },
+      ['A', 'B'],
+    ],
+    [
+      'beside an undefined list',
+      { rules: [refusing('A')], optionsOf: () => ({ rules: undefined as never }) },
+      ['A'],
+    ],
     ['absent', {}, null],
   ])('run when %s', (_, options, expected) => {
-    expect(rulesIn(shootHandler({ cloudProfileOf, ...options })(request(change)))).toEqual(expected);
+    expect(rulesIn(shootHandler({ cloudProfileOf, ...options })(request(change)))).toEqual(
+      expected,
+    );
   });
 
   it('may share their options with handlers of other kinds', () => {
@@ -43,8 +53,10 @@ describe('custom rules in shootHandler', () => {
   it('deny the request if one throws', async () => {
     const failures: unknown[] = [];
     const broken = { ...refusing('A'), check: () => JSON.parse('{') as never };
-    const { response } = await answerReview(review(change), shootHandler({ cloudProfileOf, rules: [broken] }), (error) =>
-      failures.push(error),
+    const { response } = await answerReview(
+      review(change),
+      shootHandler({ cloudProfileOf, rules: [broken] }),
+      (error) => failures.push(error),
     );
     expect([response?.allowed, response?.status?.code, failures.length]).toEqual([false, 500, 1]);
   });
@@ -54,7 +66,11 @@ it('keeps a fixed gate whatever other gates a request gets', () => {
   const optionsOf = () => ({ featureGates: { Other: true } as never });
   const creation = request({ operation: 'CREATE', object: change.object });
   expect(shootHandler({ cloudProfileOf, optionsOf })(creation)).toMatchObject({ allowed: false });
-  expect(shootHandler({ cloudProfileOf, optionsOf, featureGates: { InPlaceNodeUpdates: true } })(creation)).toEqual({ allowed: true });
+  expect(
+    shootHandler({ cloudProfileOf, optionsOf, featureGates: { InPlaceNodeUpdates: true } })(
+      creation,
+    ),
+  ).toEqual({ allowed: true });
 });
 
 describe('a mistake in the options', () => {
@@ -64,31 +80,58 @@ describe('a mistake in the options', () => {
   it.each([
     [() => shootHandler({ cloudProfileOf, stict: true } as never), 'did you mean "strict"?'],
     [() => shootHandler({ cloudProfileOf, options: {} } as never), 'did you mean "optionsOf"?'],
-    [() => declaredFeaturesHandler({ ...features, nodes: undefined } as never), '"nodes" is required'],
-    [() => shootHandler({ cloudProfileOf, rules: [{ id: 'A' }] } as never), '"rules" must be a list'],
+    [
+      () => declaredFeaturesHandler({ ...features, nodes: undefined } as never),
+      '"nodes" is required',
+    ],
+    [
+      () => shootHandler({ cloudProfileOf, rules: [{ id: 'A' }] } as never),
+      '"rules" must be a list',
+    ],
     [() => shootHandler({ cloudProfileOf, now: 'today' }), 'now'],
     [() => shootHandler(undefined as never), '"cloudProfileOf" is required'],
     [() => cloudProfileHandler({ strict: true } as never), '"optionsOf" must be a function'],
     [() => namespacedCloudProfileHandler(undefined as never), '"parentOf" is required'],
-    [() => declaredFeaturesHandler({ ...features, server: { ...server, featureGate: {} } } as never), 'did you mean "featureGates"?'],
+    [
+      () =>
+        declaredFeaturesHandler({ ...features, server: { ...server, featureGate: {} } } as never),
+      'did you mean "featureGates"?',
+    ],
   ])('throws when the handler is made: %#', (make, message) => {
     expect(make).toThrow(TypeError);
     expect(make).toThrow(message);
   });
 
-  const deployment = { metadata: { name: 'a' }, spec: { template: { spec: { class: { kind: 'MachineClass', name: 'a' } } } } };
+  const deployment = {
+    metadata: { name: 'a' },
+    spec: { template: { spec: { class: { kind: 'MachineClass', name: 'a' } } } },
+  };
   it.each([
-    [shootHandler({ cloudProfileOf, optionsOf: () => ({ stict: true }) as never }), change.object, 'did you mean "strict"?'],
-    [shootHandler({ cloudProfileOf, optionsOf: (async () => ({ strict: true })) as never }), change.object, 'not a promise'],
+    [
+      shootHandler({ cloudProfileOf, optionsOf: () => ({ stict: true }) as never }),
+      change.object,
+      'did you mean "strict"?',
+    ],
+    [
+      shootHandler({ cloudProfileOf, optionsOf: (async () => ({ strict: true })) as never }),
+      change.object,
+      'not a promise',
+    ],
     [cloudProfileHandler(() => ({ stict: true }) as never), cloudProfile, 'did you mean "strict"?'],
-    [machineDeploymentHandler(() => ({ vocabluary: 'gep' }) as never), deployment, 'did you mean "vocabulary"?'],
+    [
+      machineDeploymentHandler(() => ({ vocabluary: 'gep' }) as never),
+      deployment,
+      'did you mean "vocabulary"?',
+    ],
   ])('throws for the request whose options have it: %#', (handler, object, message) => {
     expect(() => handler(request({ ...change, object }))).toThrow(message);
   });
 
   it('is not an unknown key that resembles none, which only gets a warning', () => {
     const options = { cloudProfileOf, logger: 1, optionsOf: () => ({ tenant: 'a' }) };
-    const warnings = ['logger', 'tenant'].map((name) => `the option "${name}" is unknown, and has no effect`);
+    const warnings = ['logger', 'tenant'].map(
+      (name) => `the option "${name}" is unknown, and has no effect`,
+    );
     expect(shootHandler(options as never)(request(change))).toEqual({ allowed: true, warnings });
   });
 });
@@ -102,16 +145,24 @@ describe('a misspelt feature gate', () => {
     ['InPlaceNodeUpdates', 0],
     ['InPlacePodVerticalScaling', 0],
   ])('%s gives %i warnings', (gate, count) => {
-    expect(featureGateWarnings({ [gate]: true })).toEqual(Array.from({ length: count }, () => expect.stringContaining(`"${gate}"`)));
+    expect(featureGateWarnings({ [gate]: true })).toEqual(
+      Array.from({ length: count }, () => expect.stringContaining(`"${gate}"`)),
+    );
   });
 
   it.each([
     shootHandler({ cloudProfileOf, featureGates: { InPlaceNodeUpdate: true } as never }),
-    declaredFeaturesHandler({ nodes: new Map(), isReady: () => true, server: { featureGates: { InPlaceNodeUpdate: true } } }),
+    declaredFeaturesHandler({
+      nodes: new Map(),
+      isReady: () => true,
+      server: { featureGates: { InPlaceNodeUpdate: true } },
+    }),
   ])('reaches the client as a warning: %#', async (handler) => {
     expect((await answerReview(review(change), handler)).response).toMatchObject({
       allowed: true,
-      warnings: expect.arrayContaining(['unknown feature gate "InPlaceNodeUpdate": did you mean "InPlaceNodeUpdates"?']),
+      warnings: expect.arrayContaining([
+        'unknown feature gate "InPlaceNodeUpdate": did you mean "InPlaceNodeUpdates"?',
+      ]),
     });
   });
 });
@@ -124,14 +175,22 @@ describe('what cannot be judged is not admitted', () => {
   });
 
   it.each([undefined, 'update'])('a forbidden change under the operation %s', (operation) => {
-    expect(handler(request({ ...change, object: shoot('1.37.0', '1443.8.0'), operation: operation as never }))).toMatchObject({
+    expect(
+      handler(
+        request({ ...change, object: shoot('1.37.0', '1443.8.0'), operation: operation as never }),
+      ),
+    ).toMatchObject({
       allowed: false,
     });
   });
 
   it('a NamespacedCloudProfile whose parent is not found asynchronously', async () => {
-    const object = { metadata: { name: 'mine' }, spec: { parent: { kind: 'CloudProfile', name: 'metal' } } };
-    const ask = (parent?: typeof cloudProfile) => namespacedCloudProfileHandler(async () => parent)(request({ object }));
+    const object = {
+      metadata: { name: 'mine' },
+      spec: { parent: { kind: 'CloudProfile', name: 'metal' } },
+    };
+    const ask = (parent?: typeof cloudProfile) =>
+      namespacedCloudProfileHandler(async () => parent)(request({ object }));
     expect([(await ask(cloudProfile)).allowed, (await ask()).allowed]).toEqual([true, false]);
   });
 });

@@ -18,9 +18,16 @@ export interface CertificatePair {
  *
  * @throws Error if a file is unreadable or not PEM, or if the key does not match the certificate.
  */
-export async function readCertificate({ certificateFile, keyFile }: CertificateFiles): Promise<CertificatePair> {
-  const [cert, key] = await Promise.all([readFile(certificateFile, 'utf8'), readFile(keyFile, 'utf8')]);
-  if (!new X509Certificate(cert).checkPrivateKey(createPrivateKey(key))) throw new Error('certificate and key do not match');
+export async function readCertificate({
+  certificateFile,
+  keyFile,
+}: CertificateFiles): Promise<CertificatePair> {
+  const [cert, key] = await Promise.all([
+    readFile(certificateFile, 'utf8'),
+    readFile(keyFile, 'utf8'),
+  ]);
+  if (!new X509Certificate(cert).checkPrivateKey(createPrivateKey(key)))
+    throw new Error('certificate and key do not match');
   return { cert, key };
 }
 

@@ -1,5 +1,11 @@
 import { parseVersion } from '@gardener-inplace/api';
-import { type ConfigProblem, type ConfigSchema, configTypes, defineConfig, readConfigFile } from '@gardener-inplace/kube-runtime';
+import {
+  type ConfigProblem,
+  type ConfigSchema,
+  configTypes,
+  defineConfig,
+  readConfigFile,
+} from '@gardener-inplace/kube-runtime';
 import { allQuestions, type WebhookQuestion } from './questions.js';
 
 /** The configuration file of `gardener-inplace-admission`. */
@@ -43,16 +49,28 @@ export const admissionFields: Readonly<Record<keyof AdmissionConfig, ConfigSchem
   featureGates: {
     type: 'object',
     additionalProperties: boolean('Whether the gate is on.'),
-    description: 'Feature gates of Kubernetes and Gardener, by name. New in-place pools need `InPlaceNodeUpdates: true`.',
+    description:
+      'Feature gates of Kubernetes and Gardener, by name. New in-place pools need `InPlaceNodeUpdates: true`.',
   },
   kubeconfig: string("Path of a kubeconfig. Default: as kubectl, then the pod's service account."),
-  server: configTypes.serverUrl('URL of an API server that needs no credentials, instead of a kubeconfig.'),
+  server: configTypes.serverUrl(
+    'URL of an API server that needs no credentials, instead of a kubeconfig.',
+  ),
   port: port('Port of the webhook. Default: 9443. The chart sets 9743.'),
-  probePort: port('Port of /healthz, /readyz and /metrics, in plain HTTP. Default: 8081. The chart sets 9782.'),
-  certificateFile: string('Path of the serving certificate in PEM. Default: plain HTTP on loopback.'),
+  probePort: port(
+    'Port of /healthz, /readyz and /metrics, in plain HTTP. Default: 8081. The chart sets 9782.',
+  ),
+  certificateFile: string(
+    'Path of the serving certificate in PEM. Default: plain HTTP on loopback.',
+  ),
   keyFile: string("Path of the certificate's key in PEM. Required with `certificateFile`."),
-  selfSigned: boolean("With `inPlacePools`: make a certificate at the start, and add it to the webhook's registration. Default: false."),
-  vocabulary: { enum: ['gep', 'shipped'], description: 'Spelling of field names in messages. Default: shipped.' },
+  selfSigned: boolean(
+    "With `inPlacePools`: make a certificate at the start, and add it to the webhook's registration. Default: false.",
+  ),
+  vocabulary: {
+    enum: ['gep', 'shipped'],
+    description: 'Spelling of field names in messages. Default: shipped.',
+  },
   strict: boolean('Also refuse risky changes that Gardener accepts. Default: false.'),
   logLevel: logLevel('Lowest level that is logged. Default: info.'),
   inPlacePools: boolean('Check InPlacePools, and nothing else. Default: false.'),
@@ -64,39 +82,72 @@ export const admissionFields: Readonly<Record<keyof AdmissionConfig, ConfigSchem
     title: 'a non-empty list',
     minItems: 1,
     items: { enum: allQuestions },
-    description: 'What to check. The program starts only if it can check all of these. Default: whatever the cluster allows.',
+    description:
+      'What to check. The program starts only if it can check all of these. Default: whatever the cluster allows.',
   },
 };
 
 /** JSON Schema of the webhook's configuration file. */
-export const admissionConfigSchema: ConfigSchema = object('Configuration of the webhook.', admissionFields, ['kubernetesVersion']);
+export const admissionConfigSchema: ConfigSchema = object(
+  'Configuration of the webhook.',
+  admissionFields,
+  ['kubernetesVersion'],
+);
 
 export const versionProblems = (path: string, version: unknown): readonly ConfigProblem[] =>
-  typeof version !== 'string' || parseVersion(version).ok ? [] : [{ path, detail: 'is not a version', help: 'write it like 1.36.2' }];
+  typeof version !== 'string' || parseVersion(version).ok
+    ? []
+    : [{ path, detail: 'is not a version', help: 'write it like 1.36.2' }];
 
 export const defaultPorts = { port: 9443, probePort: 8081 };
 
 /** Both ports may be 0, because the system then picks two different ones. */
-export function portProblems(path: string, config: Readonly<Record<string, unknown>>): readonly ConfigProblem[] {
+export function portProblems(
+  path: string,
+  config: Readonly<Record<string, unknown>>,
+): readonly ConfigProblem[] {
   const { port: webhookPort = defaultPorts.port, probePort = defaultPorts.probePort } = config;
   const help = `change one of them; the defaults are port ${defaultPorts.port} and probePort ${defaultPorts.probePort}`;
-  return webhookPort === probePort && probePort !== 0 ? [{ path, detail: 'must differ from probePort', help }] : [];
+  return webhookPort === probePort && probePort !== 0
+    ? [{ path, detail: 'must differ from probePort', help }]
+    : [];
 }
 
-export const questionProblems = (path: string, { inPlacePools, questions }: Readonly<Record<string, unknown>>): readonly ConfigProblem[] =>
-  inPlacePools === true && questions !== undefined ? [{ path, detail: 'has no effect with inPlacePools', help: 'remove it' }] : [];
+export const questionProblems = (
+  path: string,
+  { inPlacePools, questions }: Readonly<Record<string, unknown>>,
+): readonly ConfigProblem[] =>
+  inPlacePools === true && questions !== undefined
+    ? [{ path, detail: 'has no effect with inPlacePools', help: 'remove it' }]
+    : [];
 
-const format = defineConfig<AdmissionConfig>(admissionConfigSchema, ({ kubernetesVersion, certificateFile, keyFile, ...rest }) => [
-  ...versionProblems('kubernetesVersion', kubernetesVersion),
-  ...portProblems('port', rest),
-  ...questionProblems('questions', rest),
-  ...(rest['selfSigned'] === true && (rest['inPlacePools'] !== true || certificateFile !== undefined)
-    ? [{ path: 'selfSigned', detail: 'needs inPlacePools, and no certificateFile', help: 'remove it, and give the webhook a certificate' }]
-    : []),
-  ...((certificateFile === undefined) === (keyFile === undefined)
-    ? []
-    : [{ path: 'certificateFile', detail: 'must be set together with keyFile', help: 'set both, or neither for plain HTTP on loopback' }]),
-]);
+const format = defineConfig<AdmissionConfig>(
+  admissionConfigSchema,
+  ({ kubernetesVersion, certificateFile, keyFile, ...rest }) => [
+    ...versionProblems('kubernetesVersion', kubernetesVersion),
+    ...portProblems('port', rest),
+    ...questionProblems('questions', rest),
+    ...(rest['selfSigned'] === true &&
+    (rest['inPlacePools'] !== true || certificateFile !== undefined)
+      ? [
+          {
+            path: 'selfSigned',
+            detail: 'needs inPlacePools, and no certificateFile',
+            help: 'remove it, and give the webhook a certificate',
+          },
+        ]
+      : []),
+    ...((certificateFile === undefined) === (keyFile === undefined)
+      ? []
+      : [
+          {
+            path: 'certificateFile',
+            detail: 'must be set together with keyFile',
+            help: 'set both, or neither for plain HTTP on loopback',
+          },
+        ]),
+  ],
+);
 
 /**
  * Parses and checks the webhook's configuration.
@@ -104,7 +155,11 @@ const format = defineConfig<AdmissionConfig>(admissionConfigSchema, ({ kubernete
  * @param name what errors call the configuration, usually its file
  * @throws ConfigError with all problems.
  */
-export const parseAdmissionConfig = async (content: string, name: string): Promise<AdmissionConfig> => format.parse(content, name);
+export const parseAdmissionConfig = async (
+  content: string,
+  name: string,
+): Promise<AdmissionConfig> => format.parse(content, name);
 
 /** Reads and checks the webhook's configuration file. */
-export const readAdmissionConfig = async (path: string): Promise<AdmissionConfig> => parseAdmissionConfig(await readConfigFile(path), path);
+export const readAdmissionConfig = async (path: string): Promise<AdmissionConfig> =>
+  parseAdmissionConfig(await readConfigFile(path), path);

@@ -6,7 +6,8 @@ import { mostConnections } from './memory.js';
 const maximumPipelined = 4;
 
 /** With TLS, a request has another socket object than its connection. */
-const peerOf = ({ remoteAddress, remotePort, localAddress }: Socket): string => `${remoteAddress} ${remotePort} ${localAddress}`;
+const peerOf = ({ remoteAddress, remotePort, localAddress }: Socket): string =>
+  `${remoteAddress} ${remotePort} ${localAddress}`;
 
 /**
  * Limits the connections of a server and the requests that queue on each. The idle connection that was used longest ago makes room, or a

@@ -1,7 +1,12 @@
 // The webhook for a cluster with InPlacePools. Pools are written rarely, so it reads the cluster for each request and keeps no cache.
 import { inPlacePoolHandler, reviewRoute } from '@gardener-inplace/admission-handlers';
 import { type InPlacePool, type Node, resources } from '@gardener-inplace/api';
-import { type AccessRule, type KubeClient, listAll, type Logger } from '@gardener-inplace/kube-runtime';
+import {
+  type AccessRule,
+  type KubeClient,
+  listAll,
+  type Logger,
+} from '@gardener-inplace/kube-runtime';
 import { selfSignedName } from './self-signed.js';
 import { targetOf } from './webhook-configuration.js';
 import type { WebhookPlace } from './webhook-options.js';
@@ -23,7 +28,11 @@ const trimNode = ({ metadata: { name = '', labels = {} } = {}, status }: Node): 
   status: { nodeInfo: { kubeletVersion: status?.nodeInfo?.kubeletVersion ?? '' } },
 });
 
-export function poolRoutes(client: KubeClient, log: Logger, controllerNamespace?: string): Webhook['routes'] {
+export function poolRoutes(
+  client: KubeClient,
+  log: Logger,
+  controllerNamespace?: string,
+): Webhook['routes'] {
   const handler = inPlacePoolHandler(async () => {
     const signal = AbortSignal.timeout(readMilliseconds);
     try {
@@ -37,7 +46,11 @@ export function poolRoutes(client: KubeClient, log: Logger, controllerNamespace?
       return undefined;
     }
   });
-  return { [path]: reviewRoute(handler, (err, uid) => log.error({ err, uid }, 'Admission request could not be checked')) };
+  return {
+    [path]: reviewRoute(handler, (err, uid) =>
+      log.error({ err, uid }, 'Admission request could not be checked'),
+    ),
+  };
 }
 
 /** @param authority undefined if the pods make their own certificates */
@@ -48,10 +61,20 @@ export const poolWebhookConfiguration = (at: WebhookPlace, authority: string | u
   webhooks: [
     {
       name: `${plural}.inplace.gardener.cloud`,
-      clientConfig: { ...targetOf(at, path), ...(authority && { caBundle: Buffer.from(authority).toString('base64') }) },
+      clientConfig: {
+        ...targetOf(at, path),
+        ...(authority && { caBundle: Buffer.from(authority).toString('base64') }),
+      },
       // The controller applies the same rules, and the webhook may be down because of the rollout that someone wants to stop.
       failurePolicy: 'Ignore',
-      rules: [{ apiGroups: [group], apiVersions: [version], operations: ['CREATE', 'UPDATE'], resources: [plural] }],
+      rules: [
+        {
+          apiGroups: [group],
+          apiVersions: [version],
+          operations: ['CREATE', 'UPDATE'],
+          resources: [plural],
+        },
+      ],
       matchPolicy: 'Equivalent',
       sideEffects: 'None',
       admissionReviewVersions: ['v1'],

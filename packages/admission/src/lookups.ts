@@ -1,4 +1,10 @@
-import { isKubeError, type KubeClient, type KubeObject, keyOf, listAll } from '@gardener-inplace/kube-runtime';
+import {
+  isKubeError,
+  type KubeClient,
+  type KubeObject,
+  keyOf,
+  listAll,
+} from '@gardener-inplace/kube-runtime';
 import { fullName, served, type SourceName, type Sources, trimmed } from './sources.js';
 
 /** The objects of one kind, by `namespace/name` or `name`. */
@@ -10,7 +16,10 @@ interface Lookup<T> {
 export type Lookups = <T extends KubeObject>(name: SourceName) => Lookup<T>;
 
 /** Runs a decision on current objects. It may run several times. If they cannot be read, `refuse` gets the reason. */
-export type WithLookups = <R>(decide: (lookups: Lookups) => R | Promise<R>, refuse: (reason: string) => R) => Promise<R>;
+export type WithLookups = <R>(
+  decide: (lookups: Lookups) => R | Promise<R>,
+  refuse: (reason: string) => R,
+) => Promise<R>;
 
 /** Two reads in a row fit in the server's deadline of 4 s. */
 const readMilliseconds = 1500;
@@ -32,22 +41,31 @@ const tooManyReads = new Error('too many reads are in progress');
 /** Tenants see this, so it leaves out the server's message, which names our account. */
 const reasonOf = (error: unknown): string => {
   if (!isKubeError(error)) return error === tooManyReads ? tooManyReads.message : 'the read failed';
-  return error.code === 0 ? 'the API server does not answer' : `the API server answers ${error.code} ${error.reason}`;
+  return error.code === 0
+    ? 'the API server does not answer'
+    : `the API server answers ${error.code} ${error.reason}`;
 };
 
 /** Reads from the server. Requests for the same object share one read. It lists by name, which needs no more rights than the cache. */
-function createLiveReads(client: KubeClient, sources: Sources): (name: SourceName, key: Key) => Promise<Objects> {
+function createLiveReads(
+  client: KubeClient,
+  sources: Sources,
+): (name: SourceName, key: Key) => Promise<Objects> {
   const running = new Map<string, Promise<Objects>>();
   const read = async (name: SourceName, selection: object): Promise<Objects> => {
     try {
       // The signal bounds all pages together. With the limit, the client begins no retry that would outlast it.
-      const limits = { signal: AbortSignal.timeout(readMilliseconds), timeoutMilliseconds: readMilliseconds };
+      const limits = {
+        signal: AbortSignal.timeout(readMilliseconds),
+        timeoutMilliseconds: readMilliseconds,
+      };
       const options = { ...selection, ...limits, transform: trimmed(name) };
       const { items } = await listAll(client, served[name], options);
       return new Map(items.map((object) => [keyOf(object), object]));
     } catch (error) {
       // A kind that was listed before has not become empty: its API is unavailable.
-      if (isKubeError(error) && error.code === 404 && !sources.informer(name).hasSynced()) return new Map();
+      if (isKubeError(error) && error.code === 404 && !sources.informer(name).hasSynced())
+        return new Map();
       throw error;
     }
   };
@@ -57,7 +75,10 @@ function createLiveReads(client: KubeClient, sources: Sources): (name: SourceNam
     const id = `${name} ${key === all ? '' : key}`;
     if (!running.has(id)) {
       if (running.size >= maximumReads) throw tooManyReads;
-      const reading = read(name, key === all ? {} : { namespace, fieldSelector: `metadata.name=${objectName}` });
+      const reading = read(
+        name,
+        key === all ? {} : { namespace, fieldSelector: `metadata.name=${objectName}` },
+      );
       running.set(
         id,
         reading.finally(() => running.delete(id)),
@@ -78,9 +99,13 @@ export function createLookups(client: KubeClient, sources: Sources): WithLookups
     for (;;) {
       const wanted = new Map<SourceName, Set<Key>>();
       const stale = new Set<SourceName>();
-      const want = (name: SourceName, key: Key): undefined => void wanted.set(name, (wanted.get(name) ?? new Set<Key>()).add(key));
+      const want = (name: SourceName, key: Key): undefined =>
+        void wanted.set(name, (wanted.get(name) ?? new Set<Key>()).add(key));
       const result = await decide(<T extends KubeObject>(name: SourceName) => {
-        const [read, cache] = [live.get(name), sources.isCurrent(name) ? sources.informer<T>(name) : undefined];
+        const [read, cache] = [
+          live.get(name),
+          sources.isCurrent(name) ? sources.informer<T>(name) : undefined,
+        ];
         if (cache === undefined) stale.add(name);
         const lookup: Lookup<KubeObject> = {
           get: (key) => {
@@ -98,10 +123,14 @@ export function createLookups(client: KubeClient, sources: Sources): WithLookups
       // A current cache lacks at most what was created a moment ago. That is not worth a full list, nor a refusal of its own.
       if (needsAll && !isStale) return result;
       try {
-        const reads = (needsAll ? ([all] as const) : [...keys]).map(async (key) => [key, await readLive(name, key)] as const);
+        const reads = (needsAll ? ([all] as const) : [...keys]).map(
+          async (key) => [key, await readLive(name, key)] as const,
+        );
         live.set(name, new Map(await Promise.all(reads)));
       } catch (error) {
-        return isStale ? refuse(`the webhook's copy of ${fullName(name)} is out of date, and ${reasonOf(error)}`) : result;
+        return isStale
+          ? refuse(`the webhook's copy of ${fullName(name)} is out of date, and ${reasonOf(error)}`)
+          : result;
       }
     }
   };

@@ -38,16 +38,22 @@ interface Stored {
  */
 const operationsIn = (value: unknown): readonly unknown[] => {
   if (value === undefined) return [];
-  return typeof value === 'string' ? value.split(';').map((operation) => operation.trim()) : [value];
+  return typeof value === 'string'
+    ? value.split(';').map((operation) => operation.trim())
+    : [value];
 };
 
 /**
  * Whether an update keeps the spec and asks for no new operation. Refusing it could not undo anything, but would block labels and
  * finalizers, and with them the object's deletion. `gardenerMatching` says the same in CEL.
  */
-export function asksForNothing(question: GardenerQuestion, { operation, object, oldObject }: AdmissionRequest): boolean {
+export function asksForNothing(
+  question: GardenerQuestion,
+  { operation, object, oldObject }: AdmissionRequest,
+): boolean {
   const [after, before] = [object, oldObject] as readonly (Stored | null | undefined)[];
-  if (operation !== 'UPDATE' || !after?.spec || !isDeepStrictEqual(after.spec, before?.spec)) return false;
+  if (operation !== 'UPDATE' || !after?.spec || !isDeepStrictEqual(after.spec, before?.spec))
+    return false;
   return judgedAnnotations(question).every((name) => {
     const stored = new Set(operationsIn(before?.metadata?.annotations?.[name]));
     return operationsIn(after.metadata?.annotations?.[name]).every((asked) => stored.has(asked));
@@ -55,18 +61,27 @@ export function asksForNothing(question: GardenerQuestion, { operation, object, 
 }
 
 function gardenerMatching(question: GardenerQuestion): Matching {
-  const [group, version] = question === 'machinedeployments' ? ['machine.sapcloud.io', 'v1alpha1'] : ['core.gardener.cloud', 'v1beta1'];
-  const isSet = (object: string, name: string) => `has(${object}.metadata.annotations) && '${name}' in ${object}.metadata.annotations`;
-  const listIn = (object: string, name: string) => `${object}.metadata.annotations['${name}'].split(';').map(entry, entry.trim())`;
+  const [group, version] =
+    question === 'machinedeployments'
+      ? ['machine.sapcloud.io', 'v1alpha1']
+      : ['core.gardener.cloud', 'v1beta1'];
+  const isSet = (object: string, name: string) =>
+    `has(${object}.metadata.annotations) && '${name}' in ${object}.metadata.annotations`;
+  const listIn = (object: string, name: string) =>
+    `${object}.metadata.annotations['${name}'].split(';').map(entry, entry.trim())`;
   const addsNothing = (name: string) =>
     `${isSet('oldObject', name)} && ${listIn('object', name)}.all(asked, asked in ${listIn('oldObject', name)})`;
   const expression = [
     "request.operation != 'UPDATE'",
     '!has(object.spec) || !has(oldObject.spec) || object.spec != oldObject.spec',
-    ...judgedAnnotations(question).map((name) => `(${isSet('object', name)} && !(${addsNothing(name)}))`),
+    ...judgedAnnotations(question).map(
+      (name) => `(${isSet('object', name)} && !(${addsNothing(name)}))`,
+    ),
   ].join(' || ');
   return {
-    rules: [{ apiGroups: [group], apiVersions: [version], resources: [question], operations: written }],
+    rules: [
+      { apiGroups: [group], apiVersions: [version], resources: [question], operations: written },
+    ],
     matchConditions: [{ name: 'asks-for-a-change', expression }],
   };
 }
@@ -74,10 +89,18 @@ function gardenerMatching(question: GardenerQuestion): Matching {
 /** `admit` refuses an update without an object wherever it checks at all, so it can tell which resources a version and its gates cover. */
 const isChecked = (path: string, server: Component | undefined): boolean => {
   const [resource = '', subresource = ''] = path.split('/');
-  return server === undefined || !admit({ operation: 'UPDATE', resource, subresource, object: null }, { nodes: new Map() }, server).allowed;
+  return (
+    server === undefined ||
+    !admit(
+      { operation: 'UPDATE', resource, subresource, object: null },
+      { nodes: new Map() },
+      server,
+    ).allowed
+  );
 };
 
-const generationOf = (pod: string): string => `(has(${pod}.metadata.generation) ? ${pod}.metadata.generation : 0)`;
+const generationOf = (pod: string): string =>
+  `(has(${pod}.metadata.generation) ? ${pod}.metadata.generation : 0)`;
 
 /** A pod's generation counts the changes of its spec. Upstream's plugin goes by it too. */
 const boundPodChanges = {
@@ -96,11 +119,30 @@ function declaredFeaturesMatching(server: Component | undefined): Matching {
   const pods = ['pods', 'pods/resize', 'pods/dynamic'].filter((path) => isChecked(path, server));
   const slices = ['resourceslices'].filter((path) => isChecked(path, server));
   const checks = [
-    { rule: { apiGroups: [''], apiVersions: ['v1'], resources: pods, operations: ['UPDATE'] as const }, condition: boundPodChanges },
+    {
+      rule: {
+        apiGroups: [''],
+        apiVersions: ['v1'],
+        resources: pods,
+        operations: ['UPDATE'] as const,
+      },
+      condition: boundPodChanges,
+    },
     // The server converts other versions to v1. In v1beta1, the fields of a device are in another place.
-    { rule: { apiGroups: ['resource.k8s.io'], apiVersions: ['v1'], resources: slices, operations: written }, condition: sliceNeedsFeature },
+    {
+      rule: {
+        apiGroups: ['resource.k8s.io'],
+        apiVersions: ['v1'],
+        resources: slices,
+        operations: written,
+      },
+      condition: sliceNeedsFeature,
+    },
   ].filter(({ rule }) => rule.resources.length > 0);
-  return { rules: checks.map(({ rule }) => rule), matchConditions: checks.map(({ condition }) => condition) };
+  return {
+    rules: checks.map(({ rule }) => rule),
+    matchConditions: checks.map(({ condition }) => condition),
+  };
 }
 
 /** There are no rules if this server has nothing to ask. Without `server`, the result suits every version and gate. */

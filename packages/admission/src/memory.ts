@@ -9,7 +9,8 @@ export const defaultBodyBytes = 7 * mebibyte;
 const heapBytes = (): number => getHeapStatistics().heap_size_limit;
 
 /** An API server opens one connection for each review in progress. With TLS and full headers, one takes about a quarter of this. */
-export const mostConnections = (): number => Math.max(512, Math.floor(heapBytes() / (256 * kibibyte)));
+export const mostConnections = (): number =>
+  Math.max(512, Math.floor(heapBytes() / (256 * kibibyte)));
 
 /** One request's part of the memory for all requests in progress. */
 export interface Share {
@@ -75,7 +76,11 @@ const parsedBytes = (json: Uint8Array): number => 3 * json.length + bytesPerEntr
  * Reads a body, and grows the share to what it will take once parsed. Only bytes that have arrived count, so a slow sender cannot
  * reserve memory. Anything but a string says why reading stopped.
  */
-export async function readBody(request: IncomingMessage, limit: number, share: Share): Promise<{ text: string } | 'later' | 'never'> {
+export async function readBody(
+  request: IncomingMessage,
+  limit: number,
+  share: Share,
+): Promise<{ text: string } | 'later' | 'never'> {
   const announced = Number(request.headers['content-length'] ?? limit);
   if (announced > limit) return 'never';
   // One buffer, because a list of tiny chunks takes many times their size.
@@ -112,5 +117,8 @@ export const canJudge = (entries: number): boolean => entries * bytesPerJudgedEn
 /** Whether the review of an update fits, which holds the object twice. A small share is left for the rest of it. */
 export function fitsTwice(object: unknown): boolean {
   const json = jsonOf(object);
-  return 2 * json.length + smallShareBytes <= defaultBodyBytes && 2 * parsedBytes(json) + smallShareBytes <= largePart * sharedBytes();
+  return (
+    2 * json.length + smallShareBytes <= defaultBodyBytes &&
+    2 * parsedBytes(json) + smallShareBytes <= largePart * sharedBytes()
+  );
 }

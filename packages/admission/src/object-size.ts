@@ -13,23 +13,35 @@ function poolsOf(shoot: Unchecked<Shoot>): readonly Unchecked<ShootWorker>[] {
 
 /** Rules read the Shoot's kubelet settings again for each pool that inherits them. */
 function shootEntries(shoot: Unchecked<Shoot>): number {
-  const annotations = judgedAnnotations('shoots').map((name) => shoot?.metadata?.annotations?.[name]);
-  const heirs = poolsOf(shoot).filter((pool) => typeof (pool?.kubernetes?.kubelet ?? 0) !== 'object');
-  return entriesOf([shoot?.spec, annotations]) + heirs.length * entriesOf(shoot?.spec?.kubernetes?.kubelet);
+  const annotations = judgedAnnotations('shoots').map(
+    (name) => shoot?.metadata?.annotations?.[name],
+  );
+  const heirs = poolsOf(shoot).filter(
+    (pool) => typeof (pool?.kubernetes?.kubelet ?? 0) !== 'object',
+  );
+  return (
+    entriesOf([shoot?.spec, annotations]) +
+    heirs.length * entriesOf(shoot?.spec?.kubernetes?.kubelet)
+  );
 }
 
 /** Rules compare a stored pool with every pool of its name. */
 function repeatedEntries(shoot: Unchecked<Shoot>, old: Unchecked<Shoot>): number {
   const pools = poolsOf(shoot);
   const repeats = pools.length - new Set(pools.map((pool) => pool?.name)).size;
-  return repeats && repeats * poolsOf(old).reduce((most, pool) => Math.max(most, entriesOf(pool)), 0);
+  return (
+    repeats && repeats * poolsOf(old).reduce((most, pool) => Math.max(most, entriesOf(pool)), 0)
+  );
 }
 
 /** No rule has an error for each of a profile's machine types and regions. */
-const profileEntries = (profile: Unchecked<CloudProfile>): number => entriesOf([profile?.spec?.machineImages, profile?.spec?.kubernetes]);
+const profileEntries = (profile: Unchecked<CloudProfile>): number =>
+  entriesOf([profile?.spec?.machineImages, profile?.spec?.kubernetes]);
 
 /** For each object that rules read, the entries in which they could find an error. */
-const judgedEntries: Readonly<Record<GardenerQuestion, (object: never, old: never) => readonly number[]>> = {
+const judgedEntries: Readonly<
+  Record<GardenerQuestion, (object: never, old: never) => readonly number[]>
+> = {
   shoots: (shoot, old) => [shootEntries(shoot) + repeatedEntries(shoot, old), shootEntries(old)],
   cloudprofiles: (profile) => [profileEntries(profile)],
   namespacedcloudprofiles: (profile, old) => [profileEntries(profile), profileEntries(old)],
@@ -40,5 +52,9 @@ const judgedEntries: Readonly<Record<GardenerQuestion, (object: never, old: neve
  * Whether the errors of an object might not fit in memory, or its next update would not. The old object has the same limit as the new
  * one and takes nothing from it, so what is admitted can be edited.
  */
-export const isTooLarge = (question: GardenerQuestion, { object, oldObject }: AdmissionRequest): boolean =>
-  !fitsTwice(object) || !judgedEntries[question](object as never, oldObject as never).every(canJudge);
+export const isTooLarge = (
+  question: GardenerQuestion,
+  { object, oldObject }: AdmissionRequest,
+): boolean =>
+  !fitsTwice(object) ||
+  !judgedEntries[question](object as never, oldObject as never).every(canJudge);

@@ -2,7 +2,12 @@ import type { AccessRule, Logger } from '@gardener-inplace/kube-runtime';
 import { fullName, type Reading, type SourceName } from './sources.js';
 
 /** What the webhook can check. Each has its own path below `/validate/`. */
-export type WebhookQuestion = 'shoots' | 'cloudprofiles' | 'namespacedcloudprofiles' | 'machinedeployments' | 'declared-features';
+export type WebhookQuestion =
+  | 'shoots'
+  | 'cloudprofiles'
+  | 'namespacedcloudprofiles'
+  | 'machinedeployments'
+  | 'declared-features';
 
 /** Whether a question can be answered in this cluster. */
 export interface QuestionState {
@@ -31,7 +36,9 @@ export const allQuestions = Object.keys(needs) as readonly WebhookQuestion[];
 
 /** Whether a value is a non-empty list of questions. */
 const areQuestions = (value: unknown): value is readonly WebhookQuestion[] =>
-  Array.isArray(value) && value.length > 0 && value.every((each) => allQuestions.includes(each as WebhookQuestion));
+  Array.isArray(value) &&
+  value.length > 0 &&
+  value.every((each) => allQuestions.includes(each as WebhookQuestion));
 
 /**
  * The kinds to watch. Questions that are listed explicitly are assumed to apply.
@@ -40,7 +47,9 @@ const areQuestions = (value: unknown): value is readonly WebhookQuestion[] =>
  */
 export function sourcesOf(asked: readonly WebhookQuestion[] | undefined): ReadonlySet<SourceName> {
   if (asked !== undefined && !areQuestions(asked))
-    throw new TypeError(`questions can't be ${JSON.stringify(asked)}; name some of ${allQuestions.join(', ')}`);
+    throw new TypeError(
+      `questions can't be ${JSON.stringify(asked)}; name some of ${allQuestions.join(', ')}`,
+    );
   const kindsOf = (question: WebhookQuestion): readonly SourceName[] => {
     const { reads, about } = needs[question];
     return asked === undefined && about !== undefined ? [...reads, about] : reads;
@@ -54,27 +63,39 @@ export function sourcesOf(asked: readonly WebhookQuestion[] | undefined): Readon
  * @param questions default: all of them
  * @example admissionAccess(['declared-features']) // list and watch nodes
  */
-export function admissionAccess(questions: readonly WebhookQuestion[] = allQuestions): readonly AccessRule[] {
+export function admissionAccess(
+  questions: readonly WebhookQuestion[] = allQuestions,
+): readonly AccessRule[] {
   const names = [...sourcesOf(questions)];
   const profiles = names.filter((name) => name !== 'nodes');
   const verbs = ['list', 'watch'];
   return [
-    ...(profiles.length === 0 ? [] : [{ apiGroups: ['core.gardener.cloud'], resources: profiles, verbs }]),
+    ...(profiles.length === 0
+      ? []
+      : [{ apiGroups: ['core.gardener.cloud'], resources: profiles, verbs }]),
     ...(names.includes('nodes') ? [{ apiGroups: [''], resources: ['nodes'], verbs }] : []),
   ];
 }
 
 /** While discovery is still running, that is given as the reason. */
-export function stateOf(question: WebhookQuestion, reading: (name: SourceName) => Reading): QuestionState {
+export function stateOf(
+  question: WebhookQuestion,
+  reading: (name: SourceName) => Reading,
+): QuestionState {
   const { reads, about } = needs[question];
   const no = (reason: string): QuestionState => ({ question, isAnswered: false, reason });
-  if (about !== undefined && reading(about) === 'absent') return no(`the cluster has no ${fullName(about)}`);
+  if (about !== undefined && reading(about) === 'absent')
+    return no(`the cluster has no ${fullName(about)}`);
   for (const name of reads) {
     const found = reading(name);
     // Older Gardener releases have no NamespacedCloudProfiles.
     if (found === 'read' || (found === 'absent' && name === 'namespacedcloudprofiles')) continue;
     if (found === 'absent') return no(`the cluster has no ${fullName(name)}`);
-    return no(found === 'forbidden' ? `the account may not list ${fullName(name)}` : `${fullName(name)} are not known yet`);
+    return no(
+      found === 'forbidden'
+        ? `the account may not list ${fullName(name)}`
+        : `${fullName(name)} are not known yet`,
+    );
   }
   return { question, isAnswered: true };
 }

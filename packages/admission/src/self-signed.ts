@@ -1,7 +1,14 @@
 // A certificate without an issuer: each pod makes its own, and adds it to the registration's `caBundle`. No key ever leaves its pod.
 import { KeyObject, X509Certificate } from 'node:crypto';
 import { resources } from '@gardener-inplace/api';
-import { type KubeClient, type KubeObject, type Logger, type Manifest, sleep, systemClock } from '@gardener-inplace/kube-runtime';
+import {
+  type KubeClient,
+  type KubeObject,
+  type Logger,
+  type Manifest,
+  sleep,
+  systemClock,
+} from '@gardener-inplace/kube-runtime';
 import type { CertificatePair } from './certificate.js';
 
 /** Not the name for a given certificate, whose `caBundle` Helm owns: a rollback to that would end in a conflict. */
@@ -9,7 +16,10 @@ export const selfSignedName = 'gardener-inplace-pools-self-signed';
 
 interface Registration extends KubeObject {
   readonly webhooks?: readonly {
-    readonly clientConfig: { readonly caBundle?: string; readonly service?: { readonly name: string; readonly namespace: string } };
+    readonly clientConfig: {
+      readonly caBundle?: string;
+      readonly service?: { readonly name: string; readonly namespace: string };
+    };
   }[];
 }
 
@@ -49,15 +59,22 @@ export function selfSigned(
   let pair: CertificatePair | undefined;
 
   async function register(): Promise<void> {
-    const { metadata, webhooks: [webhook] = [] } = await client.get<Registration>(kind, key, { signal });
+    const { metadata, webhooks: [webhook] = [] } = await client.get<Registration>(kind, key, {
+      signal,
+    });
     const { service, caBundle = '' } = webhook?.clientConfig ?? {};
     if (service === undefined) throw new Error(`${selfSignedName} names no Service`);
     pair ??= await createCertificate(`${service.name}.${service.namespace}.svc`);
-    const trusted: readonly string[] = atob(caBundle).match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----\n/g) ?? [];
+    const trusted: readonly string[] =
+      atob(caBundle).match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----\n/g) ?? [];
     if (trusted.includes(pair.cert)) return;
     const body = [
       { op: 'replace', path: '/metadata/resourceVersion', value: metadata?.resourceVersion },
-      { op: 'add', path: '/webhooks/0/clientConfig/caBundle', value: btoa([...trusted, pair.cert].slice(-mostCertificates).join('')) },
+      {
+        op: 'add',
+        path: '/webhooks/0/clientConfig/caBundle',
+        value: btoa([...trusted, pair.cert].slice(-mostCertificates).join('')),
+      },
     ] as const;
     await client.patch(kind, key, { type: 'json', body }, { signal });
     log.info({ registration: selfSignedName }, 'Webhook certificate registered');
@@ -68,12 +85,19 @@ export function selfSigned(
     while (!signal.aborted) {
       const err: unknown = await register().then(onTrusted, (error: unknown) => error);
       const failure = err instanceof Error ? err.message : undefined;
-      if (failure !== undefined && failure !== logged && !signal.aborted) log.warn({ err }, 'Webhook certificate is not registered yet');
+      if (failure !== undefined && failure !== logged && !signal.aborted)
+        log.warn({ err }, 'Webhook certificate is not registered yet');
       logged = failure;
-      await sleep(clock, failure === undefined ? repeatMilliseconds : retryMilliseconds, signal).catch(() => undefined);
+      await sleep(
+        clock,
+        failure === undefined ? repeatMilliseconds : retryMilliseconds,
+        signal,
+      ).catch(() => undefined);
     }
   }
-  return new Promise((resolve) => void keepRegistered(() => resolve(pair)).then(() => resolve(undefined)));
+  return new Promise(
+    (resolve) => void keepRegistered(() => resolve(pair)).then(() => resolve(undefined)),
+  );
 }
 
 export const selfSignedAccess = {
@@ -83,23 +107,45 @@ export const selfSignedAccess = {
   verbs: ['get', 'patch'],
 };
 
-const fixedFields = ['name', 'rules', 'clientConfig.?service', 'clientConfig.?url', 'failurePolicy'];
+const fixedFields = [
+  'name',
+  'rules',
+  'clientConfig.?service',
+  'clientConfig.?url',
+  'failurePolicy',
+];
 
 /** RBAC would also let the webhook rewrite its rules, and so have every Secret that is written sent to it. */
 export function selfSignedAdmission(user: string): readonly Manifest[] {
   const [apiVersion, metadata] = ['admissionregistration.k8s.io/v1', { name: selfSignedName }];
   const { apiGroups, resources: plurals } = selfSignedAccess;
-  const same = fixedFields.map((field) => `object.webhooks[0].${field} == oldObject.webhooks[0].${field}`);
+  const same = fixedFields.map(
+    (field) => `object.webhooks[0].${field} == oldObject.webhooks[0].${field}`,
+  );
   const spec = {
     failurePolicy: 'Fail',
-    matchConstraints: { resourceRules: [{ apiGroups, apiVersions: ['*'], operations: ['UPDATE'], resources: plurals }] },
-    matchConditions: [{ name: 'webhook', expression: `request.userInfo.?username.orValue("") == "${user}"` }],
+    matchConstraints: {
+      resourceRules: [
+        { apiGroups, apiVersions: ['*'], operations: ['UPDATE'], resources: plurals },
+      ],
+    },
+    matchConditions: [
+      { name: 'webhook', expression: `request.userInfo.?username.orValue("") == "${user}"` },
+    ],
     validations: [
-      { expression: ['size(object.webhooks) == 1', ...same].join(' && '), message: 'the webhook may only add its certificate' },
+      {
+        expression: ['size(object.webhooks) == 1', ...same].join(' && '),
+        message: 'the webhook may only add its certificate',
+      },
     ],
   };
   return [
     { apiVersion, kind: 'ValidatingAdmissionPolicy', metadata, spec },
-    { apiVersion, kind: 'ValidatingAdmissionPolicyBinding', metadata, spec: { policyName: selfSignedName, validationActions: ['Deny'] } },
+    {
+      apiVersion,
+      kind: 'ValidatingAdmissionPolicyBinding',
+      metadata,
+      spec: { policyName: selfSignedName, validationActions: ['Deny'] },
+    },
   ];
 }

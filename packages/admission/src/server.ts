@@ -1,9 +1,20 @@
-import { createServer as createHttpServer, type IncomingMessage, type RequestListener, type Server, type ServerResponse } from 'node:http';
+import {
+  createServer as createHttpServer,
+  type IncomingMessage,
+  type RequestListener,
+  type Server,
+  type ServerResponse,
+} from 'node:http';
 import { createServer as createTlsServer, type Server as TlsServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import type { Answer, Route } from '@gardener-inplace/admission-handlers';
 import type { Logger, WebhookObserver } from '@gardener-inplace/kube-runtime';
-import { type CertificateFiles, type CertificatePair, readCertificate, watchCertificate } from './certificate.js';
+import {
+  type CertificateFiles,
+  type CertificatePair,
+  readCertificate,
+  watchCertificate,
+} from './certificate.js';
 import { limitConnections } from './connections.js';
 import { createShares, defaultBodyBytes, readBody, type Share } from './memory.js';
 
@@ -46,7 +57,8 @@ const defaultDeadlineMilliseconds = 4000;
 const writingMilliseconds = 1000;
 
 /** A timer with a longer delay than 32 bits hold would fire at once. */
-const after = (milliseconds: number, run: () => void): NodeJS.Timeout => setTimeout(run, Math.min(milliseconds, 2 ** 31 - 1));
+const after = (milliseconds: number, run: () => void): NodeJS.Timeout =>
+  setTimeout(run, Math.min(milliseconds, 2 ** 31 - 1));
 
 /**
  * Serves admission reviews and the scheduler extender. A renewed certificate is loaded without a restart. If it is invalid, the old one
@@ -56,26 +68,38 @@ const after = (milliseconds: number, run: () => void): NodeJS.Timeout => setTime
  * @example
  * const server = await startAdmissionServer({ routes: { '/validate/shoots': reviewRoute(shootHandler({ cloudProfileOf })) }, tls, log });
  */
-export async function startAdmissionServer(options: AdmissionServerOptions): Promise<AdmissionServer> {
-  return openServer(options, options.tls === undefined ? undefined : await readCertificate(options.tls));
+export async function startAdmissionServer(
+  options: AdmissionServerOptions,
+): Promise<AdmissionServer> {
+  return openServer(
+    options,
+    options.tls === undefined ? undefined : await readCertificate(options.tls),
+  );
 }
 
 /** `startAdmissionServer` with a certificate that may have no files. */
-export async function openServer(options: AdmissionServerOptions, pair: CertificatePair | undefined): Promise<AdmissionServer> {
+export async function openServer(
+  options: AdmissionServerOptions,
+  pair: CertificatePair | undefined,
+): Promise<AdmissionServer> {
   const { tls, port = 9443, log, certificatePollMilliseconds = 10_000, observer } = options;
   const { deadlineMilliseconds = defaultDeadlineMilliseconds } = options;
   const newShare = createShares(options.maximumBodyBytes);
   const listener: RequestListener = (request, response) => {
-    if (!request.socket.destroyed) void serve(request, response, options, newShare(), () => !server.listening);
+    if (!request.socket.destroyed)
+      void serve(request, response, options, newShare(), () => !server.listening);
   };
   if (pair !== undefined) observer?.certificateRead(true);
-  const server: Server | TlsServer = pair === undefined ? createHttpServer(listener) : createTlsServer(pair, listener);
+  const server: Server | TlsServer =
+    pair === undefined ? createHttpServer(listener) : createTlsServer(pair, listener);
   server.headersTimeout = 32_000;
   server.requestTimeout = 32_000;
   server.keepAliveTimeout = 90_000;
   const closeConnections = limitConnections(server);
   const host = options.host ?? (pair === undefined ? '127.0.0.1' : undefined);
-  await new Promise<void>((resolve, reject) => server.once('error', reject).listen(port, host, resolve));
+  await new Promise<void>((resolve, reject) =>
+    server.once('error', reject).listen(port, host, resolve),
+  );
   const stopWatching =
     tls === undefined || pair === undefined
       ? () => undefined
@@ -84,7 +108,8 @@ export async function openServer(options: AdmissionServerOptions, pair: Certific
             (server as TlsServer).setSecureContext(renewed);
             log.info({}, 'Webhook certificate reloaded');
           },
-          broken: (err) => log.error({ err }, 'New webhook certificate is unusable; keeping the old one'),
+          broken: (err) =>
+            log.error({ err }, 'New webhook certificate is unusable; keeping the old one'),
           read: (isUsable) => observer?.certificateRead(isUsable),
         });
   const bound = (server.address() as AddressInfo).port;
@@ -117,14 +142,17 @@ async function serve(
   let timer: NodeJS.Timeout | undefined;
   // The deadline includes reading the body, so it covers slow clients too.
   const late = new Promise<Written>((resolve) => {
-    timer = after(deadlineMilliseconds, () => resolve(written(failure(504, 'the request took too long'))));
+    timer = after(deadlineMilliseconds, () =>
+      resolve(written(failure(504, 'the request took too long'))),
+    );
   });
   // Serializing can fail as well: JSON.parse accepts deeper nesting than JSON.stringify.
   const answered = answer(request, options, share)
     .then(written)
     .then((whole) => fitting(whole, share))
     .catch((err: unknown) => {
-      if (!request.complete || response.destroyed) log.debug({ err }, 'Webhook client disconnected');
+      if (!request.complete || response.destroyed)
+        log.debug({ err }, 'Webhook client disconnected');
       else log.error({ err }, 'Admission request failed');
       return written(failure(500, 'the request could not be answered'));
     });
@@ -141,7 +169,8 @@ async function serve(
   });
   const { code, text } = await Promise.race([answered, late]);
   clearTimeout(timer);
-  if (webhook !== undefined) observer?.ended({ webhook, code, seconds: (performance.now() - begun) / 1000 });
+  if (webhook !== undefined)
+    observer?.ended({ webhook, code, seconds: (performance.now() - begun) / 1000 });
   if (response.destroyed) return;
   const isUnread = !request.complete;
   response.writeHead(code, {
@@ -184,19 +213,30 @@ function routeOf(request: IncomingMessage, { routes }: AdmissionServerOptions): 
   return Object.hasOwn(routes, path) ? routes[path] : undefined;
 }
 
-async function answer(request: IncomingMessage, options: AdmissionServerOptions, share: Share): Promise<Answer> {
+async function answer(
+  request: IncomingMessage,
+  options: AdmissionServerOptions,
+  share: Share,
+): Promise<Answer> {
   const { isReady = () => true, maximumBodyBytes = defaultBodyBytes } = options;
   const path = pathOf(request);
   if (path === '/healthz' && request.method === 'GET') return { code: 200, body: { status: 'ok' } };
   if (path === '/readyz' && request.method === 'GET')
-    return isReady() ? { code: 200, body: { status: 'ok' } } : failure(503, 'the caches are not filled yet');
+    return isReady()
+      ? { code: 200, body: { status: 'ok' } }
+      : failure(503, 'the caches are not filled yet');
   const route = routeOf(request, options);
   if (route === undefined) return failure(404, 'no such path');
   if (request.method !== 'POST') return failure(405, 'only POST is supported');
-  if (!/^application\/json\b/.test(request.headers['content-type'] ?? '')) return failure(415, 'the body must be application/json');
+  if (!/^application\/json\b/.test(request.headers['content-type'] ?? ''))
+    return failure(415, 'the body must be application/json');
   const read = await readBody(request, maximumBodyBytes, share);
   if (read === 'later') return busy;
-  if (read === 'never') return failure(413, `the body is larger than ${maximumBodyBytes} bytes, or would take too much memory once parsed`);
+  if (read === 'never')
+    return failure(
+      413,
+      `the body is larger than ${maximumBodyBytes} bytes, or would take too much memory once parsed`,
+    );
   let body: unknown;
   try {
     body = JSON.parse(read.text);

@@ -13,7 +13,11 @@ import {
 } from '@gardener-inplace/kube-runtime';
 import { idleMilliseconds, isCurrent, reportStaleness } from './staleness.js';
 
-export type SourceName = 'cloudprofiles' | 'namespacedcloudprofiles' | 'machinedeployments' | 'nodes';
+export type SourceName =
+  | 'cloudprofiles'
+  | 'namespacedcloudprofiles'
+  | 'machinedeployments'
+  | 'nodes';
 
 /**
  * The result of reading a kind. `absent`: the server has no such kind. `forbidden`: the account may not read it, whether or not it exists.
@@ -40,7 +44,8 @@ export const trimmed = (name: SourceName): ((object: KubeObject) => KubeObject) 
   name === 'nodes' ? (trimNode as typeof asItIs) : asItIs;
 
 /** `cloudprofiles.core.gardener.cloud`, as kubectl names it. */
-export const fullName = (name: SourceName): string => [served[name].plural, served[name].group].filter(Boolean).join('.');
+export const fullName = (name: SourceName): string =>
+  [served[name].plural, served[name].group].filter(Boolean).join('.');
 
 export interface Sources {
   readonly reading: (name: SourceName) => Reading;
@@ -65,7 +70,11 @@ export interface SourcesOptions {
  *
  * @param changed called whenever the state of a kind may have changed
  */
-export function createSources(options: SourcesOptions, names: ReadonlySet<SourceName>, changed: () => void): Sources {
+export function createSources(
+  options: SourcesOptions,
+  names: ReadonlySet<SourceName>,
+  changed: () => void,
+): Sources {
   const { client, log, clock } = options;
   const refusals = new Map<SourceName, Reading>();
   const found = new Set<SourceName>();
@@ -109,17 +118,23 @@ export function createSources(options: SourcesOptions, names: ReadonlySet<Source
   };
 
   return {
-    reading: (name) => (informers[name].hasSynced() || found.has(name) ? 'read' : (refusals.get(name) ?? 'unknown')),
+    reading: (name) =>
+      informers[name].hasSynced() || found.has(name) ? 'read' : (refusals.get(name) ?? 'unknown'),
     informer: <T extends KubeObject>(name: SourceName) => informers[name] as Informer<T>,
     isCurrent: (name) => isCurrent(informers[name].health()),
-    stalledMilliseconds: () => Math.min(...Object.values(informers).map((each) => each.health().stalledMilliseconds ?? Infinity)),
+    stalledMilliseconds: () =>
+      Math.min(
+        ...Object.values(informers).map((each) => each.health().stalledMilliseconds ?? Infinity),
+      ),
     start: async (signal) => {
       const running = [...names].map((name) => {
         if (name === 'machinedeployments') return look(name, signal);
         void informers[name].synced.then(changed);
         return informers[name].start(signal);
       });
-      const caches = [...names].filter((name) => name !== 'machinedeployments').map((name) => [name, informers[name]] as const);
+      const caches = [...names]
+        .filter((name) => name !== 'machinedeployments')
+        .map((name) => [name, informers[name]] as const);
       await Promise.all([...running, reportStaleness(new Map(caches), options, signal)]);
     },
   };

@@ -1,4 +1,10 @@
-import { type Clock, type InformerHealth, type Logger, type Metrics, sleep } from '@gardener-inplace/kube-runtime';
+import {
+  type Clock,
+  type InformerHealth,
+  type Logger,
+  type Metrics,
+  sleep,
+} from '@gardener-inplace/kube-runtime';
 
 /** API servers send a bookmark about once a minute. A cache that has heard nothing for longer is listed again. */
 export const idleMilliseconds = 75_000;
@@ -23,19 +29,30 @@ export async function reportStaleness(
   { log, metrics, clock }: Reporting,
   signal: AbortSignal,
 ): Promise<void> {
-  const gauge = metrics?.gauge('gardener_inplace_cache_stale', '1 while a cache of the webhook is out of date.', ['name']);
+  const gauge = metrics?.gauge(
+    'gardener_inplace_cache_stale',
+    '1 while a cache of the webhook is out of date.',
+    ['name'],
+  );
   const states = [...caches].map(([name, cache]) => ({ name, cache, isStale: false, contrary: 0 }));
   for (const [name, cache] of caches) metrics?.informer(name, cache);
   while (!signal.aborted) {
     for (const state of states) {
       const { name, cache } = state;
       const health = cache.health();
-      state.contrary = (health.hasSynced && !isCurrent(health)) === state.isStale ? 0 : state.contrary + 1;
+      state.contrary =
+        (health.hasSynced && !isCurrent(health)) === state.isStale ? 0 : state.contrary + 1;
       if (state.contrary === checksInARow) {
         [state.isStale, state.contrary] = [!state.isStale, 0];
-        const cause = health.consecutiveFailures > 0 ? { err: health.lastFailure } : { quietSeconds: health.quietMilliseconds / 1000 };
+        const cause =
+          health.consecutiveFailures > 0
+            ? { err: health.lastFailure }
+            : { quietSeconds: health.quietMilliseconds / 1000 };
         if (state.isStale)
-          log.warn({ cache: name, ...cause }, 'Cache is stale; requests that need it read from the API server or are refused');
+          log.warn(
+            { cache: name, ...cause },
+            'Cache is stale; requests that need it read from the API server or are refused',
+          );
         else log.info({ cache: name }, 'Cache is current again');
       }
       gauge?.set(state.isStale ? 1 : 0, { name });

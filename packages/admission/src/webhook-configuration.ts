@@ -1,7 +1,11 @@
 import { parseVersion } from '@gardener-inplace/api';
 import { matchingOf } from './matching.js';
 import { allQuestions } from './questions.js';
-import { type WebhookConfigurationOptions, webhookOptionsFormat, type WebhookPlace } from './webhook-options.js';
+import {
+  type WebhookConfigurationOptions,
+  webhookOptionsFormat,
+  type WebhookPlace,
+} from './webhook-options.js';
 
 /**
  * The ValidatingWebhookConfiguration for `gardener-inplace-admission`. Every webhook fails closed, and match conditions keep away the
@@ -14,7 +18,11 @@ import { type WebhookConfigurationOptions, webhookOptionsFormat, type WebhookPla
 export function webhookConfiguration(options: WebhookConfigurationOptions): object {
   webhookOptionsFormat.check(options, 'webhookConfiguration');
   const { name = 'gardener-inplace', at, authority, questions = allQuestions, server } = options;
-  const otherNamespaces = { matchExpressions: [{ key: 'kubernetes.io/metadata.name', operator: 'NotIn', values: unasked(at) }] };
+  const otherNamespaces = {
+    matchExpressions: [
+      { key: 'kubernetes.io/metadata.name', operator: 'NotIn', values: unasked(at) },
+    ],
+  };
   return {
     apiVersion: 'admissionregistration.k8s.io/v1',
     kind: 'ValidatingWebhookConfiguration',
@@ -24,7 +32,10 @@ export function webhookConfiguration(options: WebhookConfigurationOptions): obje
       if (rules.length === 0) return [];
       return {
         name: `${question}.inplace.gardener.cloud`,
-        clientConfig: { ...targetOf(at, `/validate/${question}`), caBundle: Buffer.from(authority).toString('base64') },
+        clientConfig: {
+          ...targetOf(at, `/validate/${question}`),
+          caBundle: Buffer.from(authority).toString('base64'),
+        },
         // A stored change is carried out on the nodes, and an in-place update cannot be undone.
         failurePolicy: 'Fail',
         rules,
@@ -46,7 +57,11 @@ function hasMatchConditions(version: string | undefined): boolean {
 }
 
 export const targetOf = (at: WebhookPlace, path: string): object =>
-  at.service === undefined ? { url: `${at.url.replace(/\/$/, '')}${path}` } : { service: { ...at.service, path } };
+  at.service === undefined
+    ? { url: `${at.url.replace(/\/$/, '')}${path}` }
+    : { service: { ...at.service, path } };
 
 const unasked = (at: WebhookPlace): readonly string[] =>
-  at.service === undefined || at.service.namespace === 'kube-system' ? ['kube-system'] : ['kube-system', at.service.namespace];
+  at.service === undefined || at.service.namespace === 'kube-system'
+    ? ['kube-system']
+    : ['kube-system', at.service.namespace];

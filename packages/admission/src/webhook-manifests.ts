@@ -7,7 +7,14 @@ import {
   type Manifest,
   programManifests,
 } from '@gardener-inplace/kube-runtime';
-import { type AdmissionConfig, admissionFields, defaultPorts, portProblems, questionProblems, versionProblems } from './config.js';
+import {
+  type AdmissionConfig,
+  admissionFields,
+  defaultPorts,
+  portProblems,
+  questionProblems,
+  versionProblems,
+} from './config.js';
 import { poolWebhookAccess, poolWebhookConfiguration } from './in-place-pools.js';
 import { admissionAccess } from './questions.js';
 import { selfSignedAccess, selfSignedAdmission } from './self-signed.js';
@@ -21,7 +28,10 @@ export interface WebhookManifestOptions {
   /** Namespace that the webhook runs in. For a virtual garden of gardener-operator, it must be `garden`. */
   readonly namespace: string;
   /** The webhook's configuration. `questions` also decides its rights and what the API server sends to it. */
-  readonly config: Omit<AdmissionConfig, 'kubeconfig' | 'server' | 'certificateFile' | 'keyFile' | 'selfSigned'>;
+  readonly config: Omit<
+    AdmissionConfig,
+    'kubeconfig' | 'server' | 'certificateFile' | 'keyFile' | 'selfSigned'
+  >;
   /** PEM of the CA that signed the serving certificate. With `inPlacePools` it may be `self-signed`: each pod then makes its own. */
   readonly authority: string;
   /** TLS Secret with a certificate for `gardener-inplace-admission.NAMESPACE.svc`. Default: `gardener-inplace-admission-tls`. */
@@ -58,14 +68,22 @@ const fields: Readonly<Record<keyof WebhookManifestOptions, ConfigSchema>> = {
   namespace: label('Namespace that the webhook runs in.'),
   config: object(
     "The webhook's configuration.",
-    { ...podFields, port: fixedPort('Port of the webhook.'), probePort: fixedPort('Port of the probes.'), questions: questionsSchema },
+    {
+      ...podFields,
+      port: fixedPort('Port of the webhook.'),
+      probePort: fixedPort('Port of the probes.'),
+      questions: questionsSchema,
+    },
     ['kubernetesVersion'],
   ),
   authority: authoritySchema,
   tlsSecret: name('TLS Secret with the serving certificate.'),
   target: object(
     'The cluster that the webhook serves.',
-    { user: string("The webhook's user in the target cluster."), secret: name("Secret with that user's kubeconfig.") },
+    {
+      user: string("The webhook's user in the target cluster."),
+      secret: name("Secret with that user's kubeconfig."),
+    },
     ['user', 'secret'],
   ),
   hostNetwork: configTypes.boolean("Whether the pod uses its node's network."),
@@ -81,7 +99,9 @@ const format = defineConfig<WebhookManifestOptions>(
       ...versionProblems('config.kubernetesVersion', kubernetesVersion),
       ...portProblems('config.port', rest),
       ...questionProblems('config.questions', rest),
-      ...(authority === 'self-signed' && rest['inPlacePools'] === true && (target ?? tlsSecret) === undefined
+      ...(authority === 'self-signed' &&
+      rest['inPlacePools'] === true &&
+      (target ?? tlsSecret) === undefined
         ? []
         : authorityProblems(authority)),
     ];
@@ -95,14 +115,24 @@ const format = defineConfig<WebhookManifestOptions>(
  * @throws ConfigError with every invalid option.
  * @example webhookManifests({ image, namespace: 'gardener-inplace', config: { kubernetesVersion: '1.36.2' }, authority }).control;
  */
-export function webhookManifests(options: WebhookManifestOptions): Readonly<Record<'control' | 'target', readonly Manifest[]>> {
+export function webhookManifests(
+  options: WebhookManifestOptions,
+): Readonly<Record<'control' | 'target', readonly Manifest[]>> {
   const { image, namespace, config, authority, target } = format.check(options, 'webhookManifests');
   const { tlsSecret = `${program}-tls`, memoryMebibytes = 512 } = options;
-  const { kubernetesVersion: version, featureGates = {}, questions, port = defaultPorts.port, probePort = defaultPorts.probePort } = config;
+  const {
+    kubernetesVersion: version,
+    featureGates = {},
+    questions,
+    port = defaultPorts.port,
+    probePort = defaultPorts.probePort,
+  } = config;
   const selfSigned = authority === 'self-signed';
   const file: AdmissionConfig = {
     ...config,
-    ...(selfSigned ? { selfSigned } : { certificateFile: `${tlsFolder}/tls.crt`, keyFile: `${tlsFolder}/tls.key` }),
+    ...(selfSigned
+      ? { selfSigned }
+      : { certificateFile: `${tlsFolder}/tls.crt`, keyFile: `${tlsFolder}/tls.key` }),
     ...(target && { kubeconfig: `${targetFolder}/kubeconfig` }),
   };
   const objects = programManifests({
@@ -121,19 +151,34 @@ export function webhookManifests(options: WebhookManifestOptions): Readonly<Reco
       ...(target && { target: { secretName: target.secret, mountPath: targetFolder } }),
     },
   });
-  const workload = config.inPlacePools ? forInPlacePools(objects) : withIngress(objects, port, target !== undefined);
+  const workload = config.inPlacePools
+    ? forInPlacePools(objects)
+    : withIngress(objects, port, target !== undefined);
   const poolRules = [...poolWebhookAccess, ...(selfSigned ? [selfSignedAccess] : [])];
-  const guard = selfSigned ? selfSignedAdmission(`system:serviceaccount:${namespace}:${program}`) : [];
+  const guard = selfSigned
+    ? selfSignedAdmission(`system:serviceaccount:${namespace}:${program}`)
+    : [];
   const access = accessManifests({
     program,
-    ...(config.inPlacePools ? { name: `${program}:in-place-pools`, rules: poolRules } : { rules: admissionAccess(questions) }),
-    subject: target ? { kind: 'User', name: target.user } : { kind: 'ServiceAccount', name: program, namespace },
+    ...(config.inPlacePools
+      ? { name: `${program}:in-place-pools`, rules: poolRules }
+      : { rules: admissionAccess(questions) }),
+    subject: target
+      ? { kind: 'User', name: target.user }
+      : { kind: 'ServiceAccount', name: program, namespace },
   });
   // A hosted API server would look a Service up among its own objects, but it can use the DNS of the cluster that hosts it.
-  const at = target ? { url: `https://${program}.${namespace}.svc` } : { service: { namespace, name: program } };
+  const at = target
+    ? { url: `https://${program}.${namespace}.svc` }
+    : { service: { namespace, name: program } };
   const registration = config.inPlacePools
     ? poolWebhookConfiguration(at, selfSigned ? undefined : authority)
-    : (webhookConfiguration({ at, authority, server: { version, featureGates }, ...(questions && { questions }) }) as Manifest);
+    : (webhookConfiguration({
+        at,
+        authority,
+        server: { version, featureGates },
+        ...(questions && { questions }),
+      }) as Manifest);
   return target
     ? { control: workload, target: [...access, registration] }
     : { control: [...guard, ...access, ...workload, registration], target: [] };
@@ -144,19 +189,31 @@ export function webhookManifests(options: WebhookManifestOptions): Readonly<Reco
  * tolerate a cordon, because this webhook fails open and nothing needs it during a drain.
  */
 function forInPlacePools(objects: readonly Manifest[]): readonly Manifest[] {
-  const tolerations = [{ key: 'node-role.kubernetes.io/control-plane', operator: 'Exists', effect: 'NoSchedule' }];
+  const tolerations = [
+    { key: 'node-role.kubernetes.io/control-plane', operator: 'Exists', effect: 'NoSchedule' },
+  ];
   const patch = { spec: { template: { spec: { tolerations } } } };
   return objects
     .filter(({ kind }) => kind !== 'PodDisruptionBudget')
-    .map((object) => (object.kind === 'Deployment' ? (mergePatch(object, patch) as Manifest) : object));
+    .map((object) =>
+      object.kind === 'Deployment' ? (mergePatch(object, patch) as Manifest) : object,
+    );
 }
 
 /**
  * Where Gardener denies all traffic, an annotation of the Service opens the pods' port. A hosted API server is a pod in the same
  * namespace. The cluster's own API server calls from outside, so no pod selector can match it.
  */
-function withIngress(objects: readonly Manifest[], port: number, isHosted: boolean): readonly Manifest[] {
+function withIngress(
+  objects: readonly Manifest[],
+  port: number,
+  isHosted: boolean,
+): readonly Manifest[] {
   const callers = isHosted ? 'from-all-webhook-targets-allowed-ports' : 'from-world-to-ports';
-  const annotations = { [`networking.resources.gardener.cloud/${callers}`]: JSON.stringify([{ protocol: 'TCP', port }]) };
-  return objects.map((each) => (each.kind === 'Service' ? { ...each, metadata: { ...each.metadata, annotations } } : each));
+  const annotations = {
+    [`networking.resources.gardener.cloud/${callers}`]: JSON.stringify([{ protocol: 'TCP', port }]),
+  };
+  return objects.map((each) =>
+    each.kind === 'Service' ? { ...each, metadata: { ...each.metadata, annotations } } : each,
+  );
 }

@@ -1,5 +1,10 @@
 import { X509Certificate } from 'node:crypto';
-import { type ConfigProblem, type ConfigSchema, configTypes, defineConfig } from '@gardener-inplace/kube-runtime';
+import {
+  type ConfigProblem,
+  type ConfigSchema,
+  configTypes,
+  defineConfig,
+} from '@gardener-inplace/kube-runtime';
 import { admissionFields, versionProblems } from './config.js';
 import { allQuestions, type WebhookQuestion } from './questions.js';
 
@@ -8,7 +13,14 @@ export type WebhookPlace =
   /** `https://HOST:PORT`, for a webhook outside the cluster. */
   | { readonly url: string; readonly service?: undefined }
   /** The default port is 443. */
-  | { readonly service: { readonly namespace: string; readonly name: string; readonly port?: number }; readonly url?: undefined };
+  | {
+      readonly service: {
+        readonly namespace: string;
+        readonly name: string;
+        readonly port?: number;
+      };
+      readonly url?: undefined;
+    };
 
 /** Options of `webhookConfiguration`. */
 export interface WebhookConfigurationOptions {
@@ -21,12 +33,18 @@ export interface WebhookConfigurationOptions {
   /** What to check. Default: everything. */
   readonly questions?: readonly WebhookQuestion[];
   /** Version and gates of the API server, as the webhook has them. Checks that they turn off are left out. Default: none is left out. */
-  readonly server?: { readonly version: string; readonly featureGates?: Readonly<Record<string, boolean>> };
+  readonly server?: {
+    readonly version: string;
+    readonly featureGates?: Readonly<Record<string, boolean>>;
+  };
 }
 
 const { name, fixedPort, object } = configTypes;
 
-const caBundle = { detail: 'must be certificates in PEM, and nothing else', help: "pass the CA's certificate, usually from ca.crt" };
+const caBundle = {
+  detail: 'must be certificates in PEM, and nothing else',
+  help: "pass the CA's certificate, usually from ca.crt",
+};
 
 /** By mistake it may be a key, so `authorityProblems` checks it without showing it. */
 export const authoritySchema: ConfigSchema = { description: caBundle.help };
@@ -46,10 +64,19 @@ export const questionsSchema: ConfigSchema = {
 const fields: Readonly<Record<keyof WebhookConfigurationOptions, ConfigSchema>> = {
   name: name('Name of the ValidatingWebhookConfiguration.'),
   at: object('Where the API server reaches the webhook.', {
-    url: { type: 'string', pattern: '^https://[^@?#\\s]+$', title: 'an https URL without user, query or fragment', writeOnly: true },
+    url: {
+      type: 'string',
+      pattern: '^https://[^@?#\\s]+$',
+      title: 'an https URL without user, query or fragment',
+      writeOnly: true,
+    },
     service: object(
       'The Service of the webhook.',
-      { namespace: name('Namespace of the Service.'), name: name('Name of the Service.'), port: fixedPort('Port of the Service.') },
+      {
+        namespace: name('Namespace of the Service.'),
+        name: name('Name of the Service.'),
+        port: fixedPort('Port of the Service.'),
+      },
       ['namespace', 'name'],
     ),
   }),
@@ -67,21 +94,37 @@ export const webhookOptionsFormat = defineConfig<WebhookConfigurationOptions>(
   ({ at, authority, server }) => [
     ...placeProblems(at ?? {}),
     ...authorityProblems(authority),
-    ...versionProblems('server.version', (server as { readonly version?: unknown } | undefined)?.version),
+    ...versionProblems(
+      'server.version',
+      (server as { readonly version?: unknown } | undefined)?.version,
+    ),
   ],
 );
 
-function placeProblems({ url, service }: { readonly url?: unknown; readonly service?: unknown }): readonly ConfigProblem[] {
+function placeProblems({
+  url,
+  service,
+}: {
+  readonly url?: unknown;
+  readonly service?: unknown;
+}): readonly ConfigProblem[] {
   if ((url === undefined) === (service === undefined))
     return [{ path: 'at', detail: 'must be either url or service', help: 'set exactly one' }];
-  return typeof url !== 'string' || URL.canParse(url) ? [] : [{ path: 'at.url', detail: 'is not a URL', help: 'write https://HOST:PORT' }];
+  return typeof url !== 'string' || URL.canParse(url)
+    ? []
+    : [{ path: 'at.url', detail: 'is not a URL', help: 'write https://HOST:PORT' }];
 }
 
 const isAuthority = (value: unknown): boolean => {
   if (typeof value !== 'string') return false;
   const begins = value.match(/-----BEGIN /g) ?? [];
-  const certificates = value.match(/-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----/g) ?? [];
-  return certificates.length > 0 && certificates.length === begins.length && certificates.every(isCertificate);
+  const certificates =
+    value.match(/-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----/g) ?? [];
+  return (
+    certificates.length > 0 &&
+    certificates.length === begins.length &&
+    certificates.every(isCertificate)
+  );
 };
 
 const isCertificate = (pem: string): boolean => {

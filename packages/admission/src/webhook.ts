@@ -14,12 +14,24 @@ import {
 } from '@gardener-inplace/admission-handlers';
 import type { CloudProfile, NamespacedCloudProfile, Node, Shoot } from '@gardener-inplace/api';
 import type { Component, ExtenderFilterResult } from '@gardener-inplace/declared-features';
-import { type KubeClient, type Logger, type Metrics, systemClock } from '@gardener-inplace/kube-runtime';
+import {
+  type KubeClient,
+  type Logger,
+  type Metrics,
+  systemClock,
+} from '@gardener-inplace/kube-runtime';
 import type { ValidationOptions } from '@gardener-inplace/validation';
 import { createLookups, type Lookups } from './lookups.js';
 import { asksForNothing, type GardenerQuestion } from './matching.js';
 import { isTooLarge } from './object-size.js';
-import { allQuestions, createQuestionLog, type QuestionState, sourcesOf, stateOf, type WebhookQuestion } from './questions.js';
+import {
+  allQuestions,
+  createQuestionLog,
+  type QuestionState,
+  sourcesOf,
+  stateOf,
+  type WebhookQuestion,
+} from './questions.js';
 import { createSources, type Sources } from './sources.js';
 
 /** The cluster that `startWebhook` watches, and what it checks. */
@@ -66,13 +78,22 @@ export function startWebhook(options: WebhookOptions, signal: AbortSignal): Webh
 
 /** `startWebhook` for the program, which also needs to know whether the first lists are making progress. */
 export function openWebhook(
-  { client, log, validation = {}, server, clock = () => new Date(), questions: asked, metrics }: WebhookOptions,
+  {
+    client,
+    log,
+    validation = {},
+    server,
+    clock = () => new Date(),
+    questions: asked,
+    metrics,
+  }: WebhookOptions,
   signal: AbortSignal,
 ): Webhook & Pick<Sources, 'stalledMilliseconds'> {
   const names = sourcesOf(asked);
   // Handlers are built for each request. A mistake in their options must stop the start instead.
   shootHandler({ ...validation, now: new Date().toISOString(), cloudProfileOf: () => undefined });
-  if (server !== undefined) declaredFeaturesHandler({ nodes: new Map(), isReady: () => false, server });
+  if (server !== undefined)
+    declaredFeaturesHandler({ nodes: new Map(), isReady: () => false, server });
   const tell = createQuestionLog(log);
   let resolveSynced: (isSynced: boolean) => void = () => undefined;
   const synced = new Promise<boolean>((resolve) => {
@@ -84,20 +105,24 @@ export function openWebhook(
     resolveSynced(true);
   };
   const sources = createSources({ client, log, metrics, clock: systemClock }, names, changed);
-  const questions = (): readonly QuestionState[] => (asked ?? allQuestions).map((question) => stateOf(question, sources.reading));
+  const questions = (): readonly QuestionState[] =>
+    (asked ?? allQuestions).map((question) => stateOf(question, sources.reading));
   const hasSynced = (): boolean => {
     if (asked !== undefined) return questions().every(({ isAnswered }) => isAnswered);
     const readings = [...names].map(sources.reading);
     return readings.includes('read') && !readings.includes('unknown');
   };
 
-  const onThrow = (err: unknown, uid: string): void => log.error({ err, uid }, 'Admission request could not be checked');
+  const onThrow = (err: unknown, uid: string): void =>
+    log.error({ err, uid }, 'Admission request could not be checked');
   const review = (handler: Handler): Route => reviewRoute(handler, onThrow);
   /** Without the caches, a valid object would be refused for a misleading reason. */
   const ifAnswered = (question: WebhookQuestion, route: Route): Route => {
     return (body) => {
       const { isAnswered, reason } = stateOf(question, sources.reading);
-      return isAnswered ? route(body) : { code: 503, body: { error: `${question} can't be checked: ${reason}` } };
+      return isAnswered
+        ? route(body)
+        : { code: 503, body: { error: `${question} can't be checked: ${reason}` } };
     };
   };
   const optionsOf = (): ValidationOptions => ({ ...validation, now: clock().toISOString() });
@@ -115,9 +140,13 @@ export function openWebhook(
   const filter: Route = async (body) => {
     // Most pods fit on any node, known or not.
     const unaided = await extenderRoute(server, undefined, isReady)(body);
-    const { FailedAndUnresolvableNodes: unfit = {} } = unaided.body as Partial<ExtenderFilterResult>;
+    const { FailedAndUnresolvableNodes: unfit = {} } =
+      unaided.body as Partial<ExtenderFilterResult>;
     if (Object.keys(unfit).length === 0) return unaided;
-    return withLookups((lookups) => extenderRoute(server, lookups<Node>('nodes'))(body), unfiltered);
+    return withLookups(
+      (lookups) => extenderRoute(server, lookups<Node>('nodes'))(body),
+      unfiltered,
+    );
   };
   const stopped = sources.start(signal).then(() => resolveSynced(false));
   changed();
@@ -125,16 +154,24 @@ export function openWebhook(
     routes: {
       '/validate/shoots': ifAnswered(
         'shoots',
-        gardener('shoots', (lookups) => shootHandler({ cloudProfileOf: (shoot) => profileOf(shoot, lookups), optionsOf })),
+        gardener('shoots', (lookups) =>
+          shootHandler({ cloudProfileOf: (shoot) => profileOf(shoot, lookups), optionsOf }),
+        ),
       ),
       '/validate/cloudprofiles': gardener('cloudprofiles', () => cloudProfileHandler(optionsOf)),
       '/validate/namespacedcloudprofiles': ifAnswered(
         'namespacedcloudprofiles',
-        gardener('namespacedcloudprofiles', (lookups) => namespacedCloudProfileHandler((profile) => parentOf(profile, lookups), optionsOf)),
+        gardener('namespacedcloudprofiles', (lookups) =>
+          namespacedCloudProfileHandler((profile) => parentOf(profile, lookups), optionsOf),
+        ),
       ),
-      '/validate/machinedeployments': gardener('machinedeployments', () => machineDeploymentHandler(optionsOf)),
+      '/validate/machinedeployments': gardener('machinedeployments', () =>
+        machineDeploymentHandler(optionsOf),
+      ),
       '/validate/declared-features': review(
-        current((lookups) => declaredFeaturesHandler({ nodes: lookups<Node>('nodes'), isReady, server })),
+        current((lookups) =>
+          declaredFeaturesHandler({ nodes: lookups<Node>('nodes'), isReady, server }),
+        ),
       ),
       '/extender/filter': filter,
     },
@@ -149,8 +186,11 @@ export function openWebhook(
 function profileOf({ metadata, spec }: Shoot, lookups: Lookups): CloudProfile | undefined {
   const name = spec.cloudProfile?.name ?? spec.cloudProfileName;
   if (!name) return undefined;
-  if (spec.cloudProfile?.kind !== 'NamespacedCloudProfile') return lookups<CloudProfile>('cloudprofiles').get(name);
-  const own = lookups<NamespacedCloudProfile>('namespacedcloudprofiles').get(`${metadata?.namespace ?? ''}/${name}`);
+  if (spec.cloudProfile?.kind !== 'NamespacedCloudProfile')
+    return lookups<CloudProfile>('cloudprofiles').get(name);
+  const own = lookups<NamespacedCloudProfile>('namespacedcloudprofiles').get(
+    `${metadata?.namespace ?? ''}/${name}`,
+  );
   const merged = own?.status?.cloudProfileSpec;
   return merged && { metadata: { name }, spec: merged };
 }
@@ -158,7 +198,10 @@ function profileOf({ metadata, spec }: Shoot, lookups: Lookups): CloudProfile | 
 const parentOf = ({ spec }: NamespacedCloudProfile, lookups: Lookups): CloudProfile | undefined =>
   lookups<CloudProfile>('cloudprofiles').get(spec?.parent?.name ?? '');
 
-const refusal = (code: number, reason: string, message: string): Verdict => ({ allowed: false, status: { code, reason, message } });
+const refusal = (code: number, reason: string, message: string): Verdict => ({
+  allowed: false,
+  status: { code, reason, message },
+});
 
 const tooLarge = refusal(
   413,
@@ -167,7 +210,14 @@ const tooLarge = refusal(
 );
 
 const unavailable = (reason: string): Verdict =>
-  refusal(503, 'ServiceUnavailable', `the request cannot be checked now: ${reason}; try again later`);
+  refusal(
+    503,
+    'ServiceUnavailable',
+    `the request cannot be checked now: ${reason}; try again later`,
+  );
 
 /** The scheduler shows `Error` on the pod and tries again. Of a failed request it would show only the status code. */
-const unfiltered = (reason: string): Answer => ({ code: 200, body: { Error: `node declared features: ${reason}` } });
+const unfiltered = (reason: string): Answer => ({
+  code: 200,
+  body: { Error: `node declared features: ${reason}` },
+});

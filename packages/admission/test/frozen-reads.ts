@@ -1,4 +1,9 @@
-import type { KubeClient, KubeObject, Resource, WatchOptions } from '@gardener-inplace/kube-runtime';
+import type {
+  KubeClient,
+  KubeObject,
+  Resource,
+  WatchOptions,
+} from '@gardener-inplace/kube-runtime';
 
 const frozen = <T>(value: T): T => {
   if (typeof value === 'object' && value !== null) {

@@ -4,7 +4,11 @@ import { type AddressInfo, connect, type Socket } from 'node:net';
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { silentLogger } from '@gardener-inplace/kube-runtime';
 import { limitConnections } from '../src/connections.js';
-import { type AdmissionServer, type AdmissionServerOptions, startAdmissionServer } from '../src/index.js';
+import {
+  type AdmissionServer,
+  type AdmissionServerOptions,
+  startAdmissionServer,
+} from '../src/index.js';
 
 let server: AdmissionServer;
 let sockets: Socket[] = [];
@@ -14,9 +18,16 @@ let onHeld = (): void => undefined;
 
 const ok = { code: 200, body: {} };
 const start = async (options: Partial<AdmissionServerOptions> = {}): Promise<void> => {
-  const wait = () => new Promise<typeof ok>((resolve) => (waiting.push(() => resolve(ok)), onHeld()));
+  const wait = () =>
+    new Promise<typeof ok>((resolve) => (waiting.push(() => resolve(ok)), onHeld()));
   const routes = { '/answer': () => ok, '/hold': wait };
-  server = await startAdmissionServer({ routes, port: 0, log: silentLogger, deadlineMilliseconds: 600_000, ...options });
+  server = await startAdmissionServer({
+    routes,
+    port: 0,
+    log: silentLogger,
+    deadlineMilliseconds: 600_000,
+    ...options,
+  });
 };
 const release = (): void => waiting.splice(0).forEach((end) => end());
 
@@ -31,7 +42,11 @@ afterEach(async () => {
 const post = (path: string, body: string, headers: object = {}): Promise<string> =>
   new Promise((resolve, reject) => {
     onHeld = () => resolve('held');
-    const options = { method: 'POST', agent: false, headers: { 'content-type': 'application/json', ...headers } };
+    const options = {
+      method: 'POST',
+      agent: false,
+      headers: { 'content-type': 'application/json', ...headers },
+    };
     const call = request(`${server.url}${path}`, options, (response) =>
       resolve([response.resume().statusCode, response.headers['retry-after']].join(' ').trim()),
     );
@@ -63,7 +78,9 @@ const open = async (): Promise<Socket> => {
 const hold = (socket: Socket): Promise<void> =>
   new Promise((resolve) => {
     onHeld = resolve;
-    socket.write('POST /hold HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\nContent-Length: 2\r\n\r\n{}');
+    socket.write(
+      'POST /hold HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\nContent-Length: 2\r\n\r\n{}',
+    );
   });
 
 describe('the memory of requests', () => {
@@ -91,7 +108,8 @@ describe('the memory of requests', () => {
 
   it('is not reserved by bodies that are only announced', async () => {
     await start();
-    const head = 'POST /answer HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\nContent-Length: 7000000\r\n\r\n[';
+    const head =
+      'POST /answer HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\nContent-Length: 7000000\r\n\r\n[';
     for (let count = 0; count < 30; count += 1) (await open()).write(head);
     expect(await post('/answer', large)).toBe('200');
   });
@@ -121,7 +139,11 @@ describe('connections', () => {
     const answers: Promise<unknown>[] = [];
     for (let count = 0; count < 700; count += 1) {
       const socket = await open();
-      answers.push(new Promise((resolve) => socket.once('data', () => resolve('answered')).once('close', () => resolve('cut'))));
+      answers.push(
+        new Promise((resolve) =>
+          socket.once('data', () => resolve('answered')).once('close', () => resolve('cut')),
+        ),
+      );
       await hold(socket);
     }
     release();
@@ -129,7 +151,9 @@ describe('connections', () => {
   });
 
   it('make room at their limit: idle ones first, and among equals the longest unused', async () => {
-    const limited = createServer(({ url }, response) => (url === '/hold' ? onHeld() : response.end()));
+    const limited = createServer(({ url }, response) =>
+      url === '/hold' ? onHeld() : response.end(),
+    );
     const closeAll = limitConnections(limited, 3);
     await once(limited.listen(0, '127.0.0.1'), 'listening');
     const stop = async () => void (closeAll(), await once(limited.close(), 'close'));
@@ -140,7 +164,9 @@ describe('connections', () => {
     used.write('GET / HTTP/1.1\r\nHost: a\r\n\r\n');
     await once(used, 'data');
     for (const next of [unused, used, busy]) {
-      const closed = Promise.race([busy, used, unused].map((socket) => once(socket, 'close').then(() => socket)));
+      const closed = Promise.race(
+        [busy, used, unused].map((socket) => once(socket, 'close').then(() => socket)),
+      );
       await hold(await open());
       expect((await closed) === next).toBe(true);
     }
@@ -149,7 +175,11 @@ describe('connections', () => {
   it('are closed if requests pile up on them', async () => {
     await start();
     const socket = await open();
-    socket.write('POST /hold HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\nContent-Length: 2\r\n\r\n{}'.repeat(100));
+    socket.write(
+      'POST /hold HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\nContent-Length: 2\r\n\r\n{}'.repeat(
+        100,
+      ),
+    );
     await new Promise((resolve) => socket.once('close', resolve));
     expect(waiting.length).toBeLessThan(5);
   });

@@ -3,7 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { createMetrics, type Metrics, silentLogger } from '@gardener-inplace/kube-runtime';
-import { type AdmissionServer, type AdmissionServerOptions, startAdmissionServer } from '../src/index.js';
+import {
+  type AdmissionServer,
+  type AdmissionServerOptions,
+  startAdmissionServer,
+} from '../src/index.js';
 import { writeCertificate } from './certificates.js';
 import { holdDeadlines } from './time-limits.js';
 
@@ -28,7 +32,13 @@ afterEach(async () => {
 });
 
 const post = async (path: string, body = '{}'): Promise<number> =>
-  (await fetch(`${server.url}${path}`, { method: 'POST', body, headers: { 'content-type': 'application/json' } })).status;
+  (
+    await fetch(`${server.url}${path}`, {
+      method: 'POST',
+      body,
+      headers: { 'content-type': 'application/json' },
+    })
+  ).status;
 
 const sample = async (name: string): Promise<readonly string[]> =>
   (await metrics.text()).split('\n').filter((line) => line.startsWith(name));
@@ -58,7 +68,9 @@ describe('§8.4 metrics of the webhook', () => {
     await start({ deadlineMilliseconds: 20, routes: { '/validate': route } });
     holdDeadlines();
     expect(await post('/validate')).toBe(504);
-    expect(inProgress).toEqual(['controller_runtime_webhook_requests_in_flight{webhook="/validate"} 1']);
+    expect(inProgress).toEqual([
+      'controller_runtime_webhook_requests_in_flight{webhook="/validate"} 1',
+    ]);
     expect(await sample('controller_runtime_webhook_requests_in_flight{')).toEqual([
       'controller_runtime_webhook_requests_in_flight{webhook="/validate"} 0',
     ]);
@@ -67,12 +79,15 @@ describe('§8.4 metrics of the webhook', () => {
     ]);
   });
 
-  it.each(['/other', '/constructor', '/validate/', '/healthz'])('have no label for %s, which anybody may ask for', async (path) => {
-    await start();
-    await post(path);
-    expect(await sample('controller_runtime_webhook_requests_total{')).toEqual([]);
-    expect(await sample('controller_runtime_webhook_requests_in_flight{')).toEqual([]);
-  });
+  it.each(['/other', '/constructor', '/validate/', '/healthz'])(
+    'have no label for %s, which anybody may ask for',
+    async (path) => {
+      await start();
+      await post(path);
+      expect(await sample('controller_runtime_webhook_requests_total{')).toEqual([]);
+      expect(await sample('controller_runtime_webhook_requests_in_flight{')).toEqual([]);
+    },
+  );
 });
 
 describe('§8.5 metrics of the certificate', () => {
@@ -82,7 +97,8 @@ describe('§8.5 metrics of the certificate', () => {
   });
   afterEach(() => rm(directory, { recursive: true }));
 
-  const numberOf = async (name: string): Promise<number> => Number((await sample(`${name} `))[0]?.split(' ')[1]);
+  const numberOf = async (name: string): Promise<number> =>
+    Number((await sample(`${name} `))[0]?.split(' ')[1]);
 
   it('count its reads, and those that found nothing to use', async () => {
     const { pem: _, ...tls } = await writeCertificate(directory);
@@ -90,7 +106,8 @@ describe('§8.5 metrics of the certificate', () => {
     expect(await numberOf('certwatcher_read_certificate_total')).toBe(1);
     expect(await numberOf('certwatcher_read_certificate_errors_total')).toBe(0);
     await writeFile(tls.keyFile, 'no key');
-    while ((await numberOf('certwatcher_read_certificate_errors_total')) === 0) await new Promise((resolve) => setTimeout(resolve, 5));
+    while ((await numberOf('certwatcher_read_certificate_errors_total')) === 0)
+      await new Promise((resolve) => setTimeout(resolve, 5));
     expect(await numberOf('certwatcher_read_certificate_errors_total')).toBeGreaterThan(0);
     expect(await numberOf('certwatcher_read_certificate_total')).toBeGreaterThan(1);
   });

@@ -11,7 +11,11 @@ const program = join(root, '.tsbuild/program.mjs');
 
 beforeAll(() => {
   const bundle = join(root, '../../scripts/bundle-program.mjs');
-  const { status, stderr } = spawnSync(process.execPath, [bundle, join(root, 'src/bin.ts'), program], { encoding: 'utf8' });
+  const { status, stderr } = spawnSync(
+    process.execPath,
+    [bundle, join(root, 'src/bin.ts'), program],
+    { encoding: 'utf8' },
+  );
   if (status !== 0) throw new Error(stderr);
 });
 
@@ -33,7 +37,9 @@ const start = async (server: string): Promise<void> => {
   const config = join(directory, 'admission.yaml');
   await writeFile(config, `kubernetesVersion: 1.36.2\nserver: ${server}\nport: 0\nprobePort: 0\n`);
   log = '';
-  child = spawn(process.execPath, [program, '--config', config], { stdio: ['ignore', 'ignore', 'pipe'] });
+  child = spawn(process.execPath, [program, '--config', config], {
+    stdio: ['ignore', 'ignore', 'pipe'],
+  });
   child.stderr?.on('data', (chunk: Buffer) => (log += chunk.toString()));
   // Unlike 'exit', 'close' comes after the end of the log.
   ended = new Promise((resolve) => child.once('close', resolve));
@@ -68,9 +74,15 @@ describe('the program beside a cluster', () => {
   it('§7.b serves metrics of what it was asked', async () => {
     await start(cluster.url);
     const [probes, webhook] = [await urlOf('Probes started'), await urlOf('Webhook started')];
-    await fetch(`${webhook}/validate/shoots`, { method: 'POST', body: '{}', headers: { 'content-type': 'application/json' } });
+    await fetch(`${webhook}/validate/shoots`, {
+      method: 'POST',
+      body: '{}',
+      headers: { 'content-type': 'application/json' },
+    });
     const [, metrics] = await get(`${probes}/metrics`);
-    expect(metrics).toContain('controller_runtime_webhook_requests_total{webhook="/validate/shoots",code="400"} 1');
+    expect(metrics).toContain(
+      'controller_runtime_webhook_requests_total{webhook="/validate/shoots",code="400"} 1',
+    );
     expect(metrics).toContain('rest_client_requests_total{code="200",method="GET"');
     expect(await get(`${probes}/readyz`)).toEqual([200, 'ok']);
   });
@@ -86,15 +98,26 @@ describe('the program beside a cluster with nothing of Gardener', () => {
       const webhook = await urlOf('Webhook started');
       const lines = log.split('\n').filter((line) => line.includes('"question"'));
       expect(lines.map((line) => JSON.parse(line) as object)).toMatchObject([
-        { question: 'shoots', msg: 'Question is not answered', reason: 'the cluster has no cloudprofiles.core.gardener.cloud' },
+        {
+          question: 'shoots',
+          msg: 'Question is not answered',
+          reason: 'the cluster has no cloudprofiles.core.gardener.cloud',
+        },
         { question: 'cloudprofiles', msg: 'Question is not answered' },
         { question: 'namespacedcloudprofiles', msg: 'Question is not answered' },
-        { question: 'machinedeployments', reason: 'the cluster has no machinedeployments.machine.sapcloud.io' },
+        {
+          question: 'machinedeployments',
+          reason: 'the cluster has no machinedeployments.machine.sapcloud.io',
+        },
         { question: 'declared-features', msg: 'Question is answered' },
       ]);
       expect(log).not.toContain('"level":"warn"');
       const body = JSON.stringify({ Pod: { spec: { containers: [] } }, NodeNames: [] });
-      const answer = await fetch(`${webhook}/extender/filter`, { method: 'POST', body, headers: { 'content-type': 'application/json' } });
+      const answer = await fetch(`${webhook}/extender/filter`, {
+        method: 'POST',
+        body,
+        headers: { 'content-type': 'application/json' },
+      });
       expect([answer.status, await answer.json()]).toMatchObject([200, { Error: '' }]);
     } finally {
       child.kill('SIGKILL');
@@ -107,7 +130,10 @@ describe('the program before an API server that is away', () => {
   it('says why its caches do not fill', async () => {
     await start('http://127.0.0.1:1');
     await urlOf('Probes started');
-    expect(await logged('Watch interrupted')).toMatchObject({ level: 'warn', err: { reason: 'ClientNetwork' } });
+    expect(await logged('Watch interrupted')).toMatchObject({
+      level: 'warn',
+      err: { reason: 'ClientNetwork' },
+    });
   });
 });
 

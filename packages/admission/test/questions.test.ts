@@ -1,6 +1,10 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { resources } from '@gardener-inplace/api';
-import { type ClosableKubeClient, createKubeClient, silentLogger } from '@gardener-inplace/kube-runtime';
+import {
+  type ClosableKubeClient,
+  createKubeClient,
+  silentLogger,
+} from '@gardener-inplace/kube-runtime';
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
 import { admissionAccess, startWebhook, type Webhook, type WebhookQuestion } from '../src/index.js';
 import { cloudProfile, review, shoot } from './objects.js';
@@ -25,17 +29,28 @@ afterEach(async () => {
 
 const refuse = (code: 403 | 404, kinds: readonly string[], times?: number): void =>
   kinds.forEach((resource) => {
-    cluster.faults.add({ match: { resource }, effect: { type: 'error', code }, ...(times === undefined ? {} : { times }) });
+    cluster.faults.add({
+      match: { resource },
+      effect: { type: 'error', code },
+      ...(times === undefined ? {} : { times }),
+    });
   });
 
 const start = (questions?: readonly WebhookQuestion[]): Webhook => {
-  webhook = startWebhook({ client, log: silentLogger, server: { version: '1.36.2' }, questions }, stopping.signal);
+  webhook = startWebhook(
+    { client, log: silentLogger, server: { version: '1.36.2' }, questions },
+    stopping.signal,
+  );
   return webhook;
 };
 
 /** `yes`, or the reason, by question. */
 const answers = (): Readonly<Record<string, string>> =>
-  Object.fromEntries(webhook.questions().map(({ question, isAnswered, reason }) => [question, isAnswered ? 'yes' : (reason ?? 'no')]));
+  Object.fromEntries(
+    webhook
+      .questions()
+      .map(({ question, isAnswered, reason }) => [question, isAnswered ? 'yes' : (reason ?? 'no')]),
+  );
 
 const noProfiles = 'the cluster has no cloudprofiles.core.gardener.cloud';
 const gardener = ['cloudprofiles', 'namespacedcloudprofiles'];
@@ -45,7 +60,13 @@ describe('a webhook that finds out what it can answer', () => {
     [
       'a garden',
       () => undefined,
-      { shoots: 'yes', cloudprofiles: 'yes', namespacedcloudprofiles: 'yes', machinedeployments: 'yes', 'declared-features': 'yes' },
+      {
+        shoots: 'yes',
+        cloudprofiles: 'yes',
+        namespacedcloudprofiles: 'yes',
+        machinedeployments: 'yes',
+        'declared-features': 'yes',
+      },
     ],
     [
       'a garden without NamespacedCloudProfiles',
@@ -121,13 +142,22 @@ describe('a webhook that finds out what it can answer', () => {
     refuse(403, gardener, 1);
     await start().synced;
     await until(() => answers()['shoots'] === 'yes');
-    const moved = review({ oldObject: shoot('1.35.4', '1443.8.0'), object: shoot('1.36.2', '1592.4.0') });
-    expect(await webhook.routes['/validate/shoots']!(moved)).toMatchObject({ code: 200, body: { response: { allowed: true } } });
+    const moved = review({
+      oldObject: shoot('1.35.4', '1443.8.0'),
+      object: shoot('1.36.2', '1592.4.0'),
+    });
+    expect(await webhook.routes['/validate/shoots']!(moved)).toMatchObject({
+      code: 200,
+      body: { response: { allowed: true } },
+    });
   });
 
   it('stays ready while a server that refused a kind is away for a moment', async () => {
     refuse(403, gardener, 1);
-    cluster.faults.add({ match: { resource: 'cloudprofiles' }, effect: { type: 'error', code: 503 } });
+    cluster.faults.add({
+      match: { resource: 'cloudprofiles' },
+      effect: { type: 'error', code: 503 },
+    });
     let asked = 0;
     cluster.onRequest(({ resource }) => void (asked += resource === 'cloudprofiles' ? 1 : 0));
     await start().synced;
@@ -142,7 +172,10 @@ describe('a webhook that finds out what it can answer', () => {
     const body = review({ operation: 'CREATE', object: shoot('1.36.2', '1592.4.0') });
     expect(await webhook.routes['/validate/shoots']!(body)).toEqual({
       code: 503,
-      body: { error: "shoots can't be checked: the account may not list cloudprofiles.core.gardener.cloud" },
+      body: {
+        error:
+          "shoots can't be checked: the account may not list cloudprofiles.core.gardener.cloud",
+      },
     });
   });
 });
@@ -158,19 +191,28 @@ describe('a webhook that is told what to answer', () => {
     expect(await start(questions).synced).toBe(true);
     expect([...read].sort()).toEqual(kinds);
     expect(admissionAccess(questions).flatMap(({ resources: granted }) => granted)).toEqual(kinds);
-    expect(webhook.questions()).toEqual(questions.map((question) => ({ question, isAnswered: true })));
+    expect(webhook.questions()).toEqual(
+      questions.map((question) => ({ question, isAnswered: true })),
+    );
   });
 
   it('is not ready before it can answer all of it', async () => {
     refuse(404, gardener);
     start(['shoots', 'declared-features']);
-    await until(() => answers()['declared-features'] === 'yes' && answers()['shoots'] === noProfiles);
+    await until(
+      () => answers()['declared-features'] === 'yes' && answers()['shoots'] === noProfiles,
+    );
     expect(webhook.hasSynced()).toBe(false);
   });
 
   it.each([[[]], [['shoot']], ['shoots']])('refuses %j', async (questions) => {
     await start(['machinedeployments']).synced;
-    const given = { client, log: silentLogger, server: { version: '1.36.2' }, questions: questions as readonly WebhookQuestion[] };
+    const given = {
+      client,
+      log: silentLogger,
+      server: { version: '1.36.2' },
+      questions: questions as readonly WebhookQuestion[],
+    };
     expect(() => startWebhook(given, stopping.signal)).toThrow(TypeError);
   });
 });

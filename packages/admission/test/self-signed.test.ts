@@ -1,7 +1,12 @@
 import { once } from 'node:events';
 import { connect } from 'node:tls';
 import { resources } from '@gardener-inplace/api';
-import { createKubeClient, type KubeObject, silentLogger, systemClock } from '@gardener-inplace/kube-runtime';
+import {
+  createKubeClient,
+  type KubeObject,
+  silentLogger,
+  systemClock,
+} from '@gardener-inplace/kube-runtime';
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { selfSigned, selfSignedName } from '../src/self-signed.js';
@@ -16,12 +21,22 @@ const options = {
   authority: 'self-signed',
 };
 const registration = webhookManifests(options).control.find((each) => each.kind === kind.kind)!;
-const clock = { ...systemClock, startTimer: (_: number, callback: () => void) => systemClock.startTimer(5, callback) };
+const clock = {
+  ...systemClock,
+  startTimer: (_: number, callback: () => void) => systemClock.startTimer(5, callback),
+};
 
-let [cluster, client, stopping] = [] as unknown as [TestCluster, Awaited<ReturnType<typeof createKubeClient>>, AbortController];
+let [cluster, client, stopping] = [] as unknown as [
+  TestCluster,
+  Awaited<ReturnType<typeof createKubeClient>>,
+  AbortController,
+];
 beforeEach(async () => {
   cluster = await startTestCluster();
-  [client, stopping] = [await createKubeClient({ server: { url: cluster.url }, userAgent: 'test' }), new AbortController()];
+  [client, stopping] = [
+    await createKubeClient({ server: { url: cluster.url }, userAgent: 'test' }),
+    new AbortController(),
+  ];
 });
 afterEach(async () => {
   stopping.abort();
@@ -30,14 +45,23 @@ afterEach(async () => {
 });
 
 const startPod = () => selfSigned(client, silentLogger, stopping.signal, clock);
-const trusted = (): string => atob(/"caBundle":"(.*?)"/.exec(JSON.stringify(cluster.store.get(kind, key)))?.[1] ?? '');
+const trusted = (): string =>
+  atob(/"caBundle":"(.*?)"/.exec(JSON.stringify(cluster.store.get(kind, key)))?.[1] ?? '');
 
 it('waits for the registration, and has the certificates of all pods trusted for its Service', async () => {
   const starting = Promise.all([startPod(), startPod()]);
   await client.create<KubeObject>(kind, registration);
   for (const pair of await starting) {
-    const server = await openServer({ routes: {}, port: 0, host: '127.0.0.1', log: silentLogger }, pair);
-    const socket = connect({ host: '127.0.0.1', port: server.port, ca: trusted(), servername: 'gardener-inplace-admission.ops.svc' });
+    const server = await openServer(
+      { routes: {}, port: 0, host: '127.0.0.1', log: silentLogger },
+      pair,
+    );
+    const socket = connect({
+      host: '127.0.0.1',
+      port: server.port,
+      ca: trusted(),
+      servername: 'gardener-inplace-admission.ops.svc',
+    });
     await once(socket, 'secureConnect');
     expect(socket.authorized).toBe(true);
     socket.destroy();
@@ -49,7 +73,9 @@ it('adds its certificate again if the registration is replaced', async () => {
   await client.create<KubeObject>(kind, registration);
   const pair = await startPod();
   const restored = new Promise<void>((resolve) =>
-    cluster.onWrite(({ after }) => void (JSON.stringify(after ?? '').includes('caBundle') && resolve())),
+    cluster.onWrite(
+      ({ after }) => void (JSON.stringify(after ?? '').includes('caBundle') && resolve()),
+    ),
   );
   cluster.store.put(kind, registration);
   await restored;
@@ -74,5 +100,7 @@ it('gives up when the program stops', async () => {
 });
 
 it('is only for InPlacePools, whose webhook fails open', () => {
-  expect(() => webhookManifests({ ...options, config: { kubernetesVersion: '1.36.2' } })).toThrow(/authority/);
+  expect(() => webhookManifests({ ...options, config: { kubernetesVersion: '1.36.2' } })).toThrow(
+    /authority/,
+  );
 });

@@ -5,7 +5,13 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { type Logger, silentLogger } from '@gardener-inplace/kube-runtime';
-import { type AdmissionServer, type AdmissionServerOptions, extenderRoute, reviewRoute, startAdmissionServer } from '../src/index.js';
+import {
+  type AdmissionServer,
+  type AdmissionServerOptions,
+  extenderRoute,
+  reviewRoute,
+  startAdmissionServer,
+} from '../src/index.js';
 import { writeCertificate } from './certificates.js';
 import { review } from './objects.js';
 import { holdDeadlines } from './time-limits.js';
@@ -54,12 +60,20 @@ const post = (
   { method = 'POST', type = 'application/json', agent = false }: How = {},
 ): Promise<Reply> =>
   new Promise((resolve, reject) => {
-    const call = send(`${server.url}${path}`, { method, ca, agent, headers: { 'content-type': type } }, (response) => {
-      const peer = (response.socket as unknown as { getPeerCertificate(): { subject: { CN: string } } }).getPeerCertificate().subject.CN;
-      let text = '';
-      response.on('data', (chunk: Buffer) => (text += chunk.toString()));
-      response.on('end', () => resolve({ code: response.statusCode, body: JSON.parse(text), peer }));
-    });
+    const call = send(
+      `${server.url}${path}`,
+      { method, ca, agent, headers: { 'content-type': type } },
+      (response) => {
+        const peer = (
+          response.socket as unknown as { getPeerCertificate(): { subject: { CN: string } } }
+        ).getPeerCertificate().subject.CN;
+        let text = '';
+        response.on('data', (chunk: Buffer) => (text += chunk.toString()));
+        response.on('end', () =>
+          resolve({ code: response.statusCode, body: JSON.parse(text), peer }),
+        );
+      },
+    );
     call.once('error', reject);
     call.end(body);
   });
@@ -77,7 +91,11 @@ describe('the admission server', () => {
     expect(await post(ca, '/validate', JSON.stringify(review({ uid: 'abc' })))).toEqual({
       code: 200,
       peer: 'webhook',
-      body: { apiVersion: 'admission.k8s.io/v1', kind: 'AdmissionReview', response: { uid: 'abc', allowed: true } },
+      body: {
+        apiVersion: 'admission.k8s.io/v1',
+        kind: 'AdmissionReview',
+        response: { uid: 'abc', allowed: true },
+      },
     });
   });
 
@@ -99,7 +117,10 @@ describe('the admission server', () => {
   });
 
   it('answers before the API server stops waiting', async () => {
-    const ca = await start({ deadlineMilliseconds: 20, routes: { '/validate': () => new Promise(() => undefined) } });
+    const ca = await start({
+      deadlineMilliseconds: 20,
+      routes: { '/validate': () => new Promise(() => undefined) },
+    });
     const [reply] = await Promise.all([post(ca, '/validate', '{}'), passForRequest(20)]);
     expect(reply).toMatchObject({ code: 504, body: { error: 'the request took too long' } });
   });
@@ -167,7 +188,9 @@ describe('the admission server', () => {
   });
 
   it('outlives nodes nested so deeply that they can be read but not written', async () => {
-    const ca = await start({ routes: { '/extender/filter': extenderRoute({ version: '1.36.2' }) } });
+    const ca = await start({
+      routes: { '/extender/filter': extenderRoute({ version: '1.36.2' }) },
+    });
     const deep = `${'{"a":'.repeat(50_000)}1${'}'.repeat(50_000)}`;
     await post(ca, '/extender/filter', `{"Pod":{},"Nodes":{"items":[${deep}]}}`);
     const reply = await post(ca, '/extender/filter', '{"Pod":{},"Nodes":{"items":[]}}');
@@ -184,7 +207,10 @@ describe('the admission server', () => {
 
   it('is sane as long as it answers', async () => {
     const ca = await start();
-    expect(await post(ca, '/healthz', '', { method: 'GET' })).toMatchObject({ code: 200, body: { status: 'ok' } });
+    expect(await post(ca, '/healthz', '', { method: 'GET' })).toMatchObject({
+      code: 200,
+      body: { status: 'ok' },
+    });
   });
 });
 
@@ -247,15 +273,18 @@ describe('without a certificate', () => {
 });
 
 describe('a deadline beyond what a timer can hold', () => {
-  it.each([2 ** 31 - 1, Infinity])('%d lets a request end, also while the server stops', async (deadlineMilliseconds) => {
-    let stopped: Promise<void> | undefined;
-    const slow = async () => {
-      stopped = server.stop();
-      await new Promise((resolve) => setTimeout(resolve, 20));
-      return { code: 200, body: {} };
-    };
-    const ca = await start({ routes: { '/slow': slow }, deadlineMilliseconds });
-    expect((await post(ca, '/slow', '{}')).code).toBe(200);
-    await stopped;
-  });
+  it.each([2 ** 31 - 1, Infinity])(
+    '%d lets a request end, also while the server stops',
+    async (deadlineMilliseconds) => {
+      let stopped: Promise<void> | undefined;
+      const slow = async () => {
+        stopped = server.stop();
+        await new Promise((resolve) => setTimeout(resolve, 20));
+        return { code: 200, body: {} };
+      };
+      const ca = await start({ routes: { '/slow': slow }, deadlineMilliseconds });
+      expect((await post(ca, '/slow', '{}')).code).toBe(200);
+      await stopped;
+    },
+  );
 });

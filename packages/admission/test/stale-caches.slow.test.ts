@@ -1,8 +1,19 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { operations, resources } from '@gardener-inplace/api';
-import { type ClosableKubeClient, createKubeClient, createMetrics, type Metrics, silentLogger } from '@gardener-inplace/kube-runtime';
+import {
+  type ClosableKubeClient,
+  createKubeClient,
+  createMetrics,
+  type Metrics,
+  silentLogger,
+} from '@gardener-inplace/kube-runtime';
 import { type Fault, startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
-import { type AdmissionRequest, type AdmissionReview, startWebhook, type Webhook } from '../src/index.js';
+import {
+  type AdmissionRequest,
+  type AdmissionReview,
+  startWebhook,
+  type Webhook,
+} from '../src/index.js';
 import { cloudProfile, review, shoot } from './objects.js';
 import { withoutReadLimits } from './time-limits.js';
 
@@ -14,13 +25,24 @@ let metrics: Metrics;
 let stopping: AbortController;
 let logged: string[];
 
-const node = (name: string, ...declaredFeatures: string[]) => ({ metadata: { name }, status: { declaredFeatures } });
+const node = (name: string, ...declaredFeatures: string[]) => ({
+  metadata: { name },
+  status: { declaredFeatures },
+});
 const restartAll = 'RestartAllContainersOnContainerExits';
 
 beforeEach(async () => {
   cluster = await startTestCluster();
   cluster.store.put(resources.cloudProfiles, cloudProfile);
-  cluster.store.put(resources.nodes, node('n1', restartAll, 'InPlacePodVerticalScalingInitContainers', 'DRANodeAllocatableResources'));
+  cluster.store.put(
+    resources.nodes,
+    node(
+      'n1',
+      restartAll,
+      'InPlacePodVerticalScalingInitContainers',
+      'DRANodeAllocatableResources',
+    ),
+  );
   connection = await createKubeClient({ server: { url: cluster.url }, userAgent: 'test' });
   metrics = createMetrics({ program: 'webhook', version: '1.0.0', withProcess: false });
   stopping = new AbortController();
@@ -38,7 +60,10 @@ async function start(): Promise<void> {
   const write = (_: unknown, message: string): void => void logged.push(message);
   const server = { version: '1.37.2', featureGates: { DRANodeAllocatableResources: true } };
   const log = { ...silentLogger, warn: write, info: write };
-  webhook = startWebhook({ client, log, metrics, server, validation: { featureGates: { InPlaceNodeUpdates: true } } }, stopping.signal);
+  webhook = startWebhook(
+    { client, log, metrics, server, validation: { featureGates: { InPlaceNodeUpdates: true } } },
+    stopping.signal,
+  );
   await webhook.synced;
   await until(() => cluster.watches.count === 3);
   logged = [];
@@ -60,7 +85,8 @@ function withoutRelists(): void {
   const direct = client;
   const seen = new Set<string>();
   const list: ClosableKubeClient['list'] = async (resource, options) => {
-    if (options?.signal === stopping.signal && seen.has(resource.plural)) await until(() => stopping.signal.aborted);
+    if (options?.signal === stopping.signal && seen.has(resource.plural))
+      await until(() => stopping.signal.aborted);
     seen.add(resource.plural);
     return direct.list(resource, options);
   };
@@ -69,17 +95,25 @@ function withoutRelists(): void {
 const stall = () => lose({ match: { verb: 'watch' }, effect: { type: 'hang' } });
 
 const ask = async (question: string, facts: Partial<AdmissionRequest>): Promise<string> => {
-  const { response } = (await webhook.routes[`/validate/${question}`]!(review(facts))).body as AdmissionReview;
+  const { response } = (await webhook.routes[`/validate/${question}`]!(review(facts)))
+    .body as AdmissionReview;
   return response?.allowed ? 'allowed' : `${response?.status?.code} ${response?.status?.message}`;
 };
-const filter = async (Pod: object, NodeNames: readonly string[]) => (await webhook.routes['/extender/filter']!({ Pod, NodeNames })).body;
+const filter = async (Pod: object, NodeNames: readonly string[]) =>
+  (await webhook.routes['/extender/filter']!({ Pod, NodeNames })).body;
 
 const [old, moved] = [shoot('1.35.4', '1443.8.0'), shoot('1.36.2', '1592.4.0')];
 const update = { oldObject: old, object: moved };
 const withProfile = (profile: object) =>
-  ({ operation: 'CREATE', object: { ...moved, spec: { ...moved.spec, cloudProfile: profile } } }) as const;
+  ({
+    operation: 'CREATE',
+    object: { ...moved, spec: { ...moved.spec, cloudProfile: profile } },
+  }) as const;
 const child = (name: string) =>
-  ({ operation: 'CREATE', object: { metadata: { name: 'own' }, spec: { parent: { kind: 'CloudProfile', name } } } }) as const;
+  ({
+    operation: 'CREATE',
+    object: { metadata: { name: 'own' }, spec: { parent: { kind: 'CloudProfile', name } } },
+  }) as const;
 const pod = (generation: number, initCpu: string, image = 'a') => ({
   metadata: { name: 'web', generation },
   spec: {
@@ -88,12 +122,22 @@ const pod = (generation: number, initCpu: string, image = 'a') => ({
     containers: [{ name: 'main', image }],
   },
 });
-const podUpdate = (object: object) => ({ resource: { group: '', version: 'v1', resource: 'pods' }, oldObject: pod(1, '1'), object });
+const podUpdate = (object: object) => ({
+  resource: { group: '', version: 'v1', resource: 'pods' },
+  oldObject: pod(1, '1'),
+  object,
+});
 const slice = {
   resource: { group: 'resource.k8s.io', version: 'v1', resource: 'resourceslices' },
-  object: { spec: { allNodes: true, devices: [{ name: 'a', nodeAllocatableResources: { cpu: {} } }] } },
+  object: {
+    spec: { allNodes: true, devices: [{ name: 'a', nodeAllocatableResources: { cpu: {} } }] },
+  },
 };
-const needy = { spec: { containers: [{ name: 'main', restartPolicyRules: [{ action: 'RestartAllContainers' }] }] } };
+const needy = {
+  spec: {
+    containers: [{ name: 'main', restartPolicyRules: [{ action: 'RestartAllContainers' }] }],
+  },
+};
 
 describe('with stale caches and no way to read', () => {
   it.each<[string, Fault['effect'], string]>([
@@ -108,8 +152,10 @@ describe('with stale caches and no way to read', () => {
     if (effect.type !== 'error') client = connection;
     await start();
     await lose({ effect });
-    const why = (kind: string) => `the webhook's copy of ${kind} is out of date, and the API server ${reason}`;
-    const refusal = (kind: string) => `503 the request cannot be checked now: ${why(kind)}; try again later`;
+    const why = (kind: string) =>
+      `the webhook's copy of ${kind} is out of date, and the API server ${reason}`;
+    const refusal = (kind: string) =>
+      `503 the request cannot be checked now: ${why(kind)}; try again later`;
     expect(
       await Promise.all([
         ask('shoots', update),
@@ -133,9 +179,16 @@ describe('with stale caches and no way to read', () => {
   it('answers what needs no cache', async () => {
     await start();
     await lose({ effect: { type: 'error', code: 403 } });
-    const deleted = (finalizers: readonly string[]) => ({ ...old, metadata: { deletionTimestamp: '2026-11-30T12:00:00Z', finalizers } });
-    expect(await ask('shoots', { oldObject: deleted(['gardener']), object: deleted([]) })).toBe('allowed');
-    expect(await ask('cloudprofiles', { operation: 'CREATE', object: cloudProfile })).toBe('allowed');
+    const deleted = (finalizers: readonly string[]) => ({
+      ...old,
+      metadata: { deletionTimestamp: '2026-11-30T12:00:00Z', finalizers },
+    });
+    expect(await ask('shoots', { oldObject: deleted(['gardener']), object: deleted([]) })).toBe(
+      'allowed',
+    );
+    expect(await ask('cloudprofiles', { operation: 'CREATE', object: cloudProfile })).toBe(
+      'allowed',
+    );
     expect(await ask('declared-features', podUpdate(pod(2, '1', 'b')))).toBe('allowed');
     expect(await filter({}, ['n1'])).toMatchObject({ NodeNames: ['n1'], Error: '' });
   });
@@ -144,8 +197,12 @@ describe('with stale caches and no way to read', () => {
     await start();
     cluster.faults.add({ match: { resource: 'nodes' }, effect: { type: 'error', code: 401 } });
     cluster.watches.drop('close', 'nodes');
-    await until(async () => (await metrics.text()).includes('gardener_inplace_cache_stale{name="nodes"} 1'));
-    expect(logged).toEqual(['Cache is stale; requests that need it read from the API server or are refused']);
+    await until(async () =>
+      (await metrics.text()).includes('gardener_inplace_cache_stale{name="nodes"} 1'),
+    );
+    expect(logged).toEqual([
+      'Cache is stale; requests that need it read from the API server or are refused',
+    ]);
   });
 });
 
@@ -158,16 +215,27 @@ describe('with stale caches and a server that answers', () => {
 
   it('judges by the profile as it is now', async () => {
     expect(await ask('shoots', update)).toBe('allowed');
-    cluster.store.put(resources.cloudProfiles, { ...cloudProfile, spec: { ...cloudProfile.spec, machineImages: [] } } as never);
+    cluster.store.put(resources.cloudProfiles, {
+      ...cloudProfile,
+      spec: { ...cloudProfile.spec, machineImages: [] },
+    } as never);
     expect(await ask('shoots', update)).toMatch(/^422 .*machine\.image/);
   });
 
   it('judges by the nodes as they are now', async () => {
     const answers = () =>
-      Promise.all([ask('declared-features', podUpdate(pod(2, '2'))), ask('declared-features', slice), filter(needy, ['n1'])]);
+      Promise.all([
+        ask('declared-features', podUpdate(pod(2, '2'))),
+        ask('declared-features', slice),
+        filter(needy, ['n1']),
+      ]);
     expect(await answers()).toMatchObject(['allowed', 'allowed', { NodeNames: ['n1'] }]);
     cluster.store.put(resources.nodes, node('n1'));
-    expect(await answers()).toMatchObject([expect.stringMatching(/^403/), expect.stringMatching(/^403/), { NodeNames: [] }]);
+    expect(await answers()).toMatchObject([
+      expect.stringMatching(/^403/),
+      expect.stringMatching(/^403/),
+      { NodeNames: [] },
+    ]);
   });
 
   it('reads many nodes with one list, and one profile once for many requests', async () => {
@@ -175,30 +243,44 @@ describe('with stale caches and a server that answers', () => {
     cluster.onRequest(({ resource }) => void reads.push(resource));
     const names = Array.from({ length: 100 }, (_, index) => `n${index}`);
     expect(await filter(needy, names)).toMatchObject({ NodeNames: ['n1'] });
-    expect(new Set(await Promise.all(names.map(() => ask('shoots', update))))).toEqual(new Set(['allowed']));
+    expect(new Set(await Promise.all(names.map(() => ask('shoots', update))))).toEqual(
+      new Set(['allowed']),
+    );
     expect(reads).toEqual(['nodes', 'cloudprofiles']);
   });
 
   it('refuses what would need more than 64 reads at a time', async () => {
-    const answers = await Promise.all(Array.from({ length: 70 }, (_, index) => ask('namespacedcloudprofiles', child(`p${index}`))));
-    expect(answers.filter((answer) => answer.includes('too many reads are in progress'))).toHaveLength(6);
+    const answers = await Promise.all(
+      Array.from({ length: 70 }, (_, index) => ask('namespacedcloudprofiles', child(`p${index}`))),
+    );
+    expect(
+      answers.filter((answer) => answer.includes('too many reads are in progress')),
+    ).toHaveLength(6);
   });
 
-  it.each(['metal,metadata.name=metal', '../metal', ''])('finds no profile named %j', async (name) => {
-    expect(await ask('shoots', withProfile({ name }))).toMatch(/^422 /);
-  });
+  it.each(['metal,metadata.name=metal', '../metal', ''])(
+    'finds no profile named %j',
+    async (name) => {
+      expect(await ask('shoots', withProfile({ name }))).toMatch(/^422 /);
+    },
+  );
 });
 
 describe('with current caches', () => {
   it('finds what was created a moment ago', async () => {
     cluster.faults.add({ match: { verb: 'watch' }, effect: { type: 'watch', end: 'silence' } });
     await start();
-    const own = { metadata: { name: 'own', namespace: 'garden-dev' }, status: { cloudProfileSpec: cloudProfile.spec } };
+    const own = {
+      metadata: { name: 'own', namespace: 'garden-dev' },
+      status: { cloudProfileSpec: cloudProfile.spec },
+    };
     cluster.store.put(resources.namespacedCloudProfiles, own);
     cluster.store.put(resources.cloudProfiles, { ...cloudProfile, metadata: { name: 'new' } });
     cluster.store.put(resources.nodes, node('n2', restartAll));
     expect(await ask('shoots', withProfile({ name: 'new' }))).toBe('allowed');
-    expect(await ask('shoots', withProfile({ kind: 'NamespacedCloudProfile', name: 'own' }))).toBe('allowed');
+    expect(await ask('shoots', withProfile({ kind: 'NamespacedCloudProfile', name: 'own' }))).toBe(
+      'allowed',
+    );
     expect(await ask('namespacedcloudprofiles', child('new'))).toBe('allowed');
     expect(await filter(needy, ['n1', 'n2', 'n3'])).toMatchObject({ NodeNames: ['n1', 'n2'] });
   });
@@ -218,20 +300,48 @@ describe('with current caches', () => {
       /^allowed/,
     ],
     ['removing an operation', { [operations.annotation]: 'rotate-ca-complete' }, {}, /^allowed/],
-    ['an operation', undefined, { annotations: { [operations.annotation]: 'rotate-ca-complete' } }, /^422/],
-    ['another operation', { [operations.annotation]: 'retry' }, { annotations: { [operations.annotation]: 'rotate-ca-complete' } }, /^422/],
-    ['an operation for maintenance', undefined, { annotations: { [operations.maintenanceAnnotation]: 'rotate-ca-complete' } }, /^422/],
-  ])('judges an update that keeps the spec only if it asks for something: %s', async (_, annotations, metadata, answer) => {
-    await start();
-    expect(await ask('shoots', { oldObject: { ...old, metadata: { annotations } }, object: { ...old, metadata } })).toMatch(answer);
-  });
+    [
+      'an operation',
+      undefined,
+      { annotations: { [operations.annotation]: 'rotate-ca-complete' } },
+      /^422/,
+    ],
+    [
+      'another operation',
+      { [operations.annotation]: 'retry' },
+      { annotations: { [operations.annotation]: 'rotate-ca-complete' } },
+      /^422/,
+    ],
+    [
+      'an operation for maintenance',
+      undefined,
+      { annotations: { [operations.maintenanceAnnotation]: 'rotate-ca-complete' } },
+      /^422/,
+    ],
+  ])(
+    'judges an update that keeps the spec only if it asks for something: %s',
+    async (_, annotations, metadata, answer) => {
+      await start();
+      expect(
+        await ask('shoots', {
+          oldObject: { ...old, metadata: { annotations } },
+          object: { ...old, metadata },
+        }),
+      ).toMatch(answer);
+    },
+  );
 
   it.each(['cloudprofiles', 'namespacedcloudprofiles', 'machinedeployments'])(
     'lets invalid stored %s lose their finalizer',
     async (question) => {
       await start();
       const spec = { machineImages: 1, replicas: 'many' };
-      expect(await ask(question, { oldObject: { metadata: { finalizers: ['a'] }, spec }, object: { metadata: {}, spec } })).toBe('allowed');
+      expect(
+        await ask(question, {
+          oldObject: { metadata: { finalizers: ['a'] }, spec },
+          object: { metadata: {}, spec },
+        }),
+      ).toBe('allowed');
       expect(await ask(question, { oldObject: { spec: {} }, object: { spec } })).toMatch(/^422/);
     },
   );
@@ -241,19 +351,34 @@ describe('with current caches', () => {
     const stray = { ...old, spec: { ...old.spec, cloudProfile: { name: 'nowhere' } } };
     const notFound = /^422 .*spec\.cloudProfile: Invalid value: "nowhere": CloudProfile not found$/;
     const workerless = { ...stray, spec: { ...stray.spec, provider: { type: 'metal' } } };
-    const asking = { ...stray, metadata: { annotations: { [operations.annotation]: 'reconcile' } } };
+    const asking = {
+      ...stray,
+      metadata: { annotations: { [operations.annotation]: 'reconcile' } },
+    };
     const changed = { ...stray, spec: { ...stray.spec, region: 'elsewhere' } };
     expect(await ask('shoots', { oldObject: stray, object: changed })).toMatch(notFound);
     expect(await ask('shoots', { operation: 'CREATE', object: workerless })).toMatch(notFound);
     expect(await ask('shoots', { oldObject: stray, object: asking })).toBe('allowed');
-    const going = { ...stray, metadata: { deletionTimestamp: '2026-11-30T12:00:00Z' }, spec: { ...stray.spec, extensions: [] } };
+    const going = {
+      ...stray,
+      metadata: { deletionTimestamp: '2026-11-30T12:00:00Z' },
+      spec: { ...stray.spec, extensions: [] },
+    };
     expect(await ask('shoots', { oldObject: stray, object: going })).toBe('allowed');
   });
 
   it('finds no object of a kind that the cluster has never had', async () => {
-    cluster.faults.add({ match: { resource: 'namespacedcloudprofiles' }, effect: { type: 'error', code: 404 } });
-    webhook = startWebhook({ client, log: silentLogger, server: { version: '1.36.2' } }, stopping.signal);
+    cluster.faults.add({
+      match: { resource: 'namespacedcloudprofiles' },
+      effect: { type: 'error', code: 404 },
+    });
+    webhook = startWebhook(
+      { client, log: silentLogger, server: { version: '1.36.2' } },
+      stopping.signal,
+    );
     await webhook.synced;
-    expect(await ask('shoots', withProfile({ kind: 'NamespacedCloudProfile', name: 'own' }))).toMatch(/^422 /);
+    expect(
+      await ask('shoots', withProfile({ kind: 'NamespacedCloudProfile', name: 'own' })),
+    ).toMatch(/^422 /);
   });
 });

@@ -14,7 +14,10 @@ let clock: ManualClock;
 let stopping: AbortController;
 let stopped: Promise<void>;
 /** How the server treats the next list and the next watch. */
-let server: { list: 'answers' | 'refuses'; watch: 'bookmarks' | 'silent' | 'hangs up' | 'cut after 50 s' | 'refuses' };
+let server: {
+  list: 'answers' | 'refuses';
+  watch: 'bookmarks' | 'silent' | 'hangs up' | 'cut after 50 s' | 'refuses';
+};
 
 const forbidden = new KubeError({ code: 403, reason: 'Forbidden', message: 'no' });
 
@@ -23,7 +26,13 @@ const client = {
     if (server.list === 'refuses') throw forbidden;
     return { items: [], resourceVersion: '1' };
   },
-  async *watch(_: unknown, { signal, idleMilliseconds }: { readonly signal: AbortSignal; readonly idleMilliseconds: number }) {
+  async *watch(
+    _: unknown,
+    {
+      signal,
+      idleMilliseconds,
+    }: { readonly signal: AbortSignal; readonly idleMilliseconds: number },
+  ) {
     while (server.watch === 'bookmarks' && !signal.aborted) {
       yield { type: 'BOOKMARK', resourceVersion: '1' };
       await sleep(clock, 60_000, signal);
@@ -48,9 +57,17 @@ afterEach(() => {
 async function start(watch: typeof server.watch) {
   server = { list: 'answers', watch };
   const logged: string[] = [];
-  const log = { ...silentLogger, warn: () => void logged.push('warn'), info: () => void logged.push('info') };
+  const log = {
+    ...silentLogger,
+    warn: () => void logged.push('warn'),
+    info: () => void logged.push('info'),
+  };
   const metrics = createMetrics({ program: 'webhook', version: '1.0.0', withProcess: false });
-  const sources = createSources({ client, log, metrics, clock }, new Set(['nodes']), () => undefined);
+  const sources = createSources(
+    { client, log, metrics, clock },
+    new Set(['nodes']),
+    () => undefined,
+  );
   stopped = sources.start(stopping.signal);
   await sources.informer('nodes').synced;
   return async (seconds: number) => {
@@ -73,12 +90,15 @@ describe('a cache', () => {
     ['a watch that the server keeps ending', 'hangs up', 'refuses'],
     ['a refused watch', 'refuses', 'answers'],
     ['refused lists', 'refuses', 'refuses'],
-  ] as const)('is reported once as stale after %s, and once as current again', async (_, watch, list) => {
-    const after = await start(watch);
-    server.list = list;
-    expect(await after(80)).toEqual({ logged: ['warn'], stale: '1' });
-    expect(await after(300)).toEqual({ logged: ['warn'], stale: '1' });
-    server = { list: 'answers', watch: 'bookmarks' };
-    expect(await after(35)).toEqual({ logged: ['warn', 'info'], stale: '0' });
-  });
+  ] as const)(
+    'is reported once as stale after %s, and once as current again',
+    async (_, watch, list) => {
+      const after = await start(watch);
+      server.list = list;
+      expect(await after(80)).toEqual({ logged: ['warn'], stale: '1' });
+      expect(await after(300)).toEqual({ logged: ['warn'], stale: '1' });
+      server = { list: 'answers', watch: 'bookmarks' };
+      expect(await after(35)).toEqual({ logged: ['warn', 'info'], stale: '0' });
+    },
+  );
 });

@@ -15,7 +15,10 @@ describe('typical use', () => {
 
     const handler = shootHandler({
       cloudProfileOf: ({ spec }) => profiles.get(spec.cloudProfile?.name ?? ''),
-      optionsOf: () => ({ featureGates: { InPlaceNodeUpdates: true }, now: new Date().toISOString() }),
+      optionsOf: () => ({
+        featureGates: { InPlaceNodeUpdates: true },
+        now: new Date().toISOString(),
+      }),
     });
     const server = await startAdmissionServer({
       routes: { '/validate/shoots': reviewRoute(handler) },

@@ -1,6 +1,10 @@
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { resources } from '@gardener-inplace/api';
-import { type ClosableKubeClient, createKubeClient, silentLogger } from '@gardener-inplace/kube-runtime';
+import {
+  type ClosableKubeClient,
+  createKubeClient,
+  silentLogger,
+} from '@gardener-inplace/kube-runtime';
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
 import { type AdmissionReview, type Webhook, startWebhook } from '../src/index.js';
 import { frozenReads } from './frozen-reads.js';
@@ -29,7 +33,12 @@ const begin = async (): Promise<void> => {
   client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'test' });
   stopping.controller = new AbortController();
   webhook = startWebhook(
-    { client: frozenReads(client), log: silentLogger, server: { version: '1.36.2' }, clock: () => new Date('2026-11-30T12:00:00Z') },
+    {
+      client: frozenReads(client),
+      log: silentLogger,
+      server: { version: '1.36.2' },
+      clock: () => new Date('2026-11-30T12:00:00Z'),
+    },
     stopping.controller.signal,
   );
 };
@@ -39,7 +48,8 @@ const start = async (): Promise<void> => {
   await webhook.synced;
 };
 
-const ask = async (path: string, body: unknown): Promise<unknown> => (await webhook.routes[path]!(body)).body;
+const ask = async (path: string, body: unknown): Promise<unknown> =>
+  (await webhook.routes[path]!(body)).body;
 
 describe('the webhook over a cluster', () => {
   it('finds the CloudProfile that a Shoot names', async () => {
@@ -48,7 +58,10 @@ describe('the webhook over a cluster', () => {
       '/validate/shoots',
       review({ oldObject: shoot('1.35.4', '1443.8.0'), object: shoot('1.37.0', '1443.8.0') }),
     )) as AdmissionReview;
-    expect(answer.response).toMatchObject({ allowed: false, status: { code: 422, reason: 'Invalid' } });
+    expect(answer.response).toMatchObject({
+      allowed: false,
+      status: { code: 422, reason: 'Invalid' },
+    });
     const allowed = (await ask(
       '/validate/shoots',
       review({ oldObject: shoot('1.35.4', '1443.8.0'), object: shoot('1.36.2', '1592.4.0') }),
@@ -67,7 +80,11 @@ describe('the webhook over a cluster', () => {
 
   it('tells a scheduler where a pod may run', async () => {
     await start();
-    const pod = { spec: { containers: [{ name: 'main', restartPolicyRules: [{ action: 'RestartAllContainers' }] }] } };
+    const pod = {
+      spec: {
+        containers: [{ name: 'main', restartPolicyRules: [{ action: 'RestartAllContainers' }] }],
+      },
+    };
     const answer = await ask('/extender/filter', { Pod: pod, NodeNames: ['n1', 'n2'] });
     expect(answer).toMatchObject({ NodeNames: ['n1'], Error: '' });
   });
@@ -76,19 +93,38 @@ describe('the webhook over a cluster', () => {
     await start();
     const pod = (cpu: string, generation: number) => ({
       metadata: { name: 'web', namespace: 'default', generation },
-      spec: { nodeName: 'n2', initContainers: [{ name: 'setup', resources: { requests: { cpu } } }], containers: [{ name: 'main' }] },
+      spec: {
+        nodeName: 'n2',
+        initContainers: [{ name: 'setup', resources: { requests: { cpu } } }],
+        containers: [{ name: 'main' }],
+      },
     });
-    const resize = { resource: { group: '', version: 'v1', resource: 'pods' }, subResource: 'resize' };
+    const resize = {
+      resource: { group: '', version: 'v1', resource: 'pods' },
+      subResource: 'resize',
+    };
     const moved = { oldObject: shoot('1.35.4', '1443.8.0'), object: shoot('1.36.2', '1592.4.0') };
-    const own = { metadata: { name: 'own' }, spec: { parent: { kind: 'CloudProfile', name: 'metal' } } };
-    const code = async (path: string, facts: Parameters<typeof review>[0]): Promise<number | undefined> =>
+    const own = {
+      metadata: { name: 'own' },
+      spec: { parent: { kind: 'CloudProfile', name: 'metal' } },
+    };
+    const code = async (
+      path: string,
+      facts: Parameters<typeof review>[0],
+    ): Promise<number | undefined> =>
       ((await ask(path, review(facts))) as AdmissionReview).response?.status?.code;
     expect([
       await code('/validate/shoots', moved),
       await code('/validate/namespacedcloudprofiles', { operation: 'CREATE', object: own }),
-      await code('/validate/declared-features', { ...resize, oldObject: pod('1', 1), object: pod('2', 2) }),
+      await code('/validate/declared-features', {
+        ...resize,
+        oldObject: pod('1', 1),
+        object: pod('2', 2),
+      }),
     ]).toEqual([undefined, undefined, 403]);
-    expect(await ask('/extender/filter', { Pod: pod('1', 1), NodeNames: ['n1', 'n2'] })).toMatchObject({ Error: '' });
+    expect(
+      await ask('/extender/filter', { Pod: pod('1', 1), NodeNames: ['n1', 'n2'] }),
+    ).toMatchObject({ Error: '' });
   });
 
   it('has a scheduler ask again until the nodes are known', async () => {

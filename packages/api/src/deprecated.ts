@@ -7,7 +7,8 @@ import { forceReading } from './vocabulary/force.js';
 export const compareVersions: typeof comparisonResult = comparisonResult;
 
 /** @deprecated This returns an object, not a boolean. Use {@link comparisonResult} with `<`, and read its `value`. */
-export const isVersionLowerThan = (a: string, b: string): Result<boolean> => comparisonResult(a, '<', b);
+export const isVersionLowerThan = (a: string, b: string): Result<boolean> =>
+  comparisonResult(a, '<', b);
 
 /** @deprecated This returns an object, not a boolean. Use {@link minorSkipResult}, and read its `value`. */
 export const skipsMinor: typeof minorSkipResult = minorSkipResult;

@@ -1,7 +1,12 @@
 export { annotationsOf, controllerOf, findCondition, isReady, nameOf } from './helpers/objects.js';
 export { groupBy, listed } from './helpers/lists.js';
 export { mergePatch, own, parseJson, sameContent } from './helpers/json.js';
-export { controlPlaneLabels, isControlPlaneNode, matches, selectsNode } from './helpers/selectors.js';
+export {
+  controlPlaneLabels,
+  isControlPlaneNode,
+  matches,
+  selectsNode,
+} from './helpers/selectors.js';
 export { fnv32a } from './helpers/hash.js';
 export { isMoment } from './input/time.js';
 export { editDistance } from './input/near-misses.js';

@@ -37,7 +37,12 @@ export { customResources, type CustomResourceTraits } from './custom-resources.j
 export { resources, type ResourceType } from './resources.js';
 export type { Order, Result, ValueError } from './values/result.js';
 export { majorMinor, normalizeVersion, parseVersion, type Version } from './values/version.js';
-export { comparisonResult, orderVersions, minorSkipResult, type VersionOperator } from './values/version-comparison.js';
+export {
+  comparisonResult,
+  orderVersions,
+  minorSkipResult,
+  type VersionOperator,
+} from './values/version-comparison.js';
 export {
   canonicalQuantity,
   compareQuantities,
@@ -51,9 +56,22 @@ export { durationMilliseconds, formatDuration, parseDuration } from './values/du
 export { isInPlace, isManualInPlace } from './shoot/update-strategy.js';
 export { effectiveKubelet, effectiveKubernetesVersion } from './shoot/effective-kubernetes.js';
 export type { Reading, Vocabulary, VocabularyConflict } from './vocabulary/vocabulary.js';
-export { inPlaceConfigOf, type InPlaceUpdateConfig, writeInPlaceConfig } from './vocabulary/image-in-place-updates.js';
-export { inPlaceSpecOf, osUpdateOf, writeInPlaceSpec, writeOsUpdate } from './vocabulary/operating-system-config.js';
-export { pendingWorkersOf, writePendingWorkers, type PendingWorkers } from './vocabulary/pending-workers.js';
+export {
+  inPlaceConfigOf,
+  type InPlaceUpdateConfig,
+  writeInPlaceConfig,
+} from './vocabulary/image-in-place-updates.js';
+export {
+  inPlaceSpecOf,
+  osUpdateOf,
+  writeInPlaceSpec,
+  writeOsUpdate,
+} from './vocabulary/operating-system-config.js';
+export {
+  pendingWorkersOf,
+  writePendingWorkers,
+  type PendingWorkers,
+} from './vocabulary/pending-workers.js';
 export { forceReading, writeForce } from './vocabulary/force.js';
 export { kubeletConfigOf, writeKubeletConfig } from './vocabulary/kubelet-config.js';
 export { orchestrationTypeOf, writeOrchestrationType } from './vocabulary/orchestration-type.js';

@@ -30,7 +30,22 @@ const deep = (): unknown => {
 const wordless: unknown = JSON.parse('{"toString": 1, "valueOf": 1}');
 /** Entry 0 is not there. */
 const holed: unknown = Object.assign([], { 1: 1 });
-const junk: readonly unknown[] = [undefined, null, 0, 'x', true, [], [null], holed, {}, cyclic, deep(), wordless, 10n, Symbol('s')];
+const junk: readonly unknown[] = [
+  undefined,
+  null,
+  0,
+  'x',
+  true,
+  [],
+  [null],
+  holed,
+  {},
+  cyclic,
+  deep(),
+  wordless,
+  10n,
+  Symbol('s'),
+];
 
 type Question = (object: never) => unknown;
 
@@ -40,10 +55,19 @@ const asked: readonly (readonly [string, object, readonly Question[]])[] = [
     'Shoot',
     {
       metadata: {
-        annotations: { 'gardener.cloud/operation': 'force-in-place-update', 'shoot.gardener.cloud/force-in-place-update': 'no' },
+        annotations: {
+          'gardener.cloud/operation': 'force-in-place-update',
+          'shoot.gardener.cloud/force-in-place-update': 'no',
+        },
       },
-      spec: { kubernetes: { version: '1.33.0' }, provider: { workers: [{ name: 'a', updateStrategy: 'ManualInPlaceUpdate' }] } },
-      status: { inPlaceUpdates: { pendingWorkerUpdates: { autoInPlaceUpdate: ['a'] } }, pendingWorkersInPlaceUpdate: ['a'] },
+      spec: {
+        kubernetes: { version: '1.33.0' },
+        provider: { workers: [{ name: 'a', updateStrategy: 'ManualInPlaceUpdate' }] },
+      },
+      status: {
+        inPlaceUpdates: { pendingWorkerUpdates: { autoInPlaceUpdate: ['a'] } },
+        pendingWorkersInPlaceUpdate: ['a'],
+      },
     },
     [
       (shoot) => pendingWorkersOf(shoot),
@@ -59,16 +83,31 @@ const asked: readonly (readonly [string, object, readonly Question[]])[] = [
   [
     'image version',
     {
-      inPlaceUpdates: { supported: true, minVersionForUpdate: '1', minVersionForInPlaceUpdate: '2' },
-      inPlaceUpdateConfig: { supported: false, minVersionForUpdate: '3', minVersionForInPlaceUpdate: '4' },
+      inPlaceUpdates: {
+        supported: true,
+        minVersionForUpdate: '1',
+        minVersionForInPlaceUpdate: '2',
+      },
+      inPlaceUpdateConfig: {
+        supported: false,
+        minVersionForUpdate: '3',
+        minVersionForInPlaceUpdate: '4',
+      },
     },
-    [(image) => inPlaceConfigOf(image), (image) => writeInPlaceConfig(image, inPlaceConfigOf(image).value, 'gep')],
+    [
+      (image) => inPlaceConfigOf(image),
+      (image) => writeInPlaceConfig(image, inPlaceConfigOf(image).value, 'gep'),
+    ],
   ],
   [
     'OperatingSystemConfig',
     {
       spec: {
-        inPlaceUpdates: { operatingSystemVersion: '1', kubelet: '1', credentialsRotation: { a: [1] } },
+        inPlaceUpdates: {
+          operatingSystemVersion: '1',
+          kubelet: '1',
+          credentialsRotation: { a: [1] },
+        },
         credentialsRotation: { a: [2] },
       },
       status: { inPlaceUpdates: { osUpdate: [{ command: 'a' }, { command: 'b' }] } },
@@ -85,7 +124,10 @@ const asked: readonly (readonly [string, object, readonly Question[]])[] = [
   [
     'Worker pool',
     { kubelet: { kubeReserved: { cpu: '1' } }, kubeletConfig: { kubeReserved: { cpu: '2' } } },
-    [(pool) => kubeletConfigOf(pool), (pool) => writeKubeletConfig(pool, kubeletConfigOf(pool).value, 'gep')],
+    [
+      (pool) => kubeletConfigOf(pool),
+      (pool) => writeKubeletConfig(pool, kubeletConfigOf(pool).value, 'gep'),
+    ],
   ],
   [
     'MachineDeployment',
@@ -104,7 +146,9 @@ function* damaged(value: unknown): Generator<unknown> {
   if (typeof value !== 'object' || value === null) return;
   for (const [key, member] of Object.entries(value))
     for (const other of damaged(member))
-      yield Array.isArray(value) ? value.map((item: unknown, index) => (String(index) === key ? other : item)) : { ...value, [key]: other };
+      yield Array.isArray(value)
+        ? value.map((item: unknown, index) => (String(index) === key ? other : item))
+        : { ...value, [key]: other };
 }
 
 describe('readers and writers answer objects of any shape', () => {
@@ -125,9 +169,16 @@ describe('readers and writers answer objects of any shape', () => {
   it('tells two cyclic or very deep sections apart, or the same', () => {
     const other: Record<string, unknown> = {};
     other['self'] = [other];
-    expect(kubeletConfigOf({ kubelet: cyclic, kubeletConfig: other } as never).conflicts).toEqual([]);
-    expect(kubeletConfigOf({ kubelet: { a: deep() }, kubeletConfig: { a: deep() } } as never).conflicts).toEqual([]);
-    expect(kubeletConfigOf({ kubelet: { a: deep() }, kubeletConfig: { a: [deep()] } } as never).conflicts).toHaveLength(1);
+    expect(kubeletConfigOf({ kubelet: cyclic, kubeletConfig: other } as never).conflicts).toEqual(
+      [],
+    );
+    expect(
+      kubeletConfigOf({ kubelet: { a: deep() }, kubeletConfig: { a: deep() } } as never).conflicts,
+    ).toEqual([]);
+    expect(
+      kubeletConfigOf({ kubelet: { a: deep() }, kubeletConfig: { a: [deep()] } } as never)
+        .conflicts,
+    ).toHaveLength(1);
   });
 
   it('says a contradiction in few words', () => {
@@ -141,7 +192,10 @@ describe('readers and writers answer objects of any shape', () => {
   });
 
   it('knows no operator that is no text', () => {
-    expect(compareVersions('1', wordless as never, '1')).toMatchObject({ ok: false, error: { code: 'VERSION_OPERATOR_UNKNOWN' } });
+    expect(compareVersions('1', wordless as never, '1')).toMatchObject({
+      ok: false,
+      error: { code: 'VERSION_OPERATOR_UNKNOWN' },
+    });
   });
 });
 
@@ -152,7 +206,11 @@ describe('null counts as absent', () => {
   });
 
   it('under either name of a minimum', () => {
-    const inPlaceUpdates = { supported: true, minVersionForUpdate: '1.0.0', minVersionForInPlaceUpdate: null };
+    const inPlaceUpdates = {
+      supported: true,
+      minVersionForUpdate: '1.0.0',
+      minVersionForInPlaceUpdate: null,
+    };
     expect(inPlaceConfigOf({ version: '2.0.0', inPlaceUpdates } as never)).toMatchObject({
       value: { supported: true, minVersionForUpdate: '1.0.0' },
       conflicts: [],
@@ -160,7 +218,13 @@ describe('null counts as absent', () => {
     const gep = { supported: true, minVersionForUpdate: '1.0.0' };
     const shipped = { supported: true, minVersionForUpdate: null };
     const none = { supported: true };
-    expect(inPlaceConfigOf({ version: '2', inPlaceUpdates: shipped, inPlaceUpdateConfig: none } as never).conflicts).toEqual([]);
-    expect(inPlaceConfigOf({ version: '2', inPlaceUpdates: shipped, inPlaceUpdateConfig: gep } as never).conflicts).toHaveLength(1);
+    expect(
+      inPlaceConfigOf({ version: '2', inPlaceUpdates: shipped, inPlaceUpdateConfig: none } as never)
+        .conflicts,
+    ).toEqual([]);
+    expect(
+      inPlaceConfigOf({ version: '2', inPlaceUpdates: shipped, inPlaceUpdateConfig: gep } as never)
+        .conflicts,
+    ).toHaveLength(1);
   });
 });

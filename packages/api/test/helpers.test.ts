@@ -14,7 +14,12 @@ import {
 } from '../src/helpers.js';
 
 const ready = (...statuses: readonly string[]) => ({
-  status: { conditions: [{ type: 'DiskPressure', status: 'True' }, ...statuses.map((status) => ({ type: 'Ready', status }))] },
+  status: {
+    conditions: [
+      { type: 'DiskPressure', status: 'True' },
+      ...statuses.map((status) => ({ type: 'Ready', status })),
+    ],
+  },
 });
 
 describe('an object', () => {
@@ -26,7 +31,9 @@ describe('an object', () => {
     const owner = { apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'web', uid: '1' };
     const controller = { ...owner, uid: '2', controller: true };
     expect(controllerOf({ metadata: { ownerReferences: [owner, controller] } })).toBe(controller);
-    expect(controllerOf({ metadata: { ownerReferences: [owner, { ...owner, controller: false }] } })).toBeUndefined();
+    expect(
+      controllerOf({ metadata: { ownerReferences: [owner, { ...owner, controller: false }] } }),
+    ).toBeUndefined();
   });
 
   it.each([
@@ -42,13 +49,18 @@ describe('an object', () => {
   });
 
   it('gives the first condition of a type', () => {
-    expect(findCondition(ready('Unknown', 'True'), 'Ready')).toEqual({ type: 'Ready', status: 'Unknown' });
+    expect(findCondition(ready('Unknown', 'True'), 'Ready')).toEqual({
+      type: 'Ready',
+      status: 'Unknown',
+    });
   });
 });
 
 describe('a list', () => {
   it('is grouped in order; an empty key is a key, an undefined one is not', () => {
-    const groups = groupBy(['b1', '', 'a1', 'none', 'b2'], (item) => (item === 'none' ? undefined : item.slice(0, 1)));
+    const groups = groupBy(['b1', '', 'a1', 'none', 'b2'], (item) =>
+      item === 'none' ? undefined : item.slice(0, 1),
+    );
     expect([...groups.keys()]).toEqual(['b', '', 'a']);
     expect([...groups.values()]).toEqual([['b1', 'b2'], [''], ['a1']]);
   });
@@ -64,11 +76,21 @@ describe('a list', () => {
 
 describe('JSON', () => {
   it('has no inherited keys', () => {
-    expect([own({ a: 1 }, 'a'), own({}, 'constructor'), own(undefined, 'a')]).toEqual([1, undefined, undefined]);
+    expect([own({ a: 1 }, 'a'), own({}, 'constructor'), own(undefined, 'a')]).toEqual([
+      1,
+      undefined,
+      undefined,
+    ]);
   });
 
   it('is undefined if it is missing or malformed', () => {
-    expect(['{"a":1}', 'null', '{', '', undefined].map(parseJson)).toEqual([{ a: 1 }, null, undefined, undefined, undefined]);
+    expect(['{"a":1}', 'null', '{', '', undefined].map(parseJson)).toEqual([
+      { a: 1 },
+      null,
+      undefined,
+      undefined,
+      undefined,
+    ]);
   });
 
   it.each([
@@ -97,7 +119,10 @@ describe('JSON', () => {
       const value: Record<string, unknown> = { leaf };
       return Object.assign(value, { self: [value] });
     };
-    expect([sameContent(cyclic(1), cyclic(1)), sameContent(cyclic(1), cyclic(2))]).toEqual([true, false]);
+    expect([sameContent(cyclic(1), cyclic(1)), sameContent(cyclic(1), cyclic(2))]).toEqual([
+      true,
+      false,
+    ]);
   });
 });
 

@@ -15,7 +15,8 @@ import type {
 import { inPlaceConfigOf, isInPlace, parseVersion } from '../src/index.js';
 
 /** Compiles only where the two types are the same. */
-type Same<A, B> = (<T>() => T extends A ? 1 : 2) extends <T>() => T extends B ? 1 : 2 ? true : false;
+type Same<A, B> =
+  (<T>() => T extends A ? 1 : 2) extends <T>() => T extends B ? 1 : 2 ? true : false;
 const holds = <_Statement extends true>(): true => true;
 
 describe('types (checked by the compiler)', () => {
@@ -36,7 +37,8 @@ describe('types (checked by the compiler)', () => {
 
   it('narrow a strategy', () => {
     const strategy: string | undefined = 'AutoInPlaceUpdate';
-    if (isInPlace(strategy)) holds<Same<typeof strategy, 'AutoInPlaceUpdate' | 'ManualInPlaceUpdate'>>();
+    if (isInPlace(strategy))
+      holds<Same<typeof strategy, 'AutoInPlaceUpdate' | 'ManualInPlaceUpdate'>>();
     expect(isInPlace(strategy)).toBe(true);
   });
 
@@ -44,7 +46,11 @@ describe('types (checked by the compiler)', () => {
     // @ts-expect-error misspelt
     const image: MachineImageVersion = { version: '1', inPlaceUpdate: { supported: true } };
     // @ts-expect-error no such strategy
-    const worker: ShootWorker = { name: 'a', machine: { type: 'large' }, updateStrategy: 'InPlace' };
+    const worker: ShootWorker = {
+      name: 'a',
+      machine: { type: 'large' },
+      updateStrategy: 'InPlace',
+    };
     const machineImage = { name: 'a', version: '1' };
     const withoutLimits = { name: 'a', machineType: 'large', minimum: 1, maximum: 1, machineImage };
     // @ts-expect-error limits are required in a Worker

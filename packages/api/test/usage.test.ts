@@ -10,7 +10,10 @@ describe('typical use', () => {
     const { value: config, conflicts } = api.inPlaceConfigOf(image);
     expect(config?.minVersionForUpdate).toBe('1312.3.0');
     expect(conflicts).toHaveLength(0);
-    expect(api.compareVersions(config?.minVersionForUpdate ?? '', '<=', '1350.0.0')).toEqual({ ok: true, value: true });
+    expect(api.compareVersions(config?.minVersionForUpdate ?? '', '<=', '1350.0.0')).toEqual({
+      ok: true,
+      value: true,
+    });
     expect(api.writeInPlaceConfig(image, config, 'shipped')).toEqual({
       version: '1443.8.0',
       inPlaceUpdates: { supported: true, minVersionForUpdate: '1312.3.0' },

@@ -3,18 +3,24 @@ import { readFileSync } from 'node:fs';
 import { commandToken } from './command-line/arguments.js';
 import { run } from './run.js';
 
-const { version } = JSON.parse(readFileSync(new URL('../package.json', import.meta.url), 'utf8')) as { readonly version: string };
+const { version } = JSON.parse(
+  readFileSync(new URL('../package.json', import.meta.url), 'utf8'),
+) as { readonly version: string };
 
 const command = commandToken(process.argv.slice(2))?.value ?? '';
 const interrupted = new AbortController();
 // A handler would wait for a computation or for stdin, so commands with nothing to finish keep the default and end at once.
-const endsAtOnce = ['validate', 'path', 'impact', 'next', '__complete'].includes(command) || process.argv.includes('-');
+const endsAtOnce =
+  ['validate', 'path', 'impact', 'next', '__complete'].includes(command) ||
+  process.argv.includes('-');
 // On a machine with much memory, V8 lets the heap grow to four times what is in use, which for a large cluster is most of a gigabyte.
-if (!endsAtOnce || process.argv.includes('-')) process.getBuiltinModule('node:v8').setFlagsFromString('--heap-growing-percent=30');
+if (!endsAtOnce || process.argv.includes('-'))
+  process.getBuiltinModule('node:v8').setFlagsFromString('--heap-growing-percent=30');
 // A second Ctrl-C ends the process at once, as without us.
 // `roll` has to end the commands of its checks and hooks, also if its terminal is closed or its policy came from stdin.
 const signals = ['SIGINT', 'SIGTERM', ...(command === 'roll' ? ['SIGHUP'] : [])];
-const handleSignals = (): void => signals.forEach((name) => process.once(name, () => interrupted.abort()));
+const handleSignals = (): void =>
+  signals.forEach((name) => process.once(name, () => interrupted.abort()));
 if (!endsAtOnce) handleSignals();
 else if (command === 'roll') process.stdin.once('end', handleSignals);
 // A reader that has seen enough, such as `head`, is no failure, but must not turn a finding or a half-done job into exit code 0.
@@ -35,6 +41,13 @@ const stdin = {
   [Symbol.asyncIterator]: () => process.stdin[Symbol.asyncIterator](),
 };
 const { stdout, stderr, env } = process;
-process.exitCode = await run(process.argv.slice(2), { stdout, stderr, stdin, env, signal: interrupted.signal, version });
+process.exitCode = await run(process.argv.slice(2), {
+  stdout,
+  stderr,
+  stdin,
+  env,
+  signal: interrupted.signal,
+  version,
+});
 // A question that was interrupted would go on waiting for its answer.
 if (interrupted.signal.aborted) process.stdin.destroy();

@@ -6,4 +6,6 @@ import type { Command } from './command-line/command.js';
 const groups = [following, recovering, steering, previewing, shoots, installing, other];
 
 /** Every command: what `--help`, the manual and completions are printed from. */
-export const commands: readonly Command[] = groups.flatMap(({ title, commands: rows }) => rows.map((row) => ({ ...row, group: title })));
+export const commands: readonly Command[] = groups.flatMap(({ title, commands: rows }) =>
+  rows.map((row) => ({ ...row, group: title })),
+);

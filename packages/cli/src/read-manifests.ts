@@ -9,5 +9,7 @@ import type { FileObject } from './files/read-objects.js';
  * ```
  * @throws an Error with a `code`, such as `NOT_YAML`, and `facts: { where, detail, help }`.
  */
-export const readManifests = async (path: string): Promise<readonly [FileObject, ...FileObject[]]> =>
+export const readManifests = async (
+  path: string,
+): Promise<readonly [FileObject, ...FileObject[]]> =>
   (await import('./files/read-objects.js')).readObjects({}, path);

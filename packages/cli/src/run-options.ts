@@ -37,4 +37,5 @@ export interface RunOptions {
 export type Surroundings = RunOptions;
 
 /** The current time, RFC 3339 in UTC. */
-export const nowOf = ({ now }: Pick<RunOptions, 'now'>): string => (now?.() ?? new Date()).toISOString();
+export const nowOf = ({ now }: Pick<RunOptions, 'now'>): string =>
+  (now?.() ?? new Date()).toISOString();

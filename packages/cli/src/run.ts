@@ -1,4 +1,10 @@
-import { commandToken, readArguments, refuseUnknownFlags, withDryRunMode, withSuggestedValue } from './command-line/arguments.js';
+import {
+  commandToken,
+  readArguments,
+  refuseUnknownFlags,
+  withDryRunMode,
+  withSuggestedValue,
+} from './command-line/arguments.js';
 import { commandNamed } from './command-line/command.js';
 import { withPlainNames } from './command-line/names.js';
 import { commands } from './commands.js';
@@ -44,7 +50,11 @@ async function dispatch(typed: readonly string[], options: RunOptions): Promise<
   if (name === undefined) {
     // `-n $UNSET status` leaves no command, and must not look like a success.
     if (words.length > 0 && !words.includes('--help') && !words.includes('-h'))
-      throw new Problem('USAGE', { where: 'kubectl inplace', detail: 'no command specified', help: 'see kubectl inplace --help' });
+      throw new Problem('USAGE', {
+        where: 'kubectl inplace',
+        detail: 'no command specified',
+        help: 'see kubectl inplace --help',
+      });
     options.stdout.write(overview(commands, options.stdout));
     return 0;
   }
@@ -55,7 +65,10 @@ async function dispatch(typed: readonly string[], options: RunOptions): Promise<
     return 0;
   }
   if (extra.length > 0)
-    writeLine(options.stderr, `warning: ignoring extra arguments: ${extra.map((word) => JSON.stringify(word)).join(', ')}`);
+    writeLine(
+      options.stderr,
+      `warning: ignoring extra arguments: ${extra.map((word) => JSON.stringify(word)).join(', ')}`,
+    );
   const { execute } = await command.load();
   try {
     const call = await withPlainNames({ ...options, command: name, positionals, flags }, command);

@@ -11,14 +11,19 @@ interface Part {
 
 function apply(last: Part, stored: Part, manifest: Part): Shoot | undefined {
   const annotations = { ...stored.metadata?.annotations, [key]: JSON.stringify(last) };
-  return appliedTo({ ...stored, metadata: { ...stored.metadata, annotations } } as Shoot, manifest as Shoot);
+  return appliedTo(
+    { ...stored, metadata: { ...stored.metadata, annotations } } as Shoot,
+    manifest as Shoot,
+  );
 }
 
 const pools = (...workers: readonly object[]) => ({ provider: { workers } });
 const a = { name: 'a' };
 const b = { name: 'b' };
 const c = { name: 'c' };
-const onNetwork = (infrastructureConfig: object, ...workers: readonly object[]) => ({ provider: { infrastructureConfig, workers } });
+const onNetwork = (infrastructureConfig: object, ...workers: readonly object[]) => ({
+  provider: { infrastructureConfig, workers },
+});
 const small = { networks: { cidr: '10.0.0.0/24' } };
 const large = { networks: { cidr: '10.0.0.0/16' } };
 
@@ -31,7 +36,13 @@ it.each<[title: string, last: object, stored: object, manifest: object, result: 
     { hibernation: { schedules: [] } },
     { hibernation: { schedules: [], enabled: true } },
   ],
-  ['a section that was taken out goes as a whole', { hibernation: { schedules: [] } }, { hibernation: { enabled: true } }, {}, {}],
+  [
+    'a section that was taken out goes as a whole',
+    { hibernation: { schedules: [] } },
+    { hibernation: { enabled: true } },
+    {},
+    {},
+  ],
   ['null removes what others wrote', {}, { purpose: 'testing' }, { purpose: null }, {}],
   [
     'an unchanged manifest undoes a version that maintenance raised',
@@ -40,13 +51,49 @@ it.each<[title: string, last: object, stored: object, manifest: object, result: 
     { kubernetes: { version: '1.33.4' } },
     { kubernetes: { version: '1.33.4' } },
   ],
-  ['pools merge by name', pools(a, b), pools({ ...a, maxSurge: 1 }, b), pools(b, a), pools(b, { ...a, maxSurge: 1 })],
+  [
+    'pools merge by name',
+    pools(a, b),
+    pools({ ...a, maxSurge: 1 }, b),
+    pools(b, a),
+    pools(b, { ...a, maxSurge: 1 }),
+  ],
   ['a pool that was taken out goes', pools(a, b), pools(a, b), pools(a), pools(a)],
-  ['a pool that others added keeps its place', pools(a, c), pools(a, b, c), pools(a, c), pools(a, b, c)],
-  ["a pool's setting that was taken out goes", pools({ ...a, maxSurge: 1 }), pools({ ...a, maxSurge: 1 }), pools(a), pools(a)],
-  ['a repeated pool is left for the server to refuse', pools(a), pools(a), pools(a, a), pools(a, a)],
-  ['tolerations merge by key', {}, { tolerations: [{ key: 'x' }] }, { tolerations: [] }, { tolerations: [{ key: 'x' }] }],
-  ['other lists are replaced', {}, { extensions: [{ type: 'dns' }] }, { extensions: [] }, { extensions: [] }],
+  [
+    'a pool that others added keeps its place',
+    pools(a, c),
+    pools(a, b, c),
+    pools(a, c),
+    pools(a, b, c),
+  ],
+  [
+    "a pool's setting that was taken out goes",
+    pools({ ...a, maxSurge: 1 }),
+    pools({ ...a, maxSurge: 1 }),
+    pools(a),
+    pools(a),
+  ],
+  [
+    'a repeated pool is left for the server to refuse',
+    pools(a),
+    pools(a),
+    pools(a, a),
+    pools(a, a),
+  ],
+  [
+    'tolerations merge by key',
+    {},
+    { tolerations: [{ key: 'x' }] },
+    { tolerations: [] },
+    { tolerations: [{ key: 'x' }] },
+  ],
+  [
+    'other lists are replaced',
+    {},
+    { extensions: [{ type: 'dns' }] },
+    { extensions: [] },
+    { extensions: [] },
+  ],
   [
     'a nested change of a provider config replaces the pools',
     onNetwork(small, a),
@@ -75,12 +122,17 @@ it("merges the metadata, and keeps the server's own", () => {
     finalizers: ['mine', 'gardener'],
   };
   const manifest = { resourceVersion: '1', labels: { team: 'b' }, finalizers: [] };
-  expect(apply({ metadata: last }, { metadata: stored }, { metadata: manifest })?.metadata).toEqual({
-    resourceVersion: '7',
-    labels: { team: 'b', seed: 'north' },
-    annotations: { 'gardener.cloud/created-by': 'ci', [key]: expect.stringContaining('"team":"b"') },
-    finalizers: ['gardener'],
-  });
+  expect(apply({ metadata: last }, { metadata: stored }, { metadata: manifest })?.metadata).toEqual(
+    {
+      resourceVersion: '7',
+      labels: { team: 'b', seed: 'north' },
+      annotations: {
+        'gardener.cloud/created-by': 'ci',
+        [key]: expect.stringContaining('"team":"b"'),
+      },
+      finalizers: ['gardener'],
+    },
+  );
 });
 
 it.each(['', '{', '[]'])('merges nothing if the last applied configuration is %j', (text) => {
@@ -92,10 +144,16 @@ it("leaves a file's pools at their indexes, where errors point to", () => {
   const shootWith = (...workers: readonly object[]) => ({
     spec: {
       kubernetes: { version: '1.35.4' },
-      provider: { type: 'metal', workers: workers.map((pool) => ({ ...pool, machine: { type: 'large' } })) },
+      provider: {
+        type: 'metal',
+        workers: workers.map((pool) => ({ ...pool, machine: { type: 'large' } })),
+      },
     },
   });
   const manifest = shootWith(b, c);
-  const stored = { ...shootWith(a, b, c), metadata: { annotations: { [key]: JSON.stringify(manifest) } } };
+  const stored = {
+    ...shootWith(a, b, c),
+    metadata: { annotations: { [key]: JSON.stringify(manifest) } },
+  };
   expect(changedShoot(stored, manifest)).toMatchObject(shootWith(b, c, a));
 });

@@ -6,11 +6,16 @@ import { runCommand } from './run-command.js';
 
 let landscape: Landscape;
 const inplace = (line: string) =>
-  runCommand(['--kubeconfig', landscape.kubeconfig, `-n=${namespace}`, ...line.split(' ')], { version: '1.2.3' });
+  runCommand(['--kubeconfig', landscape.kubeconfig, `-n=${namespace}`, ...line.split(' ')], {
+    version: '1.2.3',
+  });
 
 beforeAll(async () => {
   landscape = await startLandscape([poolFixture('workers', 'Manual', 2)]);
-  landscape.changeNode('workers-1', (node) => ({ ...node, metadata: { ...node.metadata, labels: { [marks.pool]: 'workers' } } }));
+  landscape.changeNode('workers-1', (node) => ({
+    ...node,
+    metadata: { ...node.metadata, labels: { [marks.pool]: 'workers' } },
+  }));
 });
 
 afterAll(() => landscape.stop());
@@ -21,20 +26,35 @@ describe('flags before the command', () => {
     ['-A --request-timeout 5s status', 'status -A'],
     ['-h explain', 'explain --help'],
   ])('%s is %s', async (before, after) => {
-    const usual = await landscape.inplace(...after.split(' '), '--kubeconfig', landscape.kubeconfig);
+    const usual = await landscape.inplace(
+      ...after.split(' '),
+      '--kubeconfig',
+      landscape.kubeconfig,
+    );
     expect(await inplace(before)).toEqual({ ...usual, code: 0 });
   });
 
-  it.each(['version', '--version', '--context gone version'])('do not get in the way of %s', async (line) => {
-    expect(await inplace(line)).toEqual({ code: 0, stdout: 'kubectl-inplace 1.2.3\n', stderr: '' });
-  });
+  it.each(['version', '--version', '--context gone version'])(
+    'do not get in the way of %s',
+    async (line) => {
+      expect(await inplace(line)).toEqual({
+        code: 0,
+        stdout: 'kubectl-inplace 1.2.3\n',
+        stderr: '',
+      });
+    },
+  );
 
   it.each([
     ['--context status', 'no command specified'],
     ['--yes status', "unknown option '--yes'"],
     ['hold workers-1 --reason --dry-run=client', "option '--reason' argument is ambiguous"],
   ])('%s is refused', async (line, detail) => {
-    expect(await inplace(line)).toEqual({ code: 1, stdout: '', stderr: expect.stringContaining(detail) });
+    expect(await inplace(line)).toEqual({
+      code: 1,
+      stdout: '',
+      stderr: expect.stringContaining(detail),
+    });
   });
 });
 
@@ -61,12 +81,23 @@ describe('a typo', () => {
     ['pause wrokers', 'workers'],
     ['roll wrokers --yes', 'workers'],
   ])('in "%s" gets the suggestion %s', async (line, meant) => {
-    expect(await inplace(line)).toEqual({ code: 1, stdout: '', stderr: expect.stringContaining(`help: did you mean ${meant}?`) });
+    expect(await inplace(line)).toEqual({
+      code: 1,
+      stdout: '',
+      stderr: expect.stringContaining(`help: did you mean ${meant}?`),
+    });
   });
 
-  it.each(['frobnicate', 'status -x', 'status --canry', 'status -o svg', 'status gpu'])('is not assumed in "%s"', async (line) => {
-    expect(await inplace(line)).toEqual({ code: 1, stdout: '', stderr: expect.not.stringContaining('did you mean') });
-  });
+  it.each(['frobnicate', 'status -x', 'status --canry', 'status -o svg', 'status gpu'])(
+    'is not assumed in "%s"',
+    async (line) => {
+      expect(await inplace(line)).toEqual({
+        code: 1,
+        stdout: '',
+        stderr: expect.not.stringContaining('did you mean'),
+      });
+    },
+  );
 });
 
 describe('a switch with a value', () => {
@@ -83,7 +114,10 @@ describe('a switch with a value', () => {
   });
 
   it('overrides a policy file with false', async () => {
-    const words = 'manifests conductor --image a -n b --pools gpu --policy - --wait-for-pods=false'.split(' ');
-    expect((await runCommand(words, { stdin: 'waitForPods: true' })).stdout).toContain('waitForPods: false');
+    const words =
+      'manifests conductor --image a -n b --pools gpu --policy - --wait-for-pods=false'.split(' ');
+    expect((await runCommand(words, { stdin: 'waitForPods: true' })).stdout).toContain(
+      'waitForPods: false',
+    );
   });
 });

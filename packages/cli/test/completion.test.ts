@@ -11,14 +11,21 @@ let landscape: Landscape;
 /** The choices for the last word of a line, without their descriptions. */
 async function complete(line: string): Promise<string> {
   const words = line.replace('$CONFIG', landscape.kubeconfig).split(' ');
-  const { code, stdout, stderr } = await runCommand(['__complete', ...words], { env: { KUBECONFIG: '/nowhere' } });
+  const { code, stdout, stderr } = await runCommand(['__complete', ...words], {
+    env: { KUBECONFIG: '/nowhere' },
+  });
   expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
   return stdout.replaceAll(/\t.*/g, '').trimEnd().replaceAll('\n', ' ');
 }
 
 beforeAll(async () => {
-  landscape = await startLandscape([poolFixture('auto', 'Auto', 2), poolFixture('hand', 'Manual', 1)]);
-  landscape.cluster.store.put(resources.nodes, { metadata: { name: 'gpu-1', labels: { [marks.pool]: 'gpu' } } });
+  landscape = await startLandscape([
+    poolFixture('auto', 'Auto', 2),
+    poolFixture('hand', 'Manual', 1),
+  ]);
+  landscape.cluster.store.put(resources.nodes, {
+    metadata: { name: 'gpu-1', labels: { [marks.pool]: 'gpu' } },
+  });
   landscape.cluster.store.put(resources.namespaces, { metadata: { name: namespace } });
 });
 
@@ -99,14 +106,21 @@ describe('the scripts', () => {
     const { stdout: script } = await runCommand(['completion', 'bash']);
     const program = `exec 3>&1; kubectl-inplace() { printf '[%s]' "$@" >&3; echo >&3; printf '${answer}\\n'; }`;
     const input = `${script}\n${program}\nCOMP_LINE='kubectl-inplace ${line}'; COMP_POINT=\${#COMP_LINE}; _kubectl_inplace; echo "\${COMPREPLY[@]}"`;
-    expect(spawnSync('bash', ['-s'], { input, encoding: 'utf8' })).toMatchObject({ stdout: lines(asked, reply), stderr: '' });
+    expect(spawnSync('bash', ['-s'], { input, encoding: 'utf8' })).toMatchObject({
+      stdout: lines(asked, reply),
+      stderr: '',
+    });
   });
 
   it.each(['zsh', 'fish', 'kubectl'])('for %s ask the plugin', async (shell) => {
-    expect((await runCommand(['completion', shell])).stdout).toContain('kubectl-inplace __complete ');
+    expect((await runCommand(['completion', shell])).stdout).toContain(
+      'kubectl-inplace __complete ',
+    );
   });
 
   it('need a known shell', async () => {
-    expect((await runCommand(['completion', 'tcsh'])).stderr).toContain('help: one of bash, zsh, fish, kubectl');
+    expect((await runCommand(['completion', 'tcsh'])).stderr).toContain(
+      'help: one of bash, zsh, fish, kubectl',
+    );
   });
 });

@@ -10,7 +10,9 @@ import { runCommand } from './run-command.js';
 
 const asked: string[] = [];
 /** Stands for the cluster too, which only it can reach. */
-const proxy = createServer(({ url = '' }, response) => void (asked.push(url) && response.end('{"items":[]}')));
+const proxy = createServer(
+  ({ url = '' }, response) => void (asked.push(url) && response.end('{"items":[]}')),
+);
 let env: { readonly KUBECONFIG: string; readonly HTTP_PROXY: string };
 let folder: string;
 
@@ -18,7 +20,10 @@ beforeAll(async () => {
   folder = await mkdtemp(`${tmpdir()}/cli-`);
   await writeFile(`${folder}/config`, kubeconfig('http://api.cluster.test'));
   await once(proxy.listen(0, '127.0.0.1'), 'listening');
-  env = { KUBECONFIG: `${folder}/missing:${folder}/config`, HTTP_PROXY: `127.0.0.1:${(proxy.address() as AddressInfo).port}` };
+  env = {
+    KUBECONFIG: `${folder}/missing:${folder}/config`,
+    HTTP_PROXY: `127.0.0.1:${(proxy.address() as AddressInfo).port}`,
+  };
 });
 
 afterAll(async () => {
@@ -44,5 +49,8 @@ describe('the namespace', () => {
 });
 
 it('the contexts are those of the kubeconfig, and --context names the current one', async () => {
-  expect(await kubeconfigContexts({ flags: { context: 'there' }, env })).toEqual({ current: 'there', names: ['bare', 'here', 'there'] });
+  expect(await kubeconfigContexts({ flags: { context: 'there' }, env })).toEqual({
+    current: 'there',
+    names: ['bare', 'here', 'there'],
+  });
 });

@@ -11,7 +11,9 @@ it.each([
   [0, 'ClientCredentials', 'check the credentials'],
   [0, 'ClientResponse', 'check the server in the kubeconfig'],
 ])('the help for %d %s needs no other message', (code, reason, expected) => {
-  const { help } = explainFailure(new KubeError({ code, reason, message: 'GET /api/v1/nodes failed' })).facts;
+  const { help } = explainFailure(
+    new KubeError({ code, reason, message: 'GET /api/v1/nodes failed' }),
+  ).facts;
   expect(help).toContain(expected);
   expect(help).not.toContain('above');
 });

@@ -26,11 +26,21 @@ afterAll(async () => {
 });
 
 /** Runs the built program in a home folder of its own. An empty path stands for ~/.kube/config. */
-async function status(kubeconfig: string | Buffer, path = 'config.yaml'): Promise<{ code: unknown; stderr: string }> {
+async function status(
+  kubeconfig: string | Buffer,
+  path = 'config.yaml',
+): Promise<{ code: unknown; stderr: string }> {
   await writeFile(join(home, path || '.kube/config'), kubeconfig);
-  const env = { PATH: process.env['PATH'], NODE_OPTIONS: process.env['NODE_OPTIONS'], HOME: home, KUBECONFIG: path };
+  const env = {
+    PATH: process.env['PATH'],
+    NODE_OPTIONS: process.env['NODE_OPTIONS'],
+    HOME: home,
+    KUBECONFIG: path,
+  };
   return new Promise((resolve) => {
-    execFile(process.execPath, [program, 'status'], { cwd: home, env }, (error, _, stderr) => resolve({ code: error?.code ?? 0, stderr }));
+    execFile(process.execPath, [program, 'status'], { cwd: home, env }, (error, _, stderr) =>
+      resolve({ code: error?.code ?? 0, stderr }),
+    );
   });
 }
 
@@ -47,12 +57,19 @@ clusters:
 
 describe('the built program logs in', () => {
   it('with a plugin beside the kubeconfig, which gets the cluster and can print a prompt', async () => {
-    expect(await status(withUser('exec: { command: ./plugin.sh, provideClusterInfo: true }'))).toEqual({
+    expect(
+      await status(withUser('exec: { command: ./plugin.sh, provideClusterInfo: true }')),
+    ).toEqual({
       code: 0,
       stderr: expect.stringContaining('ABC-123'),
     });
     expect(JSON.parse(await readFile(join(home, 'info.json'), 'utf8'))).toMatchObject({
-      spec: { cluster: { 'certificate-authority-data': 'YXV0aG9yaXR5', config: { shootRef: { name: 'demo' } } } },
+      spec: {
+        cluster: {
+          'certificate-authority-data': 'YXV0aG9yaXR5',
+          config: { shootRef: { name: 'demo' } },
+        },
+      },
     });
   });
 
@@ -62,13 +79,26 @@ describe('the built program logs in', () => {
 
   it.each<[string, () => string | Buffer]>([
     ['a server without a scheme', () => cluster.kubeconfig().replace('http://', '')],
-    ['a token, without running the plugin next to it', () => withUser('token: t, exec: { command: ./missing.sh }')],
-    ['a kubeconfig in UTF-16, as PowerShell saves it', () => Buffer.from(`\uFEFF${cluster.kubeconfig()}`, 'utf16le')],
+    [
+      'a token, without running the plugin next to it',
+      () => withUser('token: t, exec: { command: ./missing.sh }'),
+    ],
+    [
+      'a kubeconfig in UTF-16, as PowerShell saves it',
+      () => Buffer.from(`\uFEFF${cluster.kubeconfig()}`, 'utf16le'),
+    ],
     ['a merge key', () => cluster.kubeconfig().replace(/server: .*/, '<<: { $& }')],
-    ['a repeated key, of which the last counts', () => `current-context: other\n${cluster.kubeconfig()}`],
+    [
+      'a repeated key, of which the last counts',
+      () => `current-context: other\n${cluster.kubeconfig()}`,
+    ],
     [
       'a plugin and a CA bundle that is too large for its environment',
-      () => withUser('exec: { command: ./plugin.sh, provideClusterInfo: true }').replace('ca.pem', 'bundle.pem'),
+      () =>
+        withUser('exec: { command: ./plugin.sh, provideClusterInfo: true }').replace(
+          'ca.pem',
+          'bundle.pem',
+        ),
     ],
   ])('with %s', async (_, kubeconfig) => {
     expect(await status(kubeconfig())).toMatchObject({ code: 0 });

@@ -36,18 +36,29 @@ const fields = [
 
 /** Values with the names that the commands look at, and any others, at the wrong places. */
 const { value } = fc.letrec((tie) => ({
-  value: fc.oneof({ depthSize: 'small', withCrossShrink: true }, fc.jsonValue(), tie('object'), fc.array(tie('value'), { maxLength: 3 })),
-  object: fc.dictionary(fc.oneof(fc.constantFrom(...fields), fc.string()), tie('value'), { maxKeys: 5 }),
+  value: fc.oneof(
+    { depthSize: 'small', withCrossShrink: true },
+    fc.jsonValue(),
+    tie('object'),
+    fc.array(tie('value'), { maxLength: 3 }),
+  ),
+  object: fc.dictionary(fc.oneof(fc.constantFrom(...fields), fc.string()), tie('value'), {
+    maxKeys: 5,
+  }),
 }));
 
 const objects = fc.array(
   fc
-    .tuple(fc.constantFrom(...kinds), fc.dictionary(fc.constantFrom(...fields), value, { maxKeys: 5 }))
+    .tuple(
+      fc.constantFrom(...kinds),
+      fc.dictionary(fc.constantFrom(...fields), value, { maxKeys: 5 }),
+    )
     .map(([kind, rest]) => ({ kind, ...rest })),
   { minLength: 1, maxLength: 4 },
 );
 
-const asYaml = (documents: readonly unknown[]): string => documents.map((document) => `---\n${JSON.stringify(document)}\n`).join('');
+const asYaml = (documents: readonly unknown[]): string =>
+  documents.map((document) => `---\n${JSON.stringify(document)}\n`).join('');
 
 describe('whatever a file holds', () => {
   it.each([['validate'], ['status'], ['plan'], ['simulate'], ['lint'], ['features']])(
@@ -55,7 +66,9 @@ describe('whatever a file holds', () => {
     async (command) => {
       await fc.assert(
         fc.asyncProperty(objects, async (documents) => {
-          const { code, stderr } = await runCommand([command, '-f', '-'], { stdin: asYaml(documents) });
+          const { code, stderr } = await runCommand([command, '-f', '-'], {
+            stdin: asYaml(documents),
+          });
           expect([0, 1]).toContain(code);
           expect(stderr).not.toContain('UNEXPECTED');
         }),
@@ -79,9 +92,18 @@ describe('whatever a file holds', () => {
   it('no word on the command line does harm', async () => {
     await fc.assert(
       fc.asyncProperty(
-        fc.array(fc.oneof(fc.constantFrom('validate', 'path', '--from', '-f', '-o', '--', '-'), fc.string()), { maxLength: 4 }),
+        fc.array(
+          fc.oneof(
+            fc.constantFrom('validate', 'path', '--from', '-f', '-o', '--', '-'),
+            fc.string(),
+          ),
+          { maxLength: 4 },
+        ),
         async (words) => {
-          const { code, stderr } = await runCommand(words, { env: { KUBECONFIG: '/nowhere' }, stdin: '' });
+          const { code, stderr } = await runCommand(words, {
+            env: { KUBECONFIG: '/nowhere' },
+            stdin: '',
+          });
           expect([0, 1]).toContain(code);
           expect(stderr).not.toContain('UNEXPECTED');
         },

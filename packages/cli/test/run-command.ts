@@ -12,7 +12,10 @@ export interface Given extends Partial<Omit<RunOptions, 'stdin'>> {
 }
 
 /** Runs the program at a fixed time and keeps what it prints. */
-export async function runCommand(words: readonly string[], { stdin, ...given }: Given = {}): Promise<Outcome> {
+export async function runCommand(
+  words: readonly string[],
+  { stdin, ...given }: Given = {},
+): Promise<Outcome> {
   let stdout = '';
   let stderr = '';
   const code = await run(words, {
@@ -35,4 +38,5 @@ export async function* textInput(text: string): AsyncGenerator<string> {
 export const lines = (...all: readonly string[]): string => all.map((line) => `${line}\n`).join('');
 
 /** The output of `status` from its first table on. */
-export const belowHeadlines = (text: string): string => text.replace(/^(?:\S+: (?:stopped|waiting|paused|updating)\. .*\n)+\n/, '');
+export const belowHeadlines = (text: string): string =>
+  text.replace(/^(?:\S+: (?:stopped|waiting|paused|updating)\. .*\n)+\n/, '');

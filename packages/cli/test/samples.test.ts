@@ -6,11 +6,19 @@ import { parse } from 'yaml';
 
 const root = join(import.meta.dirname, '../../..');
 
-const pages = readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.md'));
+const pages = readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' }).filter(
+  (name) => name.endsWith('.md'),
+);
 
-const shoots = ['README.md', 'examples/quickstart/shoot.yaml', ...pages.map((name) => `docs/${name}`)].flatMap((file) => {
+const shoots = [
+  'README.md',
+  'examples/quickstart/shoot.yaml',
+  ...pages.map((name) => `docs/${name}`),
+].flatMap((file) => {
   const text = readFileSync(join(root, file), 'utf8');
-  const blocks = file.endsWith('.md') ? [...text.matchAll(/^```yaml.*\n([^]*?)^```/gm)].map(([, block = '']) => block) : [text];
+  const blocks = file.endsWith('.md')
+    ? [...text.matchAll(/^```yaml.*\n([^]*?)^```/gm)].map(([, block = '']) => block)
+    : [text];
   return blocks.filter((block) => /^kind: Shoot$/m.test(block)).map((block) => [file, block]);
 });
 
@@ -18,6 +26,11 @@ it.each(shoots)('the Shoot in %s has what Gardener requires', (_file, block) => 
   const text = expect.any(String);
   expect(parse(block)).toMatchObject({
     metadata: { name: text },
-    spec: { cloudProfile: { name: text }, credentialsBindingName: text, region: text, networking: { type: text } },
+    spec: {
+      cloudProfile: { name: text },
+      credentialsBindingName: text,
+      region: text,
+      networking: { type: text },
+    },
   });
 });

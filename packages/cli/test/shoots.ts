@@ -26,7 +26,9 @@ export const profile = (name = 'metal') => ({
   },
 });
 
-export const onImage = (version: string) => ({ machine: { type: 'large', image: { name: 'os', version } } });
+export const onImage = (version: string) => ({
+  machine: { type: 'large', image: { name: 'os', version } },
+});
 
 /** A manifest with one in-place pool, on Kubernetes 1.33.4 and image 10.1.0. */
 export const shoot = (spec: object = {}, pool: object = {}) => ({
@@ -36,20 +38,34 @@ export const shoot = (spec: object = {}, pool: object = {}) => ({
   spec: {
     cloudProfile: { name: 'metal' },
     kubernetes: { version: '1.33.4' },
-    provider: { workers: [{ name: 'a', minimum: 2, maximum: 2, updateStrategy: 'AutoInPlaceUpdate', ...onImage('10.1.0'), ...pool }] },
+    provider: {
+      workers: [
+        {
+          name: 'a',
+          minimum: 2,
+          maximum: 2,
+          updateStrategy: 'AutoInPlaceUpdate',
+          ...onImage('10.1.0'),
+          ...pool,
+        },
+      ],
+    },
     ...spec,
   },
 });
 
 /** Runs a command line; each list of objects in it becomes a YAML file, which `{ folder }` puts in a folder of its own. */
-export async function withFiles(...words: readonly (string | readonly object[] | { folder: readonly object[] })[]): Promise<Outcome> {
+export async function withFiles(
+  ...words: readonly (string | readonly object[] | { folder: readonly object[] })[]
+): Promise<Outcome> {
   const folder = await mkdtemp(join(tmpdir(), 'cli-shoots-'));
   try {
     const written = words.map(async (word, index) => {
       if (typeof word === 'string') return word;
       const path = join(folder, 'folder' in word ? `${index}` : `${index}.yaml`);
       if ('folder' in word) await mkdir(path);
-      const [file, objects] = 'folder' in word ? [join(path, 'all.yaml'), word.folder] : [path, word];
+      const [file, objects] =
+        'folder' in word ? [join(path, 'all.yaml'), word.folder] : [path, word];
       await writeFile(file, objects.map((object) => stringify(object)).join('---\n'));
       return path;
     });

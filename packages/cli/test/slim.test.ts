@@ -3,6 +3,14 @@ import { slimmed } from '../src/pools/slim.js';
 
 it('keeps only the taints of the devices in a ResourceSlice', () => {
   const taints = [{ key: 'xid', effect: 'NoSchedule' }];
-  const slice = { spec: { nodeName: 'a', devices: [{ name: 'gpu-0', attributes: {} }, { name: 'gpu-1', taints }, null] } };
-  expect(slimmed(slice, 'ResourceSlice').spec).toEqual({ nodeName: 'a', devices: [{}, { taints }, {}] });
+  const slice = {
+    spec: {
+      nodeName: 'a',
+      devices: [{ name: 'gpu-0', attributes: {} }, { name: 'gpu-1', taints }, null],
+    },
+  };
+  expect(slimmed(slice, 'ResourceSlice').spec).toEqual({
+    nodeName: 'a',
+    devices: [{}, { taints }, {}],
+  });
 });

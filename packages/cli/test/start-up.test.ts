@@ -7,8 +7,11 @@ async function loadedBy(file: string, seen = new Set<string>()): Promise<Readonl
   if (seen.has(file)) return seen;
   seen.add(file);
   const source = await readFile(file, 'utf8');
-  for (const [, specifier = ''] of source.matchAll(/^(?:import|export)(?! type)[^;]*? from '([^']+)';/gms)) {
-    if (specifier.startsWith('.')) await loadedBy(join(file, '..', specifier.replace(/\.js$/, '.ts')), seen);
+  for (const [, specifier = ''] of source.matchAll(
+    /^(?:import|export)(?! type)[^;]*? from '([^']+)';/gms,
+  )) {
+    if (specifier.startsWith('.'))
+      await loadedBy(join(file, '..', specifier.replace(/\.js$/, '.ts')), seen);
     else seen.add(specifier);
   }
   return seen;
@@ -17,14 +20,24 @@ async function loadedBy(file: string, seen = new Set<string>()): Promise<Readonl
 describe('starting', () => {
   it('loads no package but the shared helpers before a command is called', async () => {
     const loaded = await loadedBy(join(import.meta.dirname, '../src/index.ts'));
-    expect([...loaded].filter((name) => !name.startsWith('/'))).toEqual(['node:util', '@gardener-inplace/api/helpers']);
+    expect([...loaded].filter((name) => !name.startsWith('/'))).toEqual([
+      'node:util',
+      '@gardener-inplace/api/helpers',
+    ]);
   });
 
-  it.each(['path', 'validate', 'impact', 'next', 'status', 'simulate', 'lint', 'config-secret', 'diagram'])(
-    '%s loads no client before a cluster is asked',
-    async (name) => {
-      const loaded = await loadedBy(join(import.meta.dirname, `../src/commands/${name}.ts`));
-      expect([...loaded]).not.toContain('@gardener-inplace/kube-runtime');
-    },
-  );
+  it.each([
+    'path',
+    'validate',
+    'impact',
+    'next',
+    'status',
+    'simulate',
+    'lint',
+    'config-secret',
+    'diagram',
+  ])('%s loads no client before a cluster is asked', async (name) => {
+    const loaded = await loadedBy(join(import.meta.dirname, `../src/commands/${name}.ts`));
+    expect([...loaded]).not.toContain('@gardener-inplace/kube-runtime');
+  });
 });

@@ -13,7 +13,8 @@ beforeEach(async () => {
 afterEach(() => garden.stop());
 
 const refuse = (code: number, ...plurals: readonly string[]): void => {
-  for (const resource of plurals) garden.cluster.faults.add({ match: { resource }, effect: { type: 'error', code } });
+  for (const resource of plurals)
+    garden.cluster.faults.add({ match: { resource }, effect: { type: 'error', code } });
 };
 
 const commands = [
@@ -40,12 +41,18 @@ const commands = [
 
 describe.each([
   ['an administrator', () => refuse(404, 'machinedeployments', 'inplacepools')],
-  ['a member of a project', () => refuse(403, 'machinedeployments', 'inplacepools', 'nodes', 'pods', 'leases')],
+  [
+    'a member of a project',
+    () => refuse(403, 'machinedeployments', 'inplacepools', 'nodes', 'pods', 'leases'),
+  ],
 ])("with the garden's kubeconfig of %s", (_user, restrict) => {
   it.each(commands)("%s asks for the Shoot's", async (command) => {
     restrict();
     const { code, stderr } = await garden.inplace(...command.split(' '));
-    expect({ code, stderr }).toEqual({ code: 1, stderr: expect.stringContaining("use the Shoot's kubeconfig") });
+    expect({ code, stderr }).toEqual({
+      code: 1,
+      stderr: expect.stringContaining("use the Shoot's kubeconfig"),
+    });
     expect(stderr).not.toMatch(/No in-place pools|RBAC/);
   });
 });

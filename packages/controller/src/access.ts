@@ -9,10 +9,26 @@ export const leaseName = 'gardener-inplace-controller';
 
 /** Permissions that the controller needs in the namespace of the machines. */
 export const controlAccess: readonly AccessRule[] = [
-  { apiGroups: [machines], resources: ['machinedeployments'], verbs: ['get', 'list', 'watch', 'patch'] },
-  { apiGroups: [machines], resources: ['machinesets'], verbs: ['get', 'list', 'watch', 'create', 'patch', 'delete'] },
-  { apiGroups: [machines], resources: ['machines'], verbs: ['list', 'watch', 'create', 'patch', 'delete'] },
-  { apiGroups: [machines], resources: ['machinedeployments/status', 'machinesets/status', 'machines/status'], verbs: ['patch'] },
+  {
+    apiGroups: [machines],
+    resources: ['machinedeployments'],
+    verbs: ['get', 'list', 'watch', 'patch'],
+  },
+  {
+    apiGroups: [machines],
+    resources: ['machinesets'],
+    verbs: ['get', 'list', 'watch', 'create', 'patch', 'delete'],
+  },
+  {
+    apiGroups: [machines],
+    resources: ['machines'],
+    verbs: ['list', 'watch', 'create', 'patch', 'delete'],
+  },
+  {
+    apiGroups: [machines],
+    resources: ['machinedeployments/status', 'machinesets/status', 'machines/status'],
+    verbs: ['patch'],
+  },
   // Its own Lease, and those that show whether machine-controller-manager and the provider's machine controller are running.
   { ...leases, resourceNames: [...rivalLeases, machineControllerLease, leaseName], verbs: ['get'] },
   { ...leases, resourceNames: [leaseName], verbs: ['update'] },
@@ -22,7 +38,11 @@ export const controlAccess: readonly AccessRule[] = [
 
 /** Cluster-wide permissions for InPlacePools. The controller cannot write a spec, which would make it root on the nodes. */
 export const inPlacePoolAccess: readonly AccessRule[] = [
-  { apiGroups: ['inplace.gardener.cloud'], resources: ['inplacepools'], verbs: ['get', 'list', 'watch'] },
+  {
+    apiGroups: ['inplace.gardener.cloud'],
+    resources: ['inplacepools'],
+    verbs: ['get', 'list', 'watch'],
+  },
   { apiGroups: ['inplace.gardener.cloud'], resources: ['inplacepools/status'], verbs: ['patch'] },
 ];
 
@@ -51,10 +71,19 @@ export const targetAccess: readonly AccessRule[] = [
 export const agentSecretAccess = (pools: readonly string[]): readonly AccessRule[] =>
   pools.length === 0
     ? []
-    : [{ apiGroups: [''], resources: ['secrets'], resourceNames: pools.map((pool) => `gardener-node-agent-${pool}`), verbs: ['get'] }];
+    : [
+        {
+          apiGroups: [''],
+          resources: ['secrets'],
+          resourceNames: pools.map((pool) => `gardener-node-agent-${pool}`),
+          verbs: ['get'],
+        },
+      ];
 
 /** Optional permissions to record Events, in the namespace of the machines and in `default` of the cluster with the nodes. */
-export const eventAccess: readonly AccessRule[] = [{ apiGroups: ['events.k8s.io'], resources: ['events'], verbs: ['create', 'patch'] }];
+export const eventAccess: readonly AccessRule[] = [
+  { apiGroups: ['events.k8s.io'], resources: ['events'], verbs: ['create', 'patch'] },
+];
 
 /**
  * Optional permissions: to set the condition `DisruptionTarget` on a pod before deleting it, to see which pods are tied to their node by a
@@ -67,10 +96,15 @@ export const disruptionAccess: readonly AccessRule[] = [
 ];
 
 /** Optional permission to see which kubelets are alive. */
-export const nodeLeaseAccess = { namespace: 'kube-node-lease', rules: [{ ...leases, verbs: ['list'] }] };
+export const nodeLeaseAccess = {
+  namespace: 'kube-node-lease',
+  rules: [{ ...leases, verbs: ['list'] }],
+};
 
 /** Optional permissions for the policy `waitForPods`, to tell a scale-down from pods that are not created. */
-export const workloadAccess: readonly AccessRule[] = [{ apiGroups: ['apps'], resources: ['replicasets', 'statefulsets'], verbs: ['get'] }];
+export const workloadAccess: readonly AccessRule[] = [
+  { apiGroups: ['apps'], resources: ['replicasets', 'statefulsets'], verbs: ['get'] },
+];
 
 /** Permissions for the policy `window: shoot`, in `kube-system` of the cluster with the nodes. */
 export const shootInfoAccess: readonly AccessRule[] = [

@@ -23,11 +23,16 @@ export type ApplyDecisionResult = SendWritesResult;
  *
  * @deprecated Use {@link sendWrites}, which takes the writes of any plan, and any client.
  */
-export async function applyDecision(decision: Decision, options: ApplyDecisionOptions): Promise<ApplyDecisionResult> {
+export async function applyDecision(
+  decision: Decision,
+  options: ApplyDecisionOptions,
+): Promise<ApplyDecisionResult> {
   requireOptions('applyDecision: decision', decision, ['writes']);
   requireOptions('applyDecision', options, ['control']);
   const { control, target = control, evictions, signal } = options;
   if (![control, target].every((client) => typeof client?.evict === 'function'))
-    throw new TypeError('applyDecision: control and target must be clients from createKubeClient({ kubeconfig, userAgent })');
+    throw new TypeError(
+      'applyDecision: control and target must be clients from createKubeClient({ kubeconfig, userAgent })',
+    );
   return sendWrites(decision.writes, control, { target, evictions, signal });
 }

@@ -17,25 +17,45 @@ import { deletionWarnings } from './loop/events.js';
 import { RivalControllerError, runPoolController } from './machines/controller.js';
 import { createPoolRecorder } from './pool-recorder.js';
 
-const { version } = createRequire(import.meta.url)('../package.json') as { readonly version: string };
+const { version } = createRequire(import.meta.url)('../package.json') as {
+  readonly version: string;
+};
 
-async function run({ config, log, metrics, signal, clientOptions, serveProbes, defer }: ProgramContext<ControllerConfig>): Promise<number> {
-  const { namespace, kubeconfig, targetKubeconfig, inPlacePools, policy, holdStrandedPods } = config;
+async function run({
+  config,
+  log,
+  metrics,
+  signal,
+  clientOptions,
+  serveProbes,
+  defer,
+}: ProgramContext<ControllerConfig>): Promise<number> {
+  const { namespace, kubeconfig, targetKubeconfig, inPlacePools, policy, holdStrandedPods } =
+    config;
   const clock = createServerClock();
-  const onRequest: typeof clock.observe = (facts) => [clientOptions.onRequest, clock.observe].forEach((observe) => observe?.(facts));
+  const onRequest: typeof clock.observe = (facts) =>
+    [clientOptions.onRequest, clock.observe].forEach((observe) => observe?.(facts));
   const control = await createKubeClient({ kubeconfig, ...clientOptions, onRequest });
-  const target = targetKubeconfig === undefined ? control : await createKubeClient({ kubeconfig: targetKubeconfig, ...clientOptions });
+  const target =
+    targetKubeconfig === undefined
+      ? control
+      : await createKubeClient({ kubeconfig: targetKubeconfig, ...clientOptions });
   defer('clients', () => Promise.all([control.close(), target.close()]));
   const recorder = createPoolRecorder({ control, target });
   defer('events', (limit) => recorder.stop(limit));
 
   const onFailure = (err: unknown): void => log.warn({ err }, 'Lease could not be renewed');
   const elector =
-    config.leaderElection === false ? undefined : createLeaderElector({ client: control, namespace, name: leaseName, clock, onFailure });
+    config.leaderElection === false
+      ? undefined
+      : createLeaderElector({ client: control, namespace, name: leaseName, clock, onFailure });
   metrics.setLeader(leaseName, false);
 
   let cacheCheck = (): string | undefined => 'the RBAC permissions are not checked yet';
-  const url = await serveProbes({ healthz: { lease: () => elector?.check() }, readyz: { caches: () => cacheCheck() } });
+  const url = await serveProbes({
+    healthz: { lease: () => elector?.check() },
+    readyz: { caches: () => cacheCheck() },
+  });
   await checkAccess({ control, target, namespace, inPlacePools, policy, log, signal });
   if (signal.aborted) return 0;
   log.info({ url }, 'Probes started');
@@ -45,9 +65,25 @@ async function run({ config, log, metrics, signal, clientOptions, serveProbes, d
 
   const work = (until: AbortSignal, lost?: AbortSignal): Promise<void> => {
     metrics.setLeader(leaseName, true);
-    if (inPlacePools) return runInPlacePools({ client: control, namespace, log, clock, recorder, metrics, onWatching }, until, lost);
+    if (inPlacePools)
+      return runInPlacePools(
+        { client: control, namespace, log, clock, recorder, metrics, onWatching },
+        until,
+        lost,
+      );
     return runPoolController(
-      { control, target, namespace, policy, holdStrandedPods, log, clock, recorder, metrics, onWatching },
+      {
+        control,
+        target,
+        namespace,
+        policy,
+        holdStrandedPods,
+        log,
+        clock,
+        recorder,
+        metrics,
+        onWatching,
+      },
       until,
       lost,
     );
@@ -64,7 +100,12 @@ async function run({ config, log, metrics, signal, clientOptions, serveProbes, d
     if (end !== 'lost') return 0;
     log.error({ ...election, leader: elector?.leader() }, 'The lease was lost');
   } catch (err) {
-    log.fatal({ err }, err instanceof RivalControllerError ? 'Another controller works on the same machines' : 'Controller failed');
+    log.fatal(
+      { err },
+      err instanceof RivalControllerError
+        ? 'Another controller works on the same machines'
+        : 'Controller failed',
+    );
   }
   return 1;
 }
@@ -77,7 +118,9 @@ await runProgram({
   warningsOf: ({ policy = {} }) => [
     ...deletionWarnings(policy),
     ...[...(policy.checks ?? []), ...(policy.hooks ?? [])].flatMap((action) =>
-      unreplacedVariables(action).map(([field, detail]) => `${action.name} will fail: its ${field} ${detail}`),
+      unreplacedVariables(action).map(
+        ([field, detail]) => `${action.name} will fail: its ${field} ${detail}`,
+      ),
     ),
   ],
   defaultProbePort: 8081,

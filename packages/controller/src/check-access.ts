@@ -1,4 +1,10 @@
-import { type Clock, type KubeClient, type Logger, MissingAccessError, requireAccess } from '@gardener-inplace/kube-runtime';
+import {
+  type Clock,
+  type KubeClient,
+  type Logger,
+  MissingAccessError,
+  requireAccess,
+} from '@gardener-inplace/kube-runtime';
 import type { PoolPolicy } from '@gardener-inplace/rollout';
 import { controlAccess, inPlacePoolAccess, ownNamespaceAccess, targetAccess } from './access.js';
 import { callSecretAccess } from './calls/policy.js';
@@ -24,20 +30,39 @@ const patienceMilliseconds = 120_000;
  *
  * @throws AggregateError of a MissingAccessError for each place where rights are missing.
  */
-export async function checkAccess({ control, target, namespace, inPlacePools, policy, log, signal, clock }: AccessCheck): Promise<void> {
+export async function checkAccess({
+  control,
+  target,
+  namespace,
+  inPlacePools,
+  policy,
+  log,
+  signal,
+  clock,
+}: AccessCheck): Promise<void> {
   const onFailure = (err: unknown): void => log.warn({ err }, 'Waiting for the API server');
   const question = { signal, clock, patienceMilliseconds, onFailure };
   const results = await Promise.allSettled([
-    requireAccess(control, inPlacePools ? ownNamespaceAccess : controlAccess, { ...question, namespace }),
-    requireAccess(target, inPlacePools ? [...targetAccess, ...inPlacePoolAccess] : targetAccess, question),
-    ...callSecretAccess(policy).map((secrets) => requireAccess(target, secrets.rules, { ...question, namespace: secrets.namespace })),
+    requireAccess(control, inPlacePools ? ownNamespaceAccess : controlAccess, {
+      ...question,
+      namespace,
+    }),
+    requireAccess(
+      target,
+      inPlacePools ? [...targetAccess, ...inPlacePoolAccess] : targetAccess,
+      question,
+    ),
+    ...callSecretAccess(policy).map((secrets) =>
+      requireAccess(target, secrets.rules, { ...question, namespace: secrets.namespace }),
+    ),
   ]);
   const missing: MissingAccessError[] = [];
   for (const [at, result] of results.entries()) {
     const clusterOf = at === 0 ? 'machines' : 'nodes';
     if (result.status === 'fulfilled') continue;
     if (result.reason instanceof MissingAccessError) missing.push(result.reason);
-    else if (signal?.aborted !== true) log.warn({ err: result.reason, clusterOf }, 'RBAC permissions could not be checked');
+    else if (signal?.aborted !== true)
+      log.warn({ err: result.reason, clusterOf }, 'RBAC permissions could not be checked');
   }
   if (missing.length > 0) throw new AggregateError(missing);
 }

@@ -1,4 +1,11 @@
-import type { Machine, MachineDeployment, MachineSet, ObjectMeta, OwnerReference, Shoot } from '@gardener-inplace/api';
+import type {
+  Machine,
+  MachineDeployment,
+  MachineSet,
+  ObjectMeta,
+  OwnerReference,
+  Shoot,
+} from '@gardener-inplace/api';
 
 /**
  * One of our kinds as a `KubernetesObject` of `@kubernetes/client-node` 1.x and 2.x, for `makeInformer` and its other generic functions.
@@ -9,9 +16,15 @@ import type { Machine, MachineDeployment, MachineSet, ObjectMeta, OwnerReference
  *
  * @example makeInformer<KubernetesObjectOf<Worker>>(kubeConfig, path, listWorkers);
  */
-export type KubernetesObjectOf<T extends { readonly metadata?: ObjectMeta }> = Omit<T, 'metadata'> & {
+export type KubernetesObjectOf<T extends { readonly metadata?: ObjectMeta }> = Omit<
+  T,
+  'metadata'
+> & {
   /** Object metadata. */
-  metadata?: Omit<ObjectMeta, 'creationTimestamp' | 'deletionTimestamp' | 'managedFields' | 'finalizers' | 'ownerReferences'> & {
+  metadata?: Omit<
+    ObjectMeta,
+    'creationTimestamp' | 'deletionTimestamp' | 'managedFields' | 'finalizers' | 'ownerReferences'
+  > & {
     finalizers?: string[];
     ownerReferences?: OwnerReference[];
   };

@@ -1,5 +1,11 @@
 import { isRecord, parseVersion } from '@gardener-inplace/api';
-import { type ConfigProblem, type ConfigSchema, configTypes, defineConfig, readConfigFile } from '@gardener-inplace/kube-runtime';
+import {
+  type ConfigProblem,
+  type ConfigSchema,
+  configTypes,
+  defineConfig,
+  readConfigFile,
+} from '@gardener-inplace/kube-runtime';
 import { checkPolicy, type PoolPolicy } from '@gardener-inplace/rollout';
 import { policySchema } from '@gardener-inplace/rollout/policy';
 import { commandProblems } from './calls/policy.js';
@@ -17,7 +23,9 @@ export interface ControllerConfig {
   /** Path of the kubeconfig for the cluster with the nodes. Default: the same cluster. */
   readonly targetKubeconfig?: string;
   /** How and when nodes are updated. */
-  readonly policy?: Omit<CheckedPolicy, 'order'> & { readonly order?: Extract<PoolPolicy['order'], string> };
+  readonly policy?: Omit<CheckedPolicy, 'order'> & {
+    readonly order?: Extract<PoolPolicy['order'], string>;
+  };
   /** Skip a node if one of its pods needs features that no other node declares. Default: off. */
   readonly holdStrandedPods?: { readonly kubernetesVersion: string };
   /** Default: `info`. */
@@ -31,18 +39,28 @@ export interface ControllerConfig {
 const { string, boolean, label, port, logLevel, object } = configTypes;
 
 export const controllerFields: Readonly<Record<keyof ControllerConfig, ConfigSchema>> = {
-  namespace: label("Namespace of the MachineDeployments. With `inPlacePools`, the controller's own namespace."),
-  inPlacePools: boolean("Run the cluster's InPlacePools instead of MachineDeployments. Default: false."),
+  namespace: label(
+    "Namespace of the MachineDeployments. With `inPlacePools`, the controller's own namespace.",
+  ),
+  inPlacePools: boolean(
+    "Run the cluster's InPlacePools instead of MachineDeployments. Default: false.",
+  ),
   kubeconfig: string("Path of a kubeconfig. Default: as kubectl, then the pod's service account."),
-  targetKubeconfig: string('Path of the kubeconfig for the cluster with the nodes. Default: the same cluster.'),
+  targetKubeconfig: string(
+    'Path of the kubeconfig for the cluster with the nodes. Default: the same cluster.',
+  ),
   holdStrandedPods: object(
     'Skip a node if one of its pods needs features that no other node declares. Default: off.',
     { kubernetesVersion: string('Version of the cluster with the nodes, for example 1.36.2.') },
     ['kubernetesVersion'],
   ),
   logLevel: logLevel('Lowest level that is logged. Default: info.'),
-  probePort: port('Port of /healthz, /readyz and /metrics, in plain HTTP. Default: 8081. The chart sets 9781.'),
-  leaderElection: boolean('Elect one active replica. Turn this off only if no second process can ever run. Default: true.'),
+  probePort: port(
+    'Port of /healthz, /readyz and /metrics, in plain HTTP. Default: 8081. The chart sets 9781.',
+  ),
+  leaderElection: boolean(
+    'Elect one active replica. Turn this off only if no second process can ever run. Default: true.',
+  ),
   // Its content is left to `checkPolicy`, so that `kubectl inplace --policy` gives the same verdict in the same words.
   policy: { type: 'object', description: 'How and when nodes are updated.' },
 };
@@ -51,7 +69,10 @@ const schemaWith = (policy: ConfigSchema): ConfigSchema =>
   object('Configuration of the controller.', { ...controllerFields, policy }, ['namespace']);
 
 /** JSON Schema of the controller's configuration file, including the policy. */
-export const controllerConfigSchema: ConfigSchema = schemaWith({ ...policySchema, ...controllerFields.policy });
+export const controllerConfigSchema: ConfigSchema = schemaWith({
+  ...policySchema,
+  ...controllerFields.policy,
+});
 
 const notForInPlacePools = {
   policy: 'move it to spec.policy of the pools',
@@ -64,20 +85,31 @@ export function* furtherProblems(config: unknown, prefix = ''): Generator<Config
   const { policy, holdStrandedPods } = isRecord(config) ? config : {};
   const given = isRecord(config) && config['inPlacePools'] === true ? config : {};
   for (const [key, help] of Object.entries(notForInPlacePools))
-    if (given[key] !== undefined) yield { path: prefix + key, detail: 'has no effect with inPlacePools', help };
+    if (given[key] !== undefined)
+      yield { path: prefix + key, detail: 'has no effect with inPlacePools', help };
   const version = isRecord(holdStrandedPods) ? holdStrandedPods['kubernetesVersion'] : undefined;
   if (typeof version === 'string' && !parseVersion(version).ok)
-    yield { path: `${prefix}holdStrandedPods.kubernetesVersion`, detail: 'is not a version', help: 'write it like 1.36.2' };
+    yield {
+      path: `${prefix}holdStrandedPods.kubernetesVersion`,
+      detail: 'is not a version',
+      help: 'write it like 1.36.2',
+    };
   const checked = checkPolicy(isRecord(policy) ? policy : {});
   for (const { field, detail } of checked.ok ? [] : checked.errors)
     yield { path: `${prefix}policy.${field}`, detail, help: 'correct the policy' };
   if (checked.ok && checked.value.drainPodSelector !== undefined && given['policy'] === undefined)
-    yield { path: `${prefix}policy.drainPodSelector`, detail: "is not allowed for Gardener's pools (GEP-0031)", help: 'remove it' };
+    yield {
+      path: `${prefix}policy.drainPodSelector`,
+      detail: "is not allowed for Gardener's pools (GEP-0031)",
+      help: 'remove it',
+    };
   for (const { field, ...problem } of checked.ok ? commandProblems(checked.value) : [])
     yield { path: `${prefix}policy.${field}`, ...problem };
 }
 
-const format = defineConfig<ControllerConfig>(schemaWith(controllerFields.policy), (config) => [...furtherProblems(config)]);
+const format = defineConfig<ControllerConfig>(schemaWith(controllerFields.policy), (config) => [
+  ...furtherProblems(config),
+]);
 
 /**
  * Parses and checks the controller's configuration. For a file, use `readControllerConfig`.
@@ -85,7 +117,10 @@ const format = defineConfig<ControllerConfig>(schemaWith(controllerFields.policy
  * @param name what errors call the configuration, usually its file
  * @throws ConfigError with all problems.
  */
-export async function parseControllerConfig(content: string, name: string): Promise<ControllerConfig> {
+export async function parseControllerConfig(
+  content: string,
+  name: string,
+): Promise<ControllerConfig> {
   const config = format.parse(content, name);
   const policy = checkPolicy(config.policy);
   return policy.ok ? ({ ...config, policy: policy.value } as ControllerConfig) : config;

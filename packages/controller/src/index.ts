@@ -10,22 +10,51 @@
  * @packageDocumentation
  */
 
-export { agentSecretAccess, controlAccess, disruptionAccess, eventAccess, shootInfoAccess, targetAccess } from './access.js';
-export { applyDecision, type ApplyDecisionOptions, type ApplyDecisionResult } from './apply-decision.js';
+export {
+  agentSecretAccess,
+  controlAccess,
+  disruptionAccess,
+  eventAccess,
+  shootInfoAccess,
+  targetAccess,
+} from './access.js';
+export {
+  applyDecision,
+  type ApplyDecisionOptions,
+  type ApplyDecisionResult,
+} from './apply-decision.js';
 export { callSecretAccess } from './calls/policy.js';
 export { createEvictionMemory, type EvictionMemory } from './loop/eviction-memory.js';
 export { type InPlacePoolOptions, runInPlacePools } from './in-place-pools/controller.js';
 export { poolKey } from './machines/caches.js';
-export { controllerManifests, type ControllerManifestOptions, type ControllerManifests } from './manifests/controller-manifests.js';
+export {
+  controllerManifests,
+  type ControllerManifestOptions,
+  type ControllerManifests,
+} from './manifests/controller-manifests.js';
 export type { Manifest } from '@gardener-inplace/kube-runtime';
-export { type ControllerConfig, controllerConfigSchema, parseControllerConfig, readControllerConfig } from './config.js';
-export { type ControllerOptions, RivalControllerError, runPoolController } from './machines/controller.js';
+export {
+  type ControllerConfig,
+  controllerConfigSchema,
+  parseControllerConfig,
+  readControllerConfig,
+} from './config.js';
+export {
+  type ControllerOptions,
+  RivalControllerError,
+  runPoolController,
+} from './machines/controller.js';
 export { type ConductorOptions, runConductor } from './node-pools/conductor.js';
 export { runNodeRollout } from './node-pools/node-rollout.js';
 export type { NodeRolloutOptions } from './node-pools/node-rollout-options.js';
 export { rivalLeases } from './machines/rival-guard.js';
 export { createPoolRecorder, type PoolRecorderOptions } from './pool-recorder.js';
-export { type ClusterConnection, sendWrites, type SendWritesOptions, type SendWritesResult } from './send-writes.js';
+export {
+  type ClusterConnection,
+  sendWrites,
+  type SendWritesOptions,
+  type SendWritesResult,
+} from './send-writes.js';
 export type {
   KubernetesObjectOf,
   V1alpha1Machine,

@@ -1,7 +1,15 @@
-import { createEventRecorder, type EventRecorder, type EventRecorderOptions, type KubeClient } from '@gardener-inplace/kube-runtime';
+import {
+  createEventRecorder,
+  type EventRecorder,
+  type EventRecorderOptions,
+  type KubeClient,
+} from '@gardener-inplace/kube-runtime';
 
 /** Where `createPoolRecorder` writes Events, and under which name. */
-export interface PoolRecorderOptions extends Omit<EventRecorderOptions, 'client' | 'reportingController'> {
+export interface PoolRecorderOptions extends Omit<
+  EventRecorderOptions,
+  'client' | 'reportingController'
+> {
   /** API server that holds MachineDeployments, MachineSets and Machines. */
   readonly control: Pick<KubeClient, 'create' | 'patch'>;
   /** API server that holds Nodes. Default: `control`. */

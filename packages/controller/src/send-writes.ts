@@ -1,5 +1,10 @@
 import { nearMisses } from '@gardener-inplace/api';
-import { createKubeClient, type KubeClient, type KubeConfigShape, type KubeFetch } from '@gardener-inplace/kube-runtime';
+import {
+  createKubeClient,
+  type KubeClient,
+  type KubeConfigShape,
+  type KubeFetch,
+} from '@gardener-inplace/kube-runtime';
 import type { Write } from '@gardener-inplace/rollout';
 import { answerOf, type EvictionMemory } from './loop/eviction-memory.js';
 import { type Performer, performWrites } from './loop/perform.js';
@@ -55,7 +60,9 @@ export async function sendWrites(
   options: SendWritesOptions = {},
 ): Promise<SendWritesResult> {
   if (!Array.isArray(writes) || !writes.every((write) => typeof write?.verb === 'string'))
-    throw new TypeError('sendWrites: the first argument must be the `writes` of a plan or of a decision');
+    throw new TypeError(
+      'sendWrites: the first argument must be the `writes` of a plan or of a decision',
+    );
   const [misspelt] = nearMisses(options, ['target', 'evictions', 'signal'], 'option');
   if (misspelt !== undefined) throw new TypeError(`sendWrites: ${misspelt}`);
   const { signal = new AbortController().signal } = options;
@@ -72,25 +79,42 @@ export async function sendWrites(
       retryAfterSeconds: answer.seconds,
     };
   };
-  const refusal = await performWrites({ writes }, { control, target, ownWrites: withoutCaches, evictions: { remember } }, signal);
+  const refusal = await performWrites(
+    { writes },
+    { control, target, ownWrites: withoutCaches, evictions: { remember } },
+    signal,
+  );
   if (refusal === undefined) return refusedEviction ?? { applied: true };
-  return { applied: false, reason: refusal.why, isConflict: refusal.isOvertaken, retryAfterSeconds: refusal.retryAfterSeconds };
+  return {
+    applied: false,
+    reason: refusal.why,
+    isConflict: refusal.isOvertaken,
+    retryAfterSeconds: refusal.retryAfterSeconds,
+  };
 }
 
 const userAgent = 'gardener-inplace';
 
 /** One client per KubeConfig, so that calls share its connections and its login. Idle connections do not keep a process alive. */
-const opened = new WeakMap<KubeConfigShape, { readonly identity: string; readonly client: Promise<KubeClient> }>();
+const opened = new WeakMap<
+  KubeConfigShape,
+  { readonly identity: string; readonly client: Promise<KubeClient> }
+>();
 
 function clientOf(connection: ClusterConnection): KubeClient | Promise<KubeClient> {
   if (typeof connection === 'function') return createKubeClient({ fetch: connection, userAgent });
   const methods: Partial<KubeClient & KubeConfigShape> | undefined = connection;
   if (typeof methods?.evict === 'function') return connection as KubeClient;
   if (typeof methods?.applyToHTTPSOptions !== 'function')
-    throw new TypeError('sendWrites: a cluster must be a KubeConfig, a function like fetch, or a client from createKubeClient');
+    throw new TypeError(
+      'sendWrites: a cluster must be a KubeConfig, a function like fetch, or a client from createKubeClient',
+    );
   const kubeconfig = connection as KubeConfigShape;
   // A client keeps the server and the login plugin of its start, but the caller may switch the context.
-  const identity = JSON.stringify([kubeconfig.getCurrentCluster(), kubeconfig.getCurrentUser()?.exec]);
+  const identity = JSON.stringify([
+    kubeconfig.getCurrentCluster(),
+    kubeconfig.getCurrentUser()?.exec,
+  ]);
   const known = opened.get(kubeconfig);
   if (known?.identity === identity) return known.client;
   const client = createKubeClient({ kubeconfig, userAgent });

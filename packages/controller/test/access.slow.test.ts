@@ -1,14 +1,28 @@
 import { expect, it } from '@jest/globals';
 import { type MachineDeployment, marks, resources } from '@gardener-inplace/api';
-import { type AccessRule, createKubeClient, createLeaderElector } from '@gardener-inplace/kube-runtime';
+import {
+  type AccessRule,
+  createKubeClient,
+  createLeaderElector,
+} from '@gardener-inplace/kube-runtime';
 import { nodeLeaseAccess } from '../src/access.js';
-import { controlAccess, createPoolRecorder, disruptionAccess, eventAccess, targetAccess } from '../src/index.js';
+import {
+  controlAccess,
+  createPoolRecorder,
+  disruptionAccess,
+  eventAccess,
+  targetAccess,
+} from '../src/index.js';
 import { namespace, pod, type PoolWorld, startPoolWorld } from './pool-world.js';
 
 /** Each right as `where verb resource`, and the object where the rule names some. */
 const rightsOf = (where: string, rules: readonly AccessRule[]): readonly string[] =>
   rules.flatMap(({ resources: plurals, verbs, resourceNames = [''] }) =>
-    plurals.flatMap((plural) => verbs.flatMap((verb) => resourceNames.map((name) => `${where} ${verb} ${plural} ${name}`.trimEnd()))),
+    plurals.flatMap((plural) =>
+      verbs.flatMap((verb) =>
+        resourceNames.map((name) => `${where} ${verb} ${plural} ${name}`.trimEnd()),
+      ),
+    ),
   );
 
 /** What a controller with lease and events asks each server for while something happens: of the one with the machines, in which namespace. */
@@ -17,7 +31,8 @@ async function askedFor(
   play: (world: PoolWorld, hasAsked: (right: string) => boolean) => Promise<void>,
 ): Promise<readonly string[]> {
   const world = await startPoolWorld({ replicas: 3, agents });
-  const open = (userAgent: string) => createKubeClient({ server: { url: world.cluster.url }, userAgent });
+  const open = (userAgent: string) =>
+    createKubeClient({ server: { url: world.cluster.url }, userAgent });
   const [control, target] = [await open('control'), await open('target')];
   const asked = new Set<string>();
   world.cluster.onRequest(({ verb, resource, subresource, namespace: at, name, userAgent }) => {
@@ -25,12 +40,23 @@ async function askedFor(
     const object = resource === 'leases' && verb !== 'create' && verb !== 'list' ? ` ${name}` : '';
     const right = `${verb} ${[resource, subresource].filter(Boolean).join('/')}${object}`;
     if (userAgent.startsWith('control ')) asked.add(`${at ?? 'everywhere'} ${right}`);
-    if (userAgent.startsWith('target ')) asked.add(`${resource === 'events' || resource === 'leases' ? `target/${at}` : 'nodes'} ${right}`);
+    if (userAgent.startsWith('target '))
+      asked.add(
+        `${resource === 'events' || resource === 'leases' ? `target/${at}` : 'nodes'} ${right}`,
+      );
   });
   const recorder = createPoolRecorder({ control, target });
-  const elector = createLeaderElector({ client: control, namespace, name: 'gardener-inplace-controller', retryMilliseconds: 20 });
+  const elector = createLeaderElector({
+    client: control,
+    namespace,
+    name: 'gardener-inplace-controller',
+    retryMilliseconds: 20,
+  });
   const stopping = new AbortController();
-  const leading = elector.run(() => new Promise((resolve) => stopping.signal.addEventListener('abort', () => resolve())), stopping.signal);
+  const leading = elector.run(
+    () => new Promise((resolve) => stopping.signal.addEventListener('abort', () => resolve())),
+    stopping.signal,
+  );
   const stop = world.startController({}, { control, target, recorder });
   try {
     await play(world, (right) => asked.has(`nodes ${right}`));
@@ -46,7 +72,11 @@ async function askedFor(
 }
 
 const patch = (world: PoolWorld, name: string, spec: object) =>
-  world.client.patch(resources.machineDeployments, { namespace, name }, { type: 'merge', body: { spec } });
+  world.client.patch(
+    resources.machineDeployments,
+    { namespace, name },
+    { type: 'merge', body: { spec } },
+  );
 
 /** Rolled, made smaller and rolled again; no kubelet lets a pod end, so a person asks for force. */
 const rollTwice = async (world: PoolWorld, hasAsked: (right: string) => boolean): Promise<void> => {
@@ -58,13 +88,23 @@ const rollTwice = async (world: PoolWorld, hasAsked: (right: string) => boolean)
   await world.client.create(resources.pods, pod('web', 'node-01'));
   const status = { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] };
   const web = { namespace: 'default', name: 'web' };
-  await world.client.patch(resources.pods, web, { type: 'strategic', body: { status } }, { subresource: 'status' });
+  await world.client.patch(
+    resources.pods,
+    web,
+    { type: 'strategic', body: { status } },
+    { subresource: 'status' },
+  );
   await patch(world, 'pool-z1', { revisionHistoryLimit: 1 });
   await world.useClass('metal-v2');
   await world.until(() => hasAsked('create pods/eviction'));
-  const machine = world.machines().find(({ metadata }) => metadata?.labels?.[marks.machineNode] === 'node-01');
+  const machine = world
+    .machines()
+    .find(({ metadata }) => metadata?.labels?.[marks.machineNode] === 'node-01');
   const at = { namespace, name: machine?.metadata?.name ?? '' };
-  await world.client.patch(resources.machines, at, { type: 'merge', body: { metadata: { labels: { [marks.forceDrain]: 'true' } } } });
+  await world.client.patch(resources.machines, at, {
+    type: 'merge',
+    body: { metadata: { labels: { [marks.forceDrain]: 'true' } } },
+  });
   await world.until(() => isAt('metal-v2', 3));
   await patch(world, 'pool-z1', { replicas: 2 });
   await world.until(() => isAt('metal-v2', 2));
@@ -84,7 +124,9 @@ const loseANode = async (world: PoolWorld, hasAsked: (right: string) => boolean)
     spec: { ...spec, selector: other, template },
   } as MachineDeployment);
   await world.until(
-    () => world.nodes().length === 6 && world.machines().every((machine) => machine.metadata?.labels?.['node'] !== undefined),
+    () =>
+      world.nodes().length === 6 &&
+      world.machines().every((machine) => machine.metadata?.labels?.['node'] !== undefined),
   );
   await patch(world, 'pool-z2', { template: { spec: { class: { name: 'metal-v2' } } } });
   const selected = () => world.nodes().filter((node) => node.spec?.unschedulable === true);
@@ -94,7 +136,10 @@ const loseANode = async (world: PoolWorld, hasAsked: (right: string) => boolean)
 };
 
 it('§12.5 the rules say exactly what the controller asks each server for, from a lease to the end of a pool', async () => {
-  const asked = new Set([...(await askedFor(true, rollTwice)), ...(await askedFor(false, loseANode))]);
+  const asked = new Set([
+    ...(await askedFor(true, rollTwice)),
+    ...(await askedFor(false, loseANode)),
+  ]);
   expect([...asked].toSorted()).toEqual(
     [
       ...rightsOf(namespace, [...controlAccess, ...eventAccess]),

@@ -9,15 +9,25 @@ type Look = readonly [second: number, answer: string | number];
 async function lookAt(looks: readonly Look[]) {
   let [second, answer]: Look = [0, 404];
   const get = async () => {
-    if (typeof answer === 'number') throw new KubeError({ code: answer, reason: 'InternalError', message: 'not now' });
+    if (typeof answer === 'number')
+      throw new KubeError({ code: answer, reason: 'InternalError', message: 'not now' });
     return { metadata: { annotations: { [marks.secretChecksum]: answer } } };
   };
   let warnings = 0;
   const clock = { monotonic: () => second * 1000 } as Clock;
-  const secrets = createAgentSecrets({ get } as unknown as KubeClient, { warn: () => void (warnings += 1) }, clock);
+  const secrets = createAgentSecrets(
+    { get } as unknown as KubeClient,
+    { warn: () => void (warnings += 1) },
+    clock,
+  );
   const checksums: (string | undefined)[] = [];
   for ([second, answer] of looks)
-    checksums.push(await secrets.checksumOf({ namespace: 'kube-system', name: 'workers' }, new AbortController().signal));
+    checksums.push(
+      await secrets.checksumOf(
+        { namespace: 'kube-system', name: 'workers' },
+        new AbortController().signal,
+      ),
+    );
   return { checksums, warnings };
 }
 
@@ -42,11 +52,14 @@ it.each([403, 404])('warns once about %i, and asks again after a minute', async 
   ).toEqual({ checksums: [undefined, undefined, undefined, 'a'], warnings: 1 });
 });
 
-it.each([0, 429, 500, 503])('does not take %i for a missing right, and asks again after two seconds', async (code) => {
-  expect(
-    await lookAt([
-      [0, code],
-      [2, 'a'],
-    ]),
-  ).toEqual({ checksums: [undefined, 'a'], warnings: 0 });
-});
+it.each([0, 429, 500, 503])(
+  'does not take %i for a missing right, and asks again after two seconds',
+  async (code) => {
+    expect(
+      await lookAt([
+        [0, code],
+        [2, 'a'],
+      ]),
+    ).toEqual({ checksums: [undefined, 'a'], warnings: 0 });
+  },
+);

@@ -10,20 +10,40 @@ beforeEach(async () => {
 });
 afterEach(() => world.stop());
 
-const decisionOf = (...writes: readonly Write[]): Decision => ({ kind: 'drain', subject: 'Node/node-01', why: 'test', writes });
+const decisionOf = (...writes: readonly Write[]): Decision => ({
+  kind: 'drain',
+  subject: 'Node/node-01',
+  why: 'test',
+  writes,
+});
 const pods = () => world.cluster.store.list(resources.pods) as unknown as readonly Pod[];
 
 async function evictionOf(name: string): Promise<Write> {
   const { metadata } = await world.client.create(resources.pods, pod(name, ''));
-  return { store: 'target', resource: resources.pods, object: { namespace: 'default', name }, verb: 'evict', uid: metadata!.uid! };
+  return {
+    store: 'target',
+    resource: resources.pods,
+    object: { namespace: 'default', name },
+    verb: 'evict',
+    uid: metadata!.uid!,
+  };
 }
 
 it('rolls a pool together with planPool', async () => {
   for (const className of ['metal-v1', 'metal-v2']) {
     await world.useClass(className);
-    while (world.deployment().status?.availableReplicas !== 2 || world.machines().some(({ spec }) => spec.class.name !== className)) {
-      const snapshot = { deployments: [world.deployment()], machineSets: world.sets(), machines: world.machines(), nodes: world.nodes() };
-      for (const decision of planPool(snapshot, {}, new Date())) await applyDecision(decision, { control: world.client });
+    while (
+      world.deployment().status?.availableReplicas !== 2 ||
+      world.machines().some(({ spec }) => spec.class.name !== className)
+    ) {
+      const snapshot = {
+        deployments: [world.deployment()],
+        machineSets: world.sets(),
+        machines: world.machines(),
+        nodes: world.nodes(),
+      };
+      for (const decision of planPool(snapshot, {}, new Date()))
+        await applyDecision(decision, { control: world.client });
       await new Promise((resolve) => setTimeout(resolve, 5));
     }
   }
@@ -33,23 +53,33 @@ it('rolls a pool together with planPool', async () => {
 it('drops the remaining writes after a conflict', async () => {
   const eviction = await evictionOf('web');
   const stale: Write = { ...eviction, verb: 'check-unchanged', resourceVersion: '0' };
-  expect(await applyDecision(decisionOf(stale, eviction), { control: world.client })).toMatchObject({ applied: false, isConflict: true });
+  expect(await applyDecision(decisionOf(stale, eviction), { control: world.client })).toMatchObject(
+    { applied: false, isConflict: true },
+  );
   expect(pods()).toHaveLength(1);
 });
 
 it('reports and remembers a refused eviction, and evicts the other pods', async () => {
   const decision = decisionOf(await evictionOf('db'), await evictionOf('web'));
-  world.cluster.faults.add({ match: { name: 'db' }, effect: { type: 'error', code: 403, reason: 'Forbidden' } });
+  world.cluster.faults.add({
+    match: { name: 'db' },
+    effect: { type: 'error', code: 403, reason: 'Forbidden' },
+  });
   const evictions = createEvictionMemory();
   expect(await applyDecision(decision, { control: world.client, evictions })).toMatchObject({
     applied: false,
     isConflict: false,
     reason: expect.stringContaining('pods/eviction'),
   });
-  expect(Object.values(evictions.answers()).map(({ outcome }) => outcome)).toEqual(['forbidden', 'accepted']);
+  expect(Object.values(evictions.answers()).map(({ outcome }) => outcome)).toEqual([
+    'forbidden',
+    'accepted',
+  ]);
   expect(pods().map(({ metadata }) => metadata?.name)).toEqual(['db']);
 });
 
 it('says which client it needs', async () => {
-  await expect(applyDecision(decisionOf(), { control: {} as never })).rejects.toThrow('createKubeClient');
+  await expect(applyDecision(decisionOf(), { control: {} as never })).rejects.toThrow(
+    'createKubeClient',
+  );
 });

@@ -1,9 +1,20 @@
 import { describe, expect, it } from '@jest/globals';
-import { createManualClock, describeStartFailure, KubeError, type KubeObject } from '@gardener-inplace/kube-runtime';
+import {
+  createManualClock,
+  describeStartFailure,
+  KubeError,
+  type KubeObject,
+} from '@gardener-inplace/kube-runtime';
 import { checkAccess } from '../src/check-access.js';
 
 interface Review {
-  readonly spec: { readonly resourceAttributes: { readonly verb: string; readonly resource: string; readonly namespace?: string } };
+  readonly spec: {
+    readonly resourceAttributes: {
+      readonly verb: string;
+      readonly resource: string;
+      readonly namespace?: string;
+    };
+  };
 }
 
 /** A server that allows what is not named, as `verb resource`. */
@@ -14,16 +25,31 @@ const without = (...rights: readonly string[]) => ({
   }) as never,
 });
 const away = {
-  create: (() => Promise.reject(new KubeError({ code: 0, reason: 'ClientNetwork', message: 'ECONNREFUSED' }))) as never,
+  create: (() =>
+    Promise.reject(
+      new KubeError({ code: 0, reason: 'ClientNetwork', message: 'ECONNREFUSED' }),
+    )) as never,
 };
 
-async function check(control: ReturnType<typeof without>, target: ReturnType<typeof without>, clock = createManualClock(), policy = {}) {
+async function check(
+  control: ReturnType<typeof without>,
+  target: ReturnType<typeof without>,
+  clock = createManualClock(),
+  policy = {},
+) {
   const warned: unknown[] = [];
-  const log = { warn: ({ clusterOf }: object & { readonly clusterOf?: string }) => void (clusterOf && warned.push(clusterOf)) };
-  const told = checkAccess({ control, target, namespace: 'shoot--dev--demo', policy, log: log as never, clock }).then(
-    () => 'nothing',
-    describeStartFailure,
-  );
+  const log = {
+    warn: ({ clusterOf }: object & { readonly clusterOf?: string }) =>
+      void (clusterOf && warned.push(clusterOf)),
+  };
+  const told = checkAccess({
+    control,
+    target,
+    namespace: 'shoot--dev--demo',
+    policy,
+    log: log as never,
+    clock,
+  }).then(() => 'nothing', describeStartFailure);
   await clock.advance(600_000);
   return { told: await told, warned };
 }
@@ -31,7 +57,9 @@ async function check(control: ReturnType<typeof without>, target: ReturnType<typ
 it('needs the right to get the Secrets of checks and hooks, in the cluster with the nodes', async () => {
   const policy = { hooks: [{ name: 'chat', secret: 'ops/chat' }] };
   expect((await check(without('get secrets'), without(), undefined, policy)).told).toBe('nothing');
-  expect((await check(without(), without('get secrets'), undefined, policy)).told).toMatch(/may not get secrets.*chat.* in namespace ops/);
+  expect((await check(without(), without('get secrets'), undefined, policy)).told).toMatch(
+    /may not get secrets.*chat.* in namespace ops/,
+  );
 });
 
 describe('§12.5 rights that are missing are told before the controller begins', () => {
@@ -57,8 +85,16 @@ describe('§12.5 rights that are missing are told before the controller begins',
   });
 
   it.each([
-    ['those of a server that is back within two minutes', 119, { told: expect.stringContaining('may not watch nodes'), warned: [] }],
-    ['and nothing if it takes longer, so that the controller starts', 121, { told: 'nothing', warned: ['nodes'] }],
+    [
+      'those of a server that is back within two minutes',
+      119,
+      { told: expect.stringContaining('may not watch nodes'), warned: [] },
+    ],
+    [
+      'and nothing if it takes longer, so that the controller starts',
+      121,
+      { told: 'nothing', warned: ['nodes'] },
+    ],
   ])('%s', async (_, seconds, outcome) => {
     const clock = createManualClock();
     const restarting = { ...away };

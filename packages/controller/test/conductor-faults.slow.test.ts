@@ -11,7 +11,11 @@ beforeEach(async () => void (pool = await startManualPool(['a', 'b'])));
 afterEach(() => pool.stop());
 
 const minutes = (count: number): number => count * 60_000;
-const error = (code: number): Fault['effect'] => ({ type: 'error', code, message: `answer ${code}` });
+const error = (code: number): Fault['effect'] => ({
+  type: 'error',
+  code,
+  message: `answer ${code}`,
+});
 const hasEnded = (): boolean => pool.end !== undefined;
 
 async function startRolling(): Promise<void> {
@@ -21,15 +25,28 @@ async function startRolling(): Promise<void> {
 }
 
 describe('an outage', () => {
-  it.each([401, 403, 429, 500, 503])('of nine minutes with code %i is waited out, and reported', async (code) => {
-    await startRolling();
-    const clear = pool.cluster.faults.add({ effect: error(code), match: { verb: ['get', 'list', 'patch'] } });
-    await pool.wait(minutes(9));
-    expect([pool.readiness(), pool.warnings.at(-1)]).toEqual([expect.stringContaining('a request failed'), `answer ${code}; retrying`]);
-    clear();
-    await pool.until(hasEnded);
-    expect([pool.end, pool.selections, pool.readiness()]).toEqual(['done', ['a', 'b'], undefined]);
-  });
+  it.each([401, 403, 429, 500, 503])(
+    'of nine minutes with code %i is waited out, and reported',
+    async (code) => {
+      await startRolling();
+      const clear = pool.cluster.faults.add({
+        effect: error(code),
+        match: { verb: ['get', 'list', 'patch'] },
+      });
+      await pool.wait(minutes(9));
+      expect([pool.readiness(), pool.warnings.at(-1)]).toEqual([
+        expect.stringContaining('a request failed'),
+        `answer ${code}; retrying`,
+      ]);
+      clear();
+      await pool.until(hasEnded);
+      expect([pool.end, pool.selections, pool.readiness()]).toEqual([
+        'done',
+        ['a', 'b'],
+        undefined,
+      ]);
+    },
+  );
 
   it.each<[string, Fault['match']]>([
     ['reads', { verb: 'get' }],
@@ -38,13 +55,22 @@ describe('an outage', () => {
     await startRolling();
     pool.cluster.faults.add({ effect: error(403), ...(match && { match }) });
     await pool.wait(minutes(13));
-    expect([pool.end, pool.selections]).toEqual([expect.objectContaining({ code: 403, message: 'answer 403' }), ['a']]);
+    expect([pool.end, pool.selections]).toEqual([
+      expect.objectContaining({ code: 403, message: 'answer 403' }),
+      ['a'],
+    ]);
   });
 
   it('does not make the maintenance window unknown', async () => {
     const data = { maintenanceBegin: '070000+0000', maintenanceEnd: '110000+0000' };
-    pool.cluster.store.put(resources.configMaps, { metadata: { namespace: 'kube-system', name: 'shoot-info' }, data });
-    await pool.start({ policy: { window: 'shoot' }, isFinal: ({ state }) => state === 'done' || state === 'stopped' });
+    pool.cluster.store.put(resources.configMaps, {
+      metadata: { namespace: 'kube-system', name: 'shoot-info' },
+      data,
+    });
+    await pool.start({
+      policy: { window: 'shoot' },
+      isFinal: ({ state }) => state === 'done' || state === 'stopped',
+    });
     pool.cluster.faults.add({ match: { resource: 'configmaps' }, effect: error(403), times: 3 });
     await pool.until(hasEnded);
     expect(pool.end).toBe('done');
@@ -61,11 +87,15 @@ describe('an outage', () => {
     await startRolling();
     await pool.client.close();
     await pool.wait(minutes(1));
-    expect([pool.end, pool.warnings]).toEqual([expect.objectContaining({ reason: 'ClientClosed' }), []]);
+    expect([pool.end, pool.warnings]).toEqual([
+      expect.objectContaining({ reason: 'ClientClosed' }),
+      [],
+    ]);
   });
 
   it('may keep a write waiting for longer than a pass may take, as a login in a browser does', async () => {
-    const create: KubeClient['create'] = (...request) => sleep(pool.clock, minutes(6)).then(() => pool.target.create(...request));
+    const create: KubeClient['create'] = (...request) =>
+      sleep(pool.clock, minutes(6)).then(() => pool.target.create(...request));
     await pool.start({ target: { ...pool.target, create } });
     await pool.until(hasEnded);
     expect([pool.end, pool.selections]).toEqual(['done', ['a', 'b']]);
@@ -74,14 +104,18 @@ describe('an outage', () => {
   it('does not end a first list that keeps getting on', async () => {
     let requests = 0;
     const list: KubeClient['list'] = async (resource, options) => {
-      if (resource.plural !== 'pods' || options?.fieldSelector !== undefined) return pool.client.list(resource, options);
-      if ((requests += 1) % 2 === 0) throw new KubeError({ code: 429, reason: 'TooManyRequests', message: 'slow down' });
+      if (resource.plural !== 'pods' || options?.fieldSelector !== undefined)
+        return pool.client.list(resource, options);
+      if ((requests += 1) % 2 === 0)
+        throw new KubeError({ code: 429, reason: 'TooManyRequests', message: 'slow down' });
       const page = await pool.client.list<never>(resource);
       return requests < 16 ? { ...page, continue: String(requests) } : page;
     };
     const clock = { ...systemClock, monotonic: () => systemClock.monotonic() + requests * 50_000 };
     const options = { target: { ...pool.client, list }, pool: 'gpu', clock, isFinal: () => true };
-    expect(await runConductor(options, new AbortController().signal)).toMatchObject({ state: 'rolling' });
+    expect(await runConductor(options, new AbortController().signal)).toMatchObject({
+      state: 'rolling',
+    });
   });
 
   it('begins anew after two quiet minutes, as in a slow first list', () => {
@@ -93,9 +127,12 @@ describe('an outage', () => {
 
 describe('a node that cannot be written to', () => {
   const restless = (name: string): (() => void) =>
-    pool.cluster.onRequest((request) => void (request.verb === 'patch' && request.name === name && pool.touch(name)));
+    pool.cluster.onRequest(
+      (request) => void (request.verb === 'patch' && request.name === name && pool.touch(name)),
+    );
   const denied = (name: string): (() => void) => {
-    const report = (): void => void pool.clock.startTimer(minutes(5), () => [pool.touch(name), report()]);
+    const report = (): void =>
+      void pool.clock.startTimer(minutes(5), () => [pool.touch(name), report()]);
     report();
     return pool.cluster.faults.add({ match: { verb: 'patch', name }, effect: error(422) });
   };
@@ -106,9 +143,13 @@ describe('a node that cannot be written to', () => {
   ])('because it %s is named and skipped until that ends', async (_, spoil, cause) => {
     const repair = spoil('a');
     await pool.start();
-    await pool.until(() => pool.selections.length > 0 && pool.applied.at(-1)?.plan.state === 'waiting');
+    await pool.until(
+      () => pool.selections.length > 0 && pool.applied.at(-1)?.plan.state === 'waiting',
+    );
     expect([pool.end, pool.selections]).toEqual([undefined, ['b']]);
-    expect(pool.applied.at(-1)?.plan.blocker?.detail).toMatch(new RegExp(`^cannot write to a \\(.*${cause}`));
+    expect(pool.applied.at(-1)?.plan.blocker?.detail).toMatch(
+      new RegExp(`^cannot write to a \\(.*${cause}`),
+    );
     repair();
     await pool.until(hasEnded);
     expect([pool.end, pool.selections]).toEqual(['done', ['b', 'a']]);
@@ -119,7 +160,12 @@ describe('a node that cannot be written to', () => {
     [
       'for most of an hour has one Event',
       50,
-      [expect.objectContaining({ reason: 'NodeUnwritable', note: expect.stringContaining('answer 422') })],
+      [
+        expect.objectContaining({
+          reason: 'NodeUnwritable',
+          note: expect.stringContaining('answer 422'),
+        }),
+      ],
     ],
   ])('%s', async (_, duration, warnings) => {
     const repair = denied('a');
@@ -132,7 +178,10 @@ describe('a node that cannot be written to', () => {
 
   it('keeps the alert on failing requests firing, whose range is 15 minutes', async () => {
     const attempts: number[] = [];
-    pool.cluster.onRequest(({ verb, name }) => void (verb === 'patch' && name === 'a' && attempts.push(pool.clock.now())));
+    pool.cluster.onRequest(
+      ({ verb, name }) =>
+        void (verb === 'patch' && name === 'a' && attempts.push(pool.clock.now())),
+    );
     denied('a');
     await pool.start();
     await pool.wait(minutes(55));
@@ -169,9 +218,15 @@ describe('a node that cannot be written to', () => {
 describe('a Lease', () => {
   it('that changes before every write is named', async () => {
     await startRolling();
-    const clear = pool.cluster.faults.add({ match: { verb: 'patch', resource: 'leases' }, effect: { type: 'conflict' } });
+    const clear = pool.cluster.faults.add({
+      match: { verb: 'patch', resource: 'leases' },
+      effect: { type: 'conflict' },
+    });
     await pool.wait(minutes(3));
-    expect([pool.readiness(), pool.warnings.at(-1)]).toEqual([expect.any(String), expect.stringContaining('gpu changes faster than')]);
+    expect([pool.readiness(), pool.warnings.at(-1)]).toEqual([
+      expect.any(String),
+      expect.stringContaining('gpu changes faster than'),
+    ]);
     clear();
     await pool.until(hasEnded);
     expect(pool.end).toBe('done');
@@ -182,7 +237,8 @@ describe('a Lease', () => {
     ['once more after a restart', 12, 1],
   ])('is created although that is refused %s', async (_, reads, creations) => {
     pool.cluster.faults.add({ match: { verb: 'create' }, effect: error(403), times: creations });
-    if (reads > 0) pool.cluster.faults.add({ match: { verb: 'get' }, effect: error(403), times: reads });
+    if (reads > 0)
+      pool.cluster.faults.add({ match: { verb: 'get' }, effect: error(403), times: reads });
     await pool.start();
     await pool.until(hasEnded);
     expect(pool.end).toBe('done');
@@ -192,7 +248,10 @@ describe('a Lease', () => {
     pool.cluster.faults.add({ match: { verb: 'create' }, effect: error(403) });
     await pool.start();
     await pool.wait(minutes(1));
-    expect(pool.end).toMatchObject({ code: 'LEASE_MISSING', message: expect.stringContaining('answer 403') });
+    expect(pool.end).toMatchObject({
+      code: 'LEASE_MISSING',
+      message: expect.stringContaining('answer 403'),
+    });
   });
 });
 

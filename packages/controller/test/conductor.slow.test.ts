@@ -9,10 +9,17 @@ let pool: ManualPool;
 beforeEach(async () => void (pool = await startManualPool(['a', 'b'])));
 afterEach(() => pool.stop());
 
-const events = (): readonly string[] => pool.events.map(({ reason, regarding }) => `${reason} ${(regarding as KubeObject).metadata?.name}`);
+const events = (): readonly string[] =>
+  pool.events.map(
+    ({ reason, regarding }) => `${reason} ${(regarding as KubeObject).metadata?.name}`,
+  );
 
-it.each([{}, { pool: '' }, { pool: 'gpu,cpu' }, { pool: 'gpu', dryRun: true }])('refuses the options %j', (options) =>
-  expect(runConductor({ target: {}, ...options } as never, AbortSignal.abort())).rejects.toThrow(TypeError),
+it.each([{}, { pool: '' }, { pool: 'gpu,cpu' }, { pool: 'gpu', dryRun: true }])(
+  'refuses the options %j',
+  (options) =>
+    expect(runConductor({ target: {}, ...options } as never, AbortSignal.abort())).rejects.toThrow(
+      TypeError,
+    ),
 );
 
 describe.each(['client', 'server'] as const)('a dry run on the %s', (dryRun) => {
@@ -24,7 +31,10 @@ describe.each(['client', 'server'] as const)('a dry run on the %s', (dryRun) => 
     pool.cluster.faults.add({ match: { resource }, effect: { type: 'error', code } });
     let writes = 0;
     pool.cluster.onWrite(() => (writes += 1));
-    const plan = await runConductor({ target: pool.client, pool: 'gpu', dryRun }, new AbortController().signal);
+    const plan = await runConductor(
+      { target: pool.client, pool: 'gpu', dryRun },
+      new AbortController().signal,
+    );
     expect(plan?.writes).not.toHaveLength(0);
     expect(writes).toBe(0);
   });
@@ -33,7 +43,8 @@ describe.each(['client', 'server'] as const)('a dry run on the %s', (dryRun) => 
 describe('Events', () => {
   describe('across restarts', () => {
     const recorder = { record: (event: Occurrence) => void pool.events.push(event) } as never;
-    const ends = (): readonly string[] => events().filter((line) => /Released|Completed/.test(line));
+    const ends = (): readonly string[] =>
+      events().filter((line) => /Released|Completed/.test(line));
     const completed = 'RolloutCompleted inplace-conductor-gpu';
     let hoursLater: number;
     beforeEach(() => void (hoursLater = 0));
@@ -43,12 +54,26 @@ describe('Events', () => {
       for (let run = 0; run < 5; run++) {
         const stopping = new AbortController();
         const stop = (): void => stopping.abort();
-        await runConductor({ target: pool.client, pool: 'gpu', policy, clock, recorder, onWrite: stop, onApplied: stop }, stopping.signal);
+        await runConductor(
+          {
+            target: pool.client,
+            pool: 'gpu',
+            policy,
+            clock,
+            recorder,
+            onWrite: stop,
+            onApplied: stop,
+          },
+          stopping.signal,
+        );
       }
     }
     async function updateA(policy: PoolPolicy): Promise<void> {
       pool.onSelected = () => undefined;
-      await runConductor({ target: pool.client, pool: 'gpu', policy, isFinal: () => true }, new AbortController().signal);
+      await runConductor(
+        { target: pool.client, pool: 'gpu', policy, isFinal: () => true },
+        new AbortController().signal,
+      );
       pool.put('a', {}, 'UpdateSuccessful');
     }
 
@@ -62,7 +87,10 @@ describe('Events', () => {
       const policy = { waitForPods: true };
       pool.put('b', {});
       pool.cluster.store.put(resources.pods, readyPod('web-1', 'a', 'web'));
-      pool.cluster.store.put(resources.replicaSets, { metadata: { namespace: 'lab', name: 'web', uid: 'web' }, spec: { replicas: 1 } });
+      pool.cluster.store.put(resources.replicaSets, {
+        metadata: { namespace: 'lab', name: 'web', uid: 'web' },
+        spec: { replicas: 1 },
+      });
       await updateA(policy);
       pool.cluster.store.remove(resources.pods, { namespace: 'lab', name: 'web-1' });
       await runOften(policy);
@@ -78,7 +106,10 @@ describe('Events', () => {
     ])('show once that the last soak is over, if %s', async (_, isHeld) => {
       const policy = { canary: 1, soak: '1h' };
       const b = pool.cluster.store.get(resources.nodes, { name: 'b' });
-      const held = { ...b, metadata: { ...b?.metadata, annotations: { 'inplace.gardener.cloud/hold': '' } } };
+      const held = {
+        ...b,
+        metadata: { ...b?.metadata, annotations: { 'inplace.gardener.cloud/hold': '' } },
+      };
       if (isHeld) pool.cluster.store.put(resources.nodes, held);
       else pool.put('b', {});
       await updateA(policy);
@@ -91,14 +122,16 @@ describe('Events', () => {
 });
 
 describe('the cost follows the pool', () => {
-  const putPod = (...facts: Parameters<typeof readyPod>): unknown => pool.cluster.store.put(resources.pods, readyPod(...facts));
+  const putPod = (...facts: Parameters<typeof readyPod>): unknown =>
+    pool.cluster.store.put(resources.pods, readyPod(...facts));
   const putBudget = (namespace: string, status?: object): unknown =>
     pool.cluster.store.put(resources.podDisruptionBudgets, {
       metadata: { namespace, name: 'web' },
       spec: { selector: { matchLabels: { app: 'web' } }, maxUnavailable: 1 },
       ...(status && { status }),
     });
-  const selectElsewhere = (): void => pool.put('cpu', { ...candidate, [marks.pool]: 'cpu', [marks.selected]: 'true' });
+  const selectElsewhere = (): void =>
+    pool.put('cpu', { ...candidate, [marks.pool]: 'cpu', [marks.selected]: 'true' });
 
   beforeEach(() => {
     pool.onSelected = () => undefined;
@@ -111,10 +144,25 @@ describe('the cost follows the pool', () => {
   it.each<[string, PoolPolicy, () => unknown, boolean]>([
     ['a pod of another pool', {}, () => putPod('web-3', 'cpu', 'web'), false],
     ['a budget in another namespace', {}, () => putBudget('shop'), false],
-    ['a node of another pool', {}, () => pool.put('cpu', { ...candidate, [marks.pool]: 'cpu' }), false],
+    [
+      'a node of another pool',
+      {},
+      () => pool.put('cpu', { ...candidate, [marks.pool]: 'cpu' }),
+      false,
+    ],
     ['a heartbeat', {}, () => pool.touch('b'), false],
-    ['a pod of another workload, with waitForPods', { waitForPods: true }, () => putPod('shop-2', 'cpu', 'shop', 'shop'), false],
-    ['a replica in another pool, with waitForPods', { waitForPods: true }, () => putPod('web-3', 'cpu', 'web'), true],
+    [
+      'a pod of another workload, with waitForPods',
+      { waitForPods: true },
+      () => putPod('shop-2', 'cpu', 'shop', 'shop'),
+      false,
+    ],
+    [
+      'a replica in another pool, with waitForPods',
+      { waitForPods: true },
+      () => putPod('web-3', 'cpu', 'web'),
+      true,
+    ],
     ['a pod of the pool', {}, () => putPod('web-3', 'b', 'web'), true],
     ['a budget in a namespace of its pods', {}, () => putBudget('lab'), true],
     ['a selection in another pool', {}, selectElsewhere, true],
@@ -131,13 +179,25 @@ describe('the cost follows the pool', () => {
 
   it.each<[string, PoolPolicy, () => unknown, readonly string[]]>([
     ['only its own pods and their replicas', {}, () => undefined, ['web-1', 'web-2']],
-    ['the pods that a budget without a status may cover', {}, () => putBudget('lab'), ['web-1', 'web-2']],
-    ['the pods of a node that another pool is draining', {}, selectElsewhere, ['shop-1', 'web-1', 'web-2']],
+    [
+      'the pods that a budget without a status may cover',
+      {},
+      () => putBudget('lab'),
+      ['web-1', 'web-2'],
+    ],
+    [
+      'the pods of a node that another pool is draining',
+      {},
+      selectElsewhere,
+      ['shop-1', 'web-1', 'web-2'],
+    ],
   ])('a plan reads %s', async (_, policy, prepare, names) => {
     prepare();
     await pool.start({ policy });
     await pool.until(() => pool.applied.length > 0);
-    expect(pool.applied[0]?.snapshot.pods.map(({ metadata }) => metadata?.name).sort()).toEqual(names);
+    expect(pool.applied[0]?.snapshot.pods.map(({ metadata }) => metadata?.name).sort()).toEqual(
+      names,
+    );
   });
 
   it('waitForPods sees the replacement of a workload that has left the pool', async () => {
@@ -147,7 +207,10 @@ describe('the cost follows the pool', () => {
       pool.cluster.store.remove(resources.pods, { namespace: 'lab', name: 'web-1' });
       putPod('web-3', 'cpu', 'web');
     };
-    pool.cluster.store.put(resources.replicaSets, { metadata: { namespace: 'lab', name: 'web', uid: 'web' }, spec: { replicas: 2 } });
+    pool.cluster.store.put(resources.replicaSets, {
+      metadata: { namespace: 'lab', name: 'web', uid: 'web' },
+      spec: { replicas: 2 },
+    });
     await pool.start({ policy: { waitForPods: true } });
     await pool.wait(60_000);
     expect(pool.end).toBe('done');
@@ -157,7 +220,9 @@ describe('the cost follows the pool', () => {
     await pool.start();
     await pool.wait(5000);
     const requests: string[] = [];
-    pool.cluster.onRequest(({ verb, resource }) => void (resource === 'nodes' && requests.push(verb)));
+    pool.cluster.onRequest(
+      ({ verb, resource }) => void (resource === 'nodes' && requests.push(verb)),
+    );
     pool.put('a', {}, 'UpdateSuccessful');
     await pool.wait(50_000);
     expect(requests.sort().join(' ')).toMatch(/^(list ){2,4}patch patch$/);

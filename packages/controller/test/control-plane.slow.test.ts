@@ -12,7 +12,8 @@ afterEach(async () => {
 
 const masters = ['node-0', 'node-1', 'node-3'];
 const isAway = (node: Node): boolean => node.spec?.unschedulable === true || !isReady(node);
-const isUpdated = (node: Node): boolean => !isAway(node) && node.status?.nodeInfo?.kubeletVersion === 'v1.36.2';
+const isUpdated = (node: Node): boolean =>
+  !isAway(node) && node.status?.nodeInfo?.kubeletVersion === 'v1.36.2';
 
 /** node-0 to node-2 in one pool and the other two in a second, each with a limit of 100%. */
 async function startTwoPools(): Promise<VirtualPool> {
@@ -20,12 +21,22 @@ async function startTwoPools(): Promise<VirtualPool> {
     ...(masters.includes(name) && { [marks.controlPlane]: '' }),
     ...(name > 'node-2' && { [marks.pool]: 'second' }),
   });
-  const started = await startVirtualPool({ replicas: 3, maxUnavailable: 3, rebootMilliseconds: [120_000], labelsOf });
+  const started = await startVirtualPool({
+    replicas: 3,
+    maxUnavailable: 3,
+    rebootMilliseconds: [120_000],
+    labelsOf,
+  });
   const { spec } = started.deployment();
   const labels = { name: 'second-z1', [marks.pool]: 'second' };
   await started.client.create<MachineDeployment>(resources.machineDeployments, {
     metadata: { name: 'second-z1', namespace, labels },
-    spec: { ...spec, replicas: 2, selector: { matchLabels: labels }, template: { ...spec.template, metadata: { labels } } },
+    spec: {
+      ...spec,
+      replicas: 2,
+      selector: { matchLabels: labels },
+      template: { ...spec.template, metadata: { labels } },
+    },
   });
   return started;
 }
@@ -33,31 +44,42 @@ async function startTwoPools(): Promise<VirtualPool> {
 it.each([
   ['that keeps running', Infinity],
   ['that is restarted after every seventh write', 7],
-])('a controller %s takes one of three control plane nodes in two pools away at a time', async (_, lifetime) => {
-  const { time, cluster, client, ...world } = (pool = await startTwoPools());
-  const start = () => world.startController(undefined, { policy: { maxUnavailable: '100%' } });
-  let controller = start();
-  await time.runUntil(() => world.machines().filter(({ status }) => status?.currentStatus?.phase === 'Running').length === 5);
-  await controller.stop();
-
-  const most = { masters: 0, nodes: 0 };
-  let writes = 0;
-  cluster.onWrite(() => {
-    const away = world.nodes().filter(isAway).map(nameOf);
-    most.nodes = Math.max(most.nodes, away.length);
-    most.masters = Math.max(most.masters, away.filter((name) => masters.includes(name)).length);
-    writes += 1;
-  });
-  const body = { spec: { template: { spec: { class: { name: 'metal-v2' } } } } };
-  for (const name of ['pool-z1', 'second-z1'])
-    await client.patch(resources.machineDeployments, { namespace, name }, { type: 'merge', body });
-  while (!world.nodes().every(isUpdated)) {
-    [controller, writes] = [start(), 0];
-    await time.runUntil(() => writes >= lifetime || world.nodes().every(isUpdated));
+])(
+  'a controller %s takes one of three control plane nodes in two pools away at a time',
+  async (_, lifetime) => {
+    const { time, cluster, client, ...world } = (pool = await startTwoPools());
+    const start = () => world.startController(undefined, { policy: { maxUnavailable: '100%' } });
+    let controller = start();
+    await time.runUntil(
+      () =>
+        world.machines().filter(({ status }) => status?.currentStatus?.phase === 'Running')
+          .length === 5,
+    );
     await controller.stop();
-  }
-  expect(most).toEqual({ masters: 1, nodes: 3 });
-});
+
+    const most = { masters: 0, nodes: 0 };
+    let writes = 0;
+    cluster.onWrite(() => {
+      const away = world.nodes().filter(isAway).map(nameOf);
+      most.nodes = Math.max(most.nodes, away.length);
+      most.masters = Math.max(most.masters, away.filter((name) => masters.includes(name)).length);
+      writes += 1;
+    });
+    const body = { spec: { template: { spec: { class: { name: 'metal-v2' } } } } };
+    for (const name of ['pool-z1', 'second-z1'])
+      await client.patch(
+        resources.machineDeployments,
+        { namespace, name },
+        { type: 'merge', body },
+      );
+    while (!world.nodes().every(isUpdated)) {
+      [controller, writes] = [start(), 0];
+      await time.runUntil(() => writes >= lifetime || world.nodes().every(isUpdated));
+      await controller.stop();
+    }
+    expect(most).toEqual({ masters: 1, nodes: 3 });
+  },
+);
 
 it('a pool claims no control plane node on reads that may have missed the claim of another', () => {
   const turnOf = createControlPlaneTurns();
@@ -65,5 +87,10 @@ it('a pool claims no control plane node on reads that may have missed the claim 
   const taken = [first.take()];
   const during = turnOf('c');
   first.end();
-  expect([...taken, before.take(), during.take(), turnOf('b').take()]).toEqual([true, false, false, true]);
+  expect([...taken, before.take(), during.take(), turnOf('b').take()]).toEqual([
+    true,
+    false,
+    false,
+    true,
+  ]);
 });

@@ -15,14 +15,18 @@ const isUp = ({ metadata, status }: Pod): boolean =>
 const guard = (app: string, minAvailable: number, node?: string) =>
   fleet.client.create(resources.podDisruptionBudgets, {
     metadata: { namespace: 'default', name: node === undefined ? app : `${app}-${node}` },
-    spec: { minAvailable, selector: { matchLabels: { app, ...(node === undefined ? {} : { node }) } } },
+    spec: {
+      minAvailable,
+      selector: { matchLabels: { app, ...(node === undefined ? {} : { node }) } },
+    },
   } as never);
 
 /** Requests about pods that were carried out from now on, as `verb` or `verb/subresource`. */
 function follow(): string[] {
   const seen: string[] = [];
   fleet.cluster.onWrite(({ verb, subresource, name }) => {
-    if (name.startsWith('osd-')) seen.push(subresource === undefined ? verb : `${verb}/${subresource}`);
+    if (name.startsWith('osd-'))
+      seen.push(subresource === undefined ? verb : `${verb}/${subresource}`);
   });
   return seen;
 }
@@ -35,7 +39,10 @@ describe('pods of nodes that are updated', () => {
     let [fewest, mostCordoned] = [3, 0];
     fleet.cluster.onWrite(() => {
       fewest = Math.min(fewest, fleet.pods().filter(isUp).length);
-      mostCordoned = Math.max(mostCordoned, nodes.filter((name) => fleet.node(name).spec?.unschedulable === true).length);
+      mostCordoned = Math.max(
+        mostCordoned,
+        nodes.filter((name) => fleet.node(name).spec?.unschedulable === true).length,
+      );
     });
     await fleet.update(() => fleet.numberUpdated() === 3, 120);
     expect([fleet.numberUpdated(), fewest, mostCordoned]).toEqual([3, 2, 1]);
@@ -47,7 +54,9 @@ describe('pods of nodes that are updated', () => {
     for (const name of ['node-0', 'node-1']) await guard('osd', 1, name);
     fleet.cluster.onWrite(({ resource, name }) => {
       if (resource.plural !== 'nodes' || fleet.node(name)?.spec?.unschedulable !== true) return;
-      fleet.client.delete(resources.podDisruptionBudgets, { namespace: 'default', name: `osd-${name}` }).catch(() => undefined);
+      fleet.client
+        .delete(resources.podDisruptionBudgets, { namespace: 'default', name: `osd-${name}` })
+        .catch(() => undefined);
     });
     await fleet.update(() => fleet.numberUpdated() === 2, 120);
     expect(fleet.numberUpdated()).toBe(2);
@@ -58,7 +67,8 @@ describe('pods of nodes that are updated', () => {
     await fleet.pin(['node-0'], 'osd');
     await guard('osd', 1);
     const seen = follow();
-    const refusal = (): string | undefined => fleet.node('node-0').metadata?.annotations?.[marks.drainRefused];
+    const refusal = (): string | undefined =>
+      fleet.node('node-0').metadata?.annotations?.[marks.drainRefused];
     await fleet.update(() => refusal() !== undefined, 180);
     expect(refusal()).toContain('default/osd');
     await fleet.run(() => fleet.node('node-0').spec?.unschedulable !== true, 1);
@@ -67,7 +77,11 @@ describe('pods of nodes that are updated', () => {
     await fleet.run(() => false, 7);
     expect(fleet.node('node-0').spec?.unschedulable).not.toBe(true);
     const body = { spec: { minAvailable: 0 } };
-    await fleet.client.patch(resources.podDisruptionBudgets, { namespace: 'default', name: 'osd' }, { type: 'merge', body });
+    await fleet.client.patch(
+      resources.podDisruptionBudgets,
+      { namespace: 'default', name: 'osd' },
+      { type: 'merge', body },
+    );
     await fleet.run(() => seen.includes('create/eviction'), 0.1);
     expect(seen).toContain('create/eviction');
   });
@@ -78,7 +92,10 @@ describe('pods of nodes that are updated', () => {
     await fleet.run(() => false, 1);
     const seen = follow();
     await fleet.update(() => fleet.numberUpdated() === 1, 60);
-    expect([fleet.numberUpdated(), seen.filter((request) => request === 'create/eviction').length]).toEqual([1, 1]);
+    expect([
+      fleet.numberUpdated(),
+      seen.filter((request) => request === 'create/eviction').length,
+    ]).toEqual([1, 1]);
   });
 
   it('are deleted once at the drain deadline, told why before, and then waited for while a finalizer keeps them', async () => {
@@ -86,11 +103,16 @@ describe('pods of nodes that are updated', () => {
     await fleet.pin(['node-0'], 'osd');
     const [{ metadata }] = fleet.pods() as [Pod];
     const at = { namespace: 'default', name: metadata?.name ?? '' };
-    await fleet.client.patch(resources.pods, at, { type: 'merge', body: { metadata: { finalizers: ['example.com/backup'] } } });
+    await fleet.client.patch(resources.pods, at, {
+      type: 'merge',
+      body: { metadata: { finalizers: ['example.com/backup'] } },
+    });
     const seen = follow();
     await fleet.update(() => false, 60);
     const kept = fleet.pods().find((pod) => pod.metadata?.name === at.name);
-    expect(kept?.status?.conditions?.find(({ type }) => type === 'DisruptionTarget')?.status).toBe('True');
+    expect(kept?.status?.conditions?.find(({ type }) => type === 'DisruptionTarget')?.status).toBe(
+      'True',
+    );
     expect(seen.filter((request) => request === 'delete').length).toBeLessThan(4);
     expect(fleet.numberUpdated()).toBe(0);
   });
@@ -106,7 +128,8 @@ describe('pods of nodes that are updated', () => {
         { subresource: 'status' },
       );
     await volumes(['csi^1']);
-    const began = (): boolean => fleet.node('node-0').metadata?.annotations?.[marks.readySince] !== undefined;
+    const began = (): boolean =>
+      fleet.node('node-0').metadata?.annotations?.[marks.readySince] !== undefined;
     await fleet.update(began, 10);
     expect(began()).toBe(false);
     await volumes([]);

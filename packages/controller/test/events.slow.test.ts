@@ -1,6 +1,10 @@
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { resources } from '@gardener-inplace/api';
-import { createEventRecorder, type EventRecorder, type Occurrence } from '@gardener-inplace/kube-runtime';
+import {
+  createEventRecorder,
+  type EventRecorder,
+  type Occurrence,
+} from '@gardener-inplace/kube-runtime';
 import type { PoolPolicy } from '@gardener-inplace/rollout';
 import { type PoolWorld, startPoolWorld } from './pool-world.js';
 
@@ -8,9 +12,13 @@ let world: PoolWorld;
 afterEach(() => world.stop());
 
 /** A pool of one new machine, and what is told from now on, as in `NodeReleased Node`. */
-const startAndListen = async (policy: PoolPolicy = {}, agents = true): Promise<readonly string[]> => {
+const startAndListen = async (
+  policy: PoolPolicy = {},
+  agents = true,
+): Promise<readonly string[]> => {
   const told: string[] = [];
-  const kindOf = ({ regarding }: Occurrence): string | undefined => (regarding as { readonly kind?: string }).kind;
+  const kindOf = ({ regarding }: Occurrence): string | undefined =>
+    (regarding as { readonly kind?: string }).kind;
   const recorder: EventRecorder = {
     record: (occurrence) => {
       told.push(`${occurrence.type} ${occurrence.reason} ${kindOf(occurrence)}`);
@@ -67,16 +75,27 @@ describe('§6.4 events', () => {
     const told = await startAndListen({}, false);
     await world.useClass('metal-v2');
     await world.until(() => told.length > 2);
-    await world.client.patch(resources.nodes, { name: 'node-01' }, { type: 'merge', body: { spec: { unschedulable: null } } });
+    await world.client.patch(
+      resources.nodes,
+      { name: 'node-01' },
+      { type: 'merge', body: { spec: { unschedulable: null } } },
+    );
     await world.until(() => told.length > 5);
     // The gate is closed by one write, the node cordoned by another.
-    expect(told.slice(3)).toEqual(['Warning MarksRepaired Node', 'Warning MarksRepaired Node', 'Normal ReadyForUpdate Node']);
+    expect(told.slice(3)).toEqual([
+      'Warning MarksRepaired Node',
+      'Warning MarksRepaired Node',
+      'Normal ReadyForUpdate Node',
+    ]);
     expect(world.nodes()[0]?.spec?.unschedulable).toBe(true);
   });
 
   it('are never the only record: where the server takes none, a rollout ends as with them', async () => {
     world = await startPoolWorld({ replicas: 1 });
-    world.cluster.faults.add({ match: { resource: 'events' }, effect: { type: 'error', code: 403, reason: 'Forbidden' } });
+    world.cluster.faults.add({
+      match: { resource: 'events' },
+      effect: { type: 'error', code: 403, reason: 'Forbidden' },
+    });
     const dropped: unknown[] = [];
     const recorder = createEventRecorder({
       client: world.client,

@@ -9,9 +9,16 @@ let pool: AnyPool;
 afterEach(() => pool.stop());
 
 const happened = (event: string) => (): boolean => eventsOf(pool).includes(event);
-const noteOf = (wanted: string): string | undefined => pool.events.find(({ reason }) => reason === wanted)?.note;
+const noteOf = (wanted: string): string | undefined =>
+  pool.events.find(({ reason }) => reason === wanted)?.note;
 const hold = 'inplace.gardener.cloud/hold';
-const wholeRollout = ['RolloutStarted', 'NodeReleased a', 'NodeReleased b', 'NodeReleased c', 'RolloutCompleted'];
+const wholeRollout = [
+  'RolloutStarted',
+  'NodeReleased a',
+  'NodeReleased b',
+  'NodeReleased c',
+  'RolloutCompleted',
+];
 
 const deny = (name: string): (() => void) =>
   pool.cluster.faults.add({
@@ -33,16 +40,19 @@ describe.each(programs)('%s', (program) => {
     expect(pool.events.filter(({ reason }) => reason === 'NodesSelected')).toHaveLength(3);
   });
 
-  it.each(['fails', 'hangs'] as const)('reports once that the rollout has stopped at an update that %s', async (outcome) => {
-    pool = await startAnyPool(program, { canary: 1, drainTimeout: '1m', updateTimeout: '1m' });
-    pool.outcomes = { a: outcome };
-    await pool.start();
-    await pool.wait(4);
-    expect(eventsOf(pool)).toEqual(['RolloutStarted', 'UpdateFailed a', 'RolloutStopped']);
-    expect(await pool.gauges()).toEqual(['2 Candidate', '1 Failed', 'stopped', 'needs a person']);
-    expect(noteOf('UpdateFailed')?.includes('the disk is full')).toBe(outcome === 'fails');
-    expect(pool.events.map(({ note }) => note).join()).not.toContain('token=');
-  });
+  it.each(['fails', 'hangs'] as const)(
+    'reports once that the rollout has stopped at an update that %s',
+    async (outcome) => {
+      pool = await startAnyPool(program, { canary: 1, drainTimeout: '1m', updateTimeout: '1m' });
+      pool.outcomes = { a: outcome };
+      await pool.start();
+      await pool.wait(4);
+      expect(eventsOf(pool)).toEqual(['RolloutStarted', 'UpdateFailed a', 'RolloutStopped']);
+      expect(await pool.gauges()).toEqual(['2 Candidate', '1 Failed', 'stopped', 'needs a person']);
+      expect(noteOf('UpdateFailed')?.includes('the disk is full')).toBe(outcome === 'fails');
+      expect(pool.events.map(({ note }) => note).join()).not.toContain('token=');
+    },
+  );
 
   it.each<[PoolPolicy, number]>([
     [{ drainTimeout: '2h' }, 1],
@@ -51,17 +61,25 @@ describe.each(programs)('%s', (program) => {
     pool = await startAnyPool(program, policy);
     await pool.start();
     await pool.until(happened('RolloutCompleted'));
-    const timesIn = (lines: readonly unknown[]) => lines.filter((line) => JSON.stringify(line).includes('delete protected pods')).length;
-    expect([timesIn(pool.events), timesIn([...pool.lines, ...pool.warnings])]).toEqual([times, times]);
+    const timesIn = (lines: readonly unknown[]) =>
+      lines.filter((line) => JSON.stringify(line).includes('delete protected pods')).length;
+    expect([timesIn(pool.events), timesIn([...pool.lines, ...pool.warnings])]).toEqual([
+      times,
+      times,
+    ]);
   });
 
   it('warns once of each entry of workloadNamespaces that matches no pod in the cluster', async () => {
     pool = await startAnyPool(program, { workloadNamespaces: ['shop', 'shpo', 'sh*', 'shop-*'] });
     const spec = { nodeName: 'of-another-pool', containers: [{ name: 'app', image: 'app' }] };
-    pool.cluster.store.put(resources.pods, { metadata: { namespace: 'shop', name: 'web' }, spec } as never);
+    pool.cluster.store.put(resources.pods, {
+      metadata: { namespace: 'shop', name: 'web' },
+      spec,
+    } as never);
     await pool.start();
     await pool.wait(2);
-    const entriesIn = (lines: readonly unknown[]) => JSON.stringify(lines).match(/(?<=workloadNamespaces has \\")[^\\]+/g);
+    const entriesIn = (lines: readonly unknown[]) =>
+      JSON.stringify(lines).match(/(?<=workloadNamespaces has \\")[^\\]+/g);
     expect(entriesIn(pool.events)).toEqual(['shpo', 'shop-*']);
     expect(entriesIn([...pool.lines, ...pool.warnings])).toEqual(['shpo', 'shop-*']);
   });
@@ -71,7 +89,10 @@ describe.each(programs)('%s', (program) => {
     await pool.annotate('c', { [hold]: '' });
     await pool.start();
     await pool.until(happened('RolloutCompleted'));
-    expect([pool.updated, await pool.gauges()]).toEqual([['a', 'b'], expect.arrayContaining(['held'])]);
+    expect([pool.updated, await pool.gauges()]).toEqual([
+      ['a', 'b'],
+      expect.arrayContaining(['held']),
+    ]);
     pool.events.length = 0;
     await pool.annotate('c', { [hold]: null });
     await pool.until(happened('RolloutCompleted'));
@@ -83,7 +104,9 @@ describe.each(programs)('%s', (program) => {
     pool.outcomes = { a: 'fails', b: 'hangs' };
     await pool.start();
     await pool.until(happened('RolloutStopped'));
-    expect(await pool.gauges()).toEqual(expect.arrayContaining(['1 Failed', 'rolling', 'needs a person']));
+    expect(await pool.gauges()).toEqual(
+      expect.arrayContaining(['1 Failed', 'rolling', 'needs a person']),
+    );
   });
 
   it.each(['from the start', 'once it is a candidate'])(
@@ -92,13 +115,19 @@ describe.each(programs)('%s', (program) => {
       pool = await startAnyPool(program, { maxUnavailable: 2 });
       let repair = when === 'from the start' || program === 'runConductor' ? deny('a') : undefined;
       pool.cluster.onWrite(({ name, after }) => {
-        if (name === 'a' && (after as Node).metadata?.labels?.[marks.candidate] !== undefined) repair ??= deny('a');
+        if (name === 'a' && (after as Node).metadata?.labels?.[marks.candidate] !== undefined)
+          repair ??= deny('a');
       });
       let attempts = 0;
-      pool.cluster.onRequest(({ verb, name }) => void (attempts += Number(verb === 'patch' && name === 'a')));
+      pool.cluster.onRequest(
+        ({ verb, name }) => void (attempts += Number(verb === 'patch' && name === 'a')),
+      );
       await pool.start();
       await pool.wait(5);
-      expect([pool.updated, noteOf('NodeUnwritable')]).toEqual([['b', 'c'], expect.stringContaining('denied by policy')]);
+      expect([pool.updated, noteOf('NodeUnwritable')]).toEqual([
+        ['b', 'c'],
+        expect.stringContaining('denied by policy'),
+      ]);
       expect(attempts).toBeLessThan(20);
       repair?.();
       await pool.until(happened('RolloutCompleted'));
@@ -113,7 +142,9 @@ describe.each(programs)('%s', (program) => {
     await pool.start({}, (client) => ({
       ...client,
       patch(resource, object, patch, options) {
-        const isClaim = /"unschedulable":true|selected-for-update":"true"/.test(JSON.stringify(patch.body));
+        const isClaim = /"unschedulable":true|selected-for-update":"true"/.test(
+          JSON.stringify(patch.body),
+        );
         const isFirst = isClaim && claims.push(object.name) === 1;
         return isFirst
           ? Promise.reject(new KubeError({ code: 403, reason: 'Forbidden', message: 'no' }))
@@ -128,7 +159,10 @@ describe.each(programs)('%s', (program) => {
     pool = await startAnyPool(program, { canary: 1, soak: '5m' });
     await pool.start();
     await pool.until(happened('NodeReleased a'));
-    const repair = pool.cluster.faults.add({ match: { verb: 'watch', resource: 'pods' }, effect: { type: 'error', code: 500 } });
+    const repair = pool.cluster.faults.add({
+      match: { verb: 'watch', resource: 'pods' },
+      effect: { type: 'error', code: 500 },
+    });
     const watches = pool.cluster.watches.count;
     let attempts = 0;
     pool.cluster.onRequest(({ verb }) => void (attempts += Number(verb === 'watch')));
@@ -153,28 +187,39 @@ describe.each(programs)('%s', (program) => {
     expect(await pool.gauges()).not.toContain('needs a person');
     // The node is tried again after each of these.
     for (const minutes of [11, 11, 11]) await pool.skip(minutes);
-    expect(eventsOf(pool).filter((event) => event.startsWith('Rollout'))).toEqual(['RolloutStarted', 'RolloutStopped']);
+    expect(eventsOf(pool).filter((event) => event.startsWith('Rollout'))).toEqual([
+      'RolloutStarted',
+      'RolloutStopped',
+    ]);
     expect([noteOf('RolloutStopped'), await pool.gauges()]).toEqual([
       expect.stringContaining('denied by policy'),
       expect.arrayContaining(['stopped', 'needs a person']),
     ]);
   });
 
-  it.each([{ windows: '22:00-04:00' }, { checks: [{ name: 'up', url: 'http://prometheus.example', querry: 'up' }] }])(
-    'updates no node under the misspelt policy %j',
-    async (policy) => {
-      pool = await startAnyPool(program, policy as PoolPolicy);
-      await pool.start();
-      await pool.wait(1);
-      const said = program === 'runInPlacePools' ? noteOf('RolloutStopped') : String(pool.error);
-      expect([pool.updated, said]).toEqual([[], expect.stringContaining('did you mean')]);
-    },
-  );
+  it.each([
+    { windows: '22:00-04:00' },
+    { checks: [{ name: 'up', url: 'http://prometheus.example', querry: 'up' }] },
+  ])('updates no node under the misspelt policy %j', async (policy) => {
+    pool = await startAnyPool(program, policy as PoolPolicy);
+    await pool.start();
+    await pool.wait(1);
+    const said = program === 'runInPlacePools' ? noteOf('RolloutStopped') : String(pool.error);
+    expect([pool.updated, said]).toEqual([[], expect.stringContaining('did you mean')]);
+  });
 });
 
 describe.each(['runPoolController', 'runInPlacePools'] as const)('the log of %s', (program) => {
-  const logged = () => pool.lines.filter((line) => 'reason' in line).map(({ level, reason, why }) => [level, reason, why]);
-  const recorded = () => pool.events.map(({ type, reason, note }) => [type === 'Warning' ? 'warn' : 'info', reason, note]);
+  const logged = () =>
+    pool.lines
+      .filter((line) => 'reason' in line)
+      .map(({ level, reason, why }) => [level, reason, why]);
+  const recorded = () =>
+    pool.events.map(({ type, reason, note }) => [
+      type === 'Warning' ? 'warn' : 'info',
+      reason,
+      note,
+    ]);
 
   it('has every Event, and no warning in a rollout that goes well', async () => {
     pool = await startAnyPool(program);
@@ -205,7 +250,10 @@ it('stops a pool while the function of runPoolController returns a misspelt poli
   pool = await startAnyPool('runPoolController');
   await pool.start({ policy: () => policy });
   await pool.wait(1);
-  expect([pool.updated, noteOf('RolloutStopped')]).toEqual([[], expect.stringContaining('did you mean "window"')]);
+  expect([pool.updated, noteOf('RolloutStopped')]).toEqual([
+    [],
+    expect.stringContaining('did you mean "window"'),
+  ]);
   expect(await pool.gauges()).toEqual(['3 Idle', 'stopped', 'needs a person']);
   policy = { team: 'storage' };
   await pool.until(happened('RolloutCompleted'));

@@ -4,7 +4,12 @@ import { createEvictionMemory } from '../src/loop/eviction-memory.js';
 const start = Date.parse('2026-11-30T12:00:00Z');
 
 describe('what is remembered of evictions', () => {
-  const blocked = { outcome: 'blocked', budget: 'default/web', message: 'no', retryAfterSeconds: 10 } as const;
+  const blocked = {
+    outcome: 'blocked',
+    budget: 'default/web',
+    message: 'no',
+    retryAfterSeconds: 10,
+  } as const;
 
   it('how often a pod would not leave, counted once in 20 seconds, also after its time to be asked again has come', () => {
     let now = start;
@@ -15,18 +20,24 @@ describe('what is remembered of evictions', () => {
       return memory.answers(new Date(now))['a']?.attempts;
     });
     expect(attempts).toEqual([1, 1, 2, 2, 3]);
-    expect(memory.answers(new Date(now))['a']).toMatchObject({ outcome: 'blocked', retryAt: '2026-11-30T12:00:51.000Z' });
+    expect(memory.answers(new Date(now))['a']).toMatchObject({
+      outcome: 'blocked',
+      retryAt: '2026-11-30T12:00:51.000Z',
+    });
   });
 
   it.each([
     [{ outcome: 'throttled', retryAfterSeconds: 5 }, 'throttled', '2026-11-30T12:00:30.000Z'],
     [{ outcome: 'throttled', retryAfterSeconds: 120 }, 'throttled', '2026-11-30T12:02:00.000Z'],
     [{ outcome: 'forbidden', message: 'no' }, 'forbidden', '2026-11-30T12:00:30.000Z'],
-  ] as const)('an answer that was not the pod’s is no attempt, and is asked for again slowly: %j', (answer, outcome, retryAt) => {
-    const memory = createEvictionMemory(() => new Date(start));
-    memory.remember('a', answer);
-    expect(memory.answers(new Date(start))['a']).toMatchObject({ outcome, attempts: 0, retryAt });
-  });
+  ] as const)(
+    'an answer that was not the pod’s is no attempt, and is asked for again slowly: %j',
+    (answer, outcome, retryAt) => {
+      const memory = createEvictionMemory(() => new Date(start));
+      memory.remember('a', answer);
+      expect(memory.answers(new Date(start))['a']).toMatchObject({ outcome, attempts: 0, retryAt });
+    },
+  );
 
   it('no attempts of a drain that has ended', () => {
     let now = start;
@@ -46,7 +57,10 @@ describe('what is remembered of evictions', () => {
     memory.remember('a', blocked);
     memory.remember('b', blocked);
     memory.remember('a', { outcome: 'gone' });
-    expect(memory.answers(new Date(now))).toMatchObject({ a: { detail: 'it is gone already' }, b: { outcome: 'blocked' } });
+    expect(memory.answers(new Date(now))).toMatchObject({
+      a: { detail: 'it is gone already' },
+      b: { outcome: 'blocked' },
+    });
     now += 3_700_000;
     expect(memory.answers(new Date(now))).toEqual({});
   });

@@ -6,12 +6,19 @@ let pool: AnyPool;
 afterEach(() => pool.stop());
 
 const failLeases = (code = 500) =>
-  pool.cluster.faults.add({ match: { resource: 'leases', verb: 'list' }, effect: { type: 'error', code } });
-const stops = (): readonly string[] => pool.events.flatMap(({ reason, note }) => (reason === 'RolloutStopped' ? note : []));
+  pool.cluster.faults.add({
+    match: { resource: 'leases', verb: 'list' },
+    effect: { type: 'error', code },
+  });
+const stops = (): readonly string[] =>
+  pool.events.flatMap(({ reason, note }) => (reason === 'RolloutStopped' ? note : []));
 const isComplete = (): boolean => eventsOf(pool).includes('RolloutCompleted');
 const needsPerson = async (): Promise<boolean> => (await pool.gauges()).includes('needs a person');
-const stored = () => (pool.cluster.store.list(resources.inPlacePools) as unknown as readonly InPlacePool[])[0]?.status?.conditions ?? [];
-const conditions = () => Object.fromEntries(stored().map(({ type, status, reason }) => [type, `${status} ${reason}`]));
+const stored = () =>
+  (pool.cluster.store.list(resources.inPlacePools) as unknown as readonly InPlacePool[])[0]?.status
+    ?.conditions ?? [];
+const conditions = () =>
+  Object.fromEntries(stored().map(({ type, status, reason }) => [type, `${status} ${reason}`]));
 
 async function start(program: (typeof programs)[number], code?: number) {
   pool = await startAnyPool(program);
@@ -27,7 +34,9 @@ describe.each(programs)('while the Leases cannot be listed, %s', (program) => {
     await pool.wait(9);
     expect([stops(), await needsPerson()]).toEqual([[], false]);
     await pool.wait(3);
-    expect(stops()).toEqual([expect.stringMatching(/^READ_FAILED: .*cannot list the Leases in kube-node-lease \(500\)/)]);
+    expect(stops()).toEqual([
+      expect.stringMatching(/^READ_FAILED: .*cannot list the Leases in kube-node-lease \(500\)/),
+    ]);
     expect([await needsPerson(), pool.updated]).toEqual([true, []]);
     // A program for one pool gives up, as in any other outage.
     const givesUp = program === 'runConductor' || program === 'runNodeRollout';
@@ -51,15 +60,27 @@ describe('an InPlacePool whose Leases cannot be listed', () => {
     await pool.until(() => pool.updated.length === 1);
     const mend = failLeases();
     await pool.wait(2);
-    expect(conditions()).toMatchObject({ Complete: 'False ReadFailed', Reconciling: 'True ReadFailed', Blocked: 'False NotBlocked' });
+    expect(conditions()).toMatchObject({
+      Complete: 'False ReadFailed',
+      Reconciling: 'True ReadFailed',
+      Blocked: 'False NotBlocked',
+    });
     expect(stored()[0]?.message).toContain('cannot list the Leases in kube-node-lease (500)');
     await pool.wait(9);
     await pool.start();
     await pool.wait(2);
-    expect(conditions()).toMatchObject({ Blocked: 'True ReadFailed', Stalled: 'True ReadFailed', Reconciling: 'False ReadFailed' });
+    expect(conditions()).toMatchObject({
+      Blocked: 'True ReadFailed',
+      Stalled: 'True ReadFailed',
+      Reconciling: 'False ReadFailed',
+    });
     mend();
     await pool.until(isComplete);
-    expect([conditions()['Blocked'], await needsPerson(), pool.updated.length]).toEqual(['False NotBlocked', false, 3]);
+    expect([conditions()['Blocked'], await needsPerson(), pool.updated.length]).toEqual([
+      'False NotBlocked',
+      false,
+      3,
+    ]);
   });
 
   it('needs no person any more once it is deleted', async () => {

@@ -33,7 +33,11 @@ afterEach(() => stop());
 async function startShoot() {
   const time = createVirtualTime({ now: Date.parse('2026-12-01T08:00:00Z') });
   const cluster = await startTestCluster({ now: () => new Date(time.clock.now()) });
-  const connection = await createKubeClient({ server: { url: cluster.url }, userAgent: 'test', maximumRequestsInFlight: 50 });
+  const connection = await createKubeClient({
+    server: { url: cluster.url },
+    userAgent: 'test',
+    maximumRequestsInFlight: 50,
+  });
   const client = time.observe(connection);
   const common = { log: silentLogger, clock: time.clock };
   const clusters = { ...common, control: client, target: client };
@@ -45,14 +49,22 @@ async function startShoot() {
     const host = memoryHost({ osImage: 'Garden Linux 1443.8.0', kubeletVersion: '1.35.4' });
     hosts.set(name, host);
     const node: Node = { metadata: { name, labels: { [marks.pool]: 'pool' } } };
-    return { node, boot: async (manifest: Node) => kubelets.join(manifest, host), release: async () => kubelets.leave(name) };
+    return {
+      node,
+      boot: async (manifest: Node) => kubelets.join(manifest, host),
+      release: async () => kubelets.leave(name),
+    };
   });
   const update = () => ({ kubeletVersion: '1.36.2' });
   const running = [
     kubelets.stopped,
-    startAgents({ ...common, client, hosts: (name) => hosts.get(name), update, rebootMilliseconds: 5000 }, signal).stopped,
+    startAgents(
+      { ...common, client, hosts: (name) => hosts.get(name), update, rebootMilliseconds: 5000 },
+      signal,
+    ).stopped,
     startMachineProvider({ ...clusters, namespace, inventory }, signal).stopped,
-    startGardenlet({ ...clusters, technicalID: namespace, operatingSystem: () => ({}) }, signal).stopped,
+    startGardenlet({ ...clusters, technicalID: namespace, operatingSystem: () => ({}) }, signal)
+      .stopped,
     runPoolController({ ...common, control: client, namespace }, signal),
   ];
   stop = async () => {
@@ -66,7 +78,9 @@ async function startShoot() {
   const shoot = () => list<Shoot>(resources.shoots)[0]!;
   const machines = () => list<Machine>(resources.machines);
   const state = () =>
-    shoot().status?.observedGeneration === shoot().metadata?.generation ? shoot().status?.lastOperation?.state : 'Processing';
+    shoot().status?.observedGeneration === shoot().metadata?.generation
+      ? shoot().status?.lastOperation?.state
+      : 'Processing';
   /** Lets time pass until the condition holds, but for no longer than these seconds. */
   const within = async (seconds: number, condition = () => false): Promise<void> => {
     let isOver = false;
@@ -88,7 +102,8 @@ async function startShoot() {
     within,
     finish,
     nodes: () => list<Node>(resources.nodes),
-    change: (changes: object) => client.patch(resources.shoots, shootName, { type: 'merge', body: { spec: changes } }),
+    change: (changes: object) =>
+      client.patch(resources.shoots, shootName, { type: 'merge', body: { spec: changes } }),
     /** A real provider keeps a Machine with a finalizer until its server is gone. */
     async setFinalizers(finalizers: readonly string[]): Promise<void> {
       for (const { metadata } of machines())
@@ -104,7 +119,8 @@ async function startShoot() {
 type World = Awaited<ReturnType<typeof startShoot>>;
 
 async function whileANodeReboots({ change, within, machines }: World): Promise<void> {
-  const isUpdating = () => machines().some(({ status }) => status?.currentStatus?.phase === 'InPlaceUpdating');
+  const isUpdating = () =>
+    machines().some(({ status }) => status?.currentStatus?.phase === 'InPlaceUpdating');
   await change({ kubernetes: { version: '1.36.2' } });
   await within(60, isUpdating);
   expect(isUpdating()).toBe(true);
@@ -112,8 +128,15 @@ async function whileANodeReboots({ change, within, machines }: World): Promise<v
 
 async function whileADrainWaits({ client, change, within, nodes }: World): Promise<void> {
   for (const nodeName of ['node-1', 'node-2']) {
-    const metadata = { namespace: 'default', name: `on-${nodeName}`, finalizers: ['example.com/slow'] };
-    await client.create(resources.pods, { metadata, spec: { nodeName, containers: [{ name: 'app', image: 'app' }] } });
+    const metadata = {
+      namespace: 'default',
+      name: `on-${nodeName}`,
+      finalizers: ['example.com/slow'],
+    };
+    await client.create(resources.pods, {
+      metadata,
+      spec: { nodeName, containers: [{ name: 'app', image: 'app' }] },
+    });
   }
   await change({ kubernetes: { version: '1.36.2' } });
   await within(5);
@@ -131,10 +154,14 @@ describe('beside the simulated gardenlet', () => {
     await prepare(world);
     await setFinalizers(['example.com/provider']);
     await change({ hibernation: { enabled: true } });
-    const terminating = () => machines().filter(({ metadata }) => metadata?.deletionTimestamp !== undefined);
+    const terminating = () =>
+      machines().filter(({ metadata }) => metadata?.deletionTimestamp !== undefined);
     await within(30, () => terminating().length === 2);
     await within(3);
-    expect(terminating().map(({ metadata }) => metadata?.labels?.['force-deletion'])).toEqual(['True', 'True']);
+    expect(terminating().map(({ metadata }) => metadata?.labels?.['force-deletion'])).toEqual([
+      'True',
+      'True',
+    ]);
     expect([state(), shoot().status?.hibernated]).toEqual(['Processing', undefined]);
 
     await setFinalizers([]);
@@ -143,8 +170,14 @@ describe('beside the simulated gardenlet', () => {
 
     await change({ hibernation: { enabled: false } });
     await finish();
-    expect(machines().map(({ status }) => status?.currentStatus?.phase)).toEqual(['Running', 'Running']);
-    expect([shoot().status?.hibernated, shoot().status?.inPlaceUpdates]).toEqual([false, undefined]);
+    expect(machines().map(({ status }) => status?.currentStatus?.phase)).toEqual([
+      'Running',
+      'Running',
+    ]);
+    expect([shoot().status?.hibernated, shoot().status?.inPlaceUpdates]).toEqual([
+      false,
+      undefined,
+    ]);
   });
 
   it('the removal of a pool ends when its machines are gone', async () => {

@@ -20,7 +20,9 @@ function killedAfter(writes: number, client: KubeClient, killed: () => void): Ku
         if (left === 0) killed();
       }
     };
-  const [create, patch, remove] = [client.create, client.patch, client.delete].map((write) => counted(write as () => Promise<unknown>));
+  const [create, patch, remove] = [client.create, client.patch, client.delete].map((write) =>
+    counted(write as () => Promise<unknown>),
+  );
   return { ...client, create, patch, delete: remove } as KubeClient;
 }
 
@@ -30,12 +32,18 @@ it('a controller that is killed after any of its writes is followed by one that 
   const first = pool.startController();
   await time.runUntil(() => pool.isRolled('metal-v1'));
   await first.stop();
-  const identities = () => [pool.machines(), pool.nodes()].map((objects) => objects.map(({ metadata }) => metadata?.uid).toSorted());
+  const identities = () =>
+    [pool.machines(), pool.nodes()].map((objects) =>
+      objects.map(({ metadata }) => metadata?.uid).toSorted(),
+    );
   const before = identities();
   const claims = new Set<string>();
   let mostAway = 0;
   cluster.onWrite(() => {
-    mostAway = Math.max(mostAway, pool.nodes().filter(({ spec }) => spec?.unschedulable === true).length);
+    mostAway = Math.max(
+      mostAway,
+      pool.nodes().filter(({ spec }) => spec?.unschedulable === true).length,
+    );
     for (const { metadata } of pool.nodes()) {
       const { [marks.target]: target, [marks.selectedSince]: since } = metadata?.annotations ?? {};
       if (target !== undefined) claims.add(`${metadata?.name} ${target}@${since}`);
@@ -50,11 +58,15 @@ it('a controller that is killed after any of its writes is followed by one that 
     claims.clear();
     const className = writes % 2 === 0 ? 'metal-v1' : 'metal-v2';
     await pool.useClass(className);
-    const killed = pool.startController((client) => killedAfter(writes, client, () => (isKilled = true)));
+    const killed = pool.startController((client) =>
+      killedAfter(writes, client, () => (isKilled = true)),
+    );
     await time.runUntil(() => isKilled || pool.isRolled(className));
     await killed.stop();
     await pool.wait(1000);
-    const next = pool.startController(undefined, { clock: ahead(time.clock, [0, 300_000, -300_000][writes % 3]!) });
+    const next = pool.startController(undefined, {
+      clock: ahead(time.clock, [0, 300_000, -300_000][writes % 3]!),
+    });
     await time.runUntil(() => pool.isRolled(className));
     await next.stop();
     expect({ writes, identities: identities(), mostAway, claims: claims.size }).toEqual({

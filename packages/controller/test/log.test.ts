@@ -1,5 +1,9 @@
 import { afterEach, describe, expect, it } from '@jest/globals';
-import { type ClosableKubeClient, createKubeClient, createLogger } from '@gardener-inplace/kube-runtime';
+import {
+  type ClosableKubeClient,
+  createKubeClient,
+  createLogger,
+} from '@gardener-inplace/kube-runtime';
 import { startTestCluster } from '@gardener-inplace/test-cluster';
 import { namespace, type PoolWorld, startPoolWorld } from './pool-world.js';
 
@@ -23,7 +27,10 @@ function logged(of: PoolWorld, message: string, options: object = {}): Promise<L
       const line = JSON.parse(text) as Line;
       if (line['msg'] === message) resolve(line);
     };
-    const stop = of.startController({}, { log: createLogger({ destination: { write } }), ...options });
+    const stop = of.startController(
+      {},
+      { log: createLogger({ destination: { write } }), ...options },
+    );
     ends.push(stop);
   });
 }
@@ -48,15 +55,22 @@ describe('the log tells who starts the controller', () => {
   it('why it does nothing yet: the cluster with the nodes is away', async () => {
     const away = await startTestCluster();
     await away.stop();
-    const line = await logged(await world(), 'Caches could not be filled yet', { target: await clientTo(away.url) });
+    const line = await logged(await world(), 'Caches could not be filled yet', {
+      target: await clientTo(away.url),
+    });
     expect(line).toMatchObject({ level: 'warn', err: { code: 0, reason: 'ClientNetwork' } });
   });
 
   it('why it does nothing yet: the cluster with the nodes refuses', async () => {
     const target = await startTestCluster();
     ends.push(() => target.stop());
-    target.faults.add({ match: { resource: 'nodes' }, effect: { type: 'error', code: 403, reason: 'Forbidden' } });
-    const line = await logged(await world(), 'Caches could not be filled yet', { target: await clientTo(target.url) });
+    target.faults.add({
+      match: { resource: 'nodes' },
+      effect: { type: 'error', code: 403, reason: 'Forbidden' },
+    });
+    const line = await logged(await world(), 'Caches could not be filled yet', {
+      target: await clientTo(target.url),
+    });
     expect(line).toMatchObject({ level: 'warn', err: { code: 403, reason: 'Forbidden' } });
   });
 });

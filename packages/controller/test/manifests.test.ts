@@ -1,13 +1,22 @@
 import { describe, expect, it } from '@jest/globals';
 import type { KubeObject } from '@gardener-inplace/kube-runtime';
-import { type ControllerManifestOptions, controllerManifests, parseControllerConfig } from '../src/index.js';
+import {
+  type ControllerManifestOptions,
+  controllerManifests,
+  parseControllerConfig,
+} from '../src/index.js';
 
 type Loose = KubeObject & Readonly<Record<string, never>>;
 const find = (objects: readonly KubeObject[], kind: string, namespace?: string): Loose =>
-  objects.find((object) => object.kind === kind && object.metadata?.namespace === namespace) as Loose;
+  objects.find(
+    (object) => object.kind === kind && object.metadata?.namespace === namespace,
+  ) as Loose;
 
 const namespace = 'shoot--dev--demo';
-const options = { image: 'registry.example/controller:1', config: { namespace, policy: { failureBudget: 2 } } };
+const options = {
+  image: 'registry.example/controller:1',
+  config: { namespace, policy: { failureBudget: 2 } },
+};
 
 interface Template {
   readonly spec: {
@@ -23,13 +32,18 @@ interface Template {
   };
 }
 const podOf = (memoryMebibytes?: number) => {
-  const { control } = controllerManifests({ ...options, ...(memoryMebibytes === undefined ? {} : { memoryMebibytes }) });
+  const { control } = controllerManifests({
+    ...options,
+    ...(memoryMebibytes === undefined ? {} : { memoryMebibytes }),
+  });
   return (find(control, 'Deployment', namespace) as unknown as Template).spec.template.spec;
 };
 
 describe('§7.d the manifests of the controller', () => {
   it('are these, all in the namespace of the machines but what events of nodes and nodes themselves need', () => {
-    const names = controllerManifests(options).control.map(({ kind, metadata }) => `${metadata?.namespace ?? '-'} ${kind}`);
+    const names = controllerManifests(options).control.map(
+      ({ kind, metadata }) => `${metadata?.namespace ?? '-'} ${kind}`,
+    );
     expect(names).toEqual([
       'shoot--dev--demo ServiceAccount',
       'shoot--dev--demo Role',
@@ -48,7 +62,10 @@ describe('§7.d the manifests of the controller', () => {
   });
 
   it('give rights on nodes and their events to a user of the other cluster where the nodes are there, and none where the machines are', () => {
-    const { control, target } = controllerManifests({ ...options, target: { user: 'inplace', secret: 'target' } });
+    const { control, target } = controllerManifests({
+      ...options,
+      target: { user: 'inplace', secret: 'target' },
+    });
     expect(control.map(({ kind }) => kind)).not.toContain('ClusterRole');
     expect(control.filter(({ metadata }) => metadata?.namespace !== namespace)).toEqual([]);
     expect(target.map(({ kind, metadata }) => `${metadata?.namespace ?? '-'} ${kind}`)).toEqual([
@@ -63,27 +80,61 @@ describe('§7.d the manifests of the controller', () => {
       { apiGroups: ['events.k8s.io'], resources: ['events'], verbs: ['create', 'patch'] },
     ]);
     const user = { kind: 'User', name: 'inplace', apiGroup: 'rbac.authorization.k8s.io' };
-    expect(target.flatMap((object) => (object as unknown as { subjects?: readonly unknown[] }).subjects ?? [])).toEqual([user, user, user]);
+    expect(
+      target.flatMap(
+        (object) => (object as unknown as { subjects?: readonly unknown[] }).subjects ?? [],
+      ),
+    ).toEqual([user, user, user]);
   });
 
   it('name each object once where the machines are in the namespace default', () => {
-    const inDefault = controllerManifests({ ...options, config: { namespace: 'default' } }).control.filter(({ kind }) => kind === 'Role');
-    expect(inDefault.map(({ metadata }) => metadata?.namespace)).toEqual(['default', 'kube-node-lease']);
+    const inDefault = controllerManifests({
+      ...options,
+      config: { namespace: 'default' },
+    }).control.filter(({ kind }) => kind === 'Role');
+    expect(inDefault.map(({ metadata }) => metadata?.namespace)).toEqual([
+      'default',
+      'kube-node-lease',
+    ]);
   });
 
-  it.each(['kube-system', 'default', 'shoot--dev--demo'])('are each an object of its own with the machines in %s', (namespace) => {
-    const { control } = controllerManifests({ ...options, config: { namespace }, pools: ['gpu'] });
-    const named = control.map(({ kind, metadata }) => `${kind} ${metadata?.namespace}/${metadata?.name}`);
-    expect(new Set(named).size).toBe(named.length);
-  });
+  it.each(['kube-system', 'default', 'shoot--dev--demo'])(
+    'are each an object of its own with the machines in %s',
+    (namespace) => {
+      const { control } = controllerManifests({
+        ...options,
+        config: { namespace },
+        pools: ['gpu'],
+      });
+      const named = control.map(
+        ({ kind, metadata }) => `${kind} ${metadata?.namespace}/${metadata?.name}`,
+      );
+      expect(new Set(named).size).toBe(named.length);
+    },
+  );
 
   it("let the controller read what Gardener's own agents follow, by name, in the cluster with the nodes", () => {
-    const { control, target } = controllerManifests({ ...options, pools: ['gpu'], target: { user: 'inplace', secret: 'target' } });
+    const { control, target } = controllerManifests({
+      ...options,
+      pools: ['gpu'],
+      target: { user: 'inplace', secret: 'target' },
+    });
     expect(find(control, 'Role', 'kube-system')).toBeUndefined();
     expect(find(target, 'Role', 'kube-system')['rules']).toEqual([
-      { apiGroups: [''], resources: ['secrets'], resourceNames: ['gardener-node-agent-gpu'], verbs: ['get'] },
+      {
+        apiGroups: [''],
+        resources: ['secrets'],
+        resourceNames: ['gardener-node-agent-gpu'],
+        verbs: ['get'],
+      },
     ]);
-    expect(find(controllerManifests({ ...options, pools: ['gpu'] }).control, 'RoleBinding', 'kube-system')).toBeDefined();
+    expect(
+      find(
+        controllerManifests({ ...options, pools: ['gpu'] }).control,
+        'RoleBinding',
+        'kube-system',
+      ),
+    ).toBeDefined();
   });
 
   it('put the replicas on a node each, where there is more than one', () => {
@@ -111,8 +162,12 @@ describe('§7.d the manifests of the controller', () => {
 
   it('carry a configuration that the program takes', async () => {
     const text = (objects: readonly KubeObject[]): string =>
-      (find(objects, 'ConfigMap', namespace) as unknown as { data: { 'config.yaml': string } }).data['config.yaml'];
-    const { control } = controllerManifests({ ...options, target: { user: 'inplace', secret: 'target' } });
+      (find(objects, 'ConfigMap', namespace) as unknown as { data: { 'config.yaml': string } })
+        .data['config.yaml'];
+    const { control } = controllerManifests({
+      ...options,
+      target: { user: 'inplace', secret: 'target' },
+    });
     expect(await parseControllerConfig(text(control), 'config.yaml')).toEqual({
       namespace,
       policy: { failureBudget: 2 },
@@ -148,11 +203,18 @@ it.each([
 
 describe('a configuration that changed is taken up', () => {
   const annotationsOf = (config: ControllerManifestOptions['config']): object =>
-    (find(controllerManifests({ ...options, config }).control, 'Deployment', namespace) as unknown as Template).spec.template.metadata
-      .annotations;
+    (
+      find(
+        controllerManifests({ ...options, config }).control,
+        'Deployment',
+        namespace,
+      ) as unknown as Template
+    ).spec.template.metadata.annotations;
 
   it('by other pods, since the program reads it once', () => {
-    expect(annotationsOf({ namespace, logLevel: 'debug' })).not.toEqual(annotationsOf({ namespace }));
+    expect(annotationsOf({ namespace, logLevel: 'debug' })).not.toEqual(
+      annotationsOf({ namespace }),
+    );
   });
 
   it('and one that did not leaves the pods alone', () => {
@@ -177,17 +239,49 @@ describe('manifests under which no controller would work, or two at once, are no
     ['an image with a blank', { image: 'a b' }, ' image: must be'],
     ['no configuration', { config: undefined }, ' config: is required'],
     ['no namespace', { config: {} }, ' config.namespace: is required'],
-    ['a namespace that is none', { config: { namespace: 'Shoot\nkind: Pod' } }, ' config.namespace: must be'],
-    ['a policy that is none', { config: { namespace, policy: { order: 'newest' } } }, ' config.policy.order: must be'],
-    ['a budget that is none', { config: { namespace, policy: { failureBudget: Number.NaN } } }, ' config.policy.failureBudget: must be'],
-    ['a kubeconfig of elsewhere', { config: { namespace, kubeconfig: '/home/me' } }, ' config.kubeconfig: is not a known field'],
-    ['another target', { config: { namespace, targetKubeconfig: '/home/me' } }, ' config.targetKubeconfig: is not a known field'],
-    ['no election', { config: { namespace, leaderElection: false } }, ' config.leaderElection: is not a known field'],
-    ['half a gate', { config: { namespace, holdStrandedPods: {} } }, ' config.holdStrandedPods.kubernetesVersion: is required'],
+    [
+      'a namespace that is none',
+      { config: { namespace: 'Shoot\nkind: Pod' } },
+      ' config.namespace: must be',
+    ],
+    [
+      'a policy that is none',
+      { config: { namespace, policy: { order: 'newest' } } },
+      ' config.policy.order: must be',
+    ],
+    [
+      'a budget that is none',
+      { config: { namespace, policy: { failureBudget: Number.NaN } } },
+      ' config.policy.failureBudget: must be',
+    ],
+    [
+      'a kubeconfig of elsewhere',
+      { config: { namespace, kubeconfig: '/home/me' } },
+      ' config.kubeconfig: is not a known field',
+    ],
+    [
+      'another target',
+      { config: { namespace, targetKubeconfig: '/home/me' } },
+      ' config.targetKubeconfig: is not a known field',
+    ],
+    [
+      'no election',
+      { config: { namespace, leaderElection: false } },
+      ' config.leaderElection: is not a known field',
+    ],
+    [
+      'half a gate',
+      { config: { namespace, holdStrandedPods: {} } },
+      ' config.holdStrandedPods.kubernetesVersion: is required',
+    ],
     ['any port for probes', { config: { namespace, probePort: 0 } }, ' config.probePort: must be'],
     ['no user', { target: { secret: 'target' } }, ' target.user: is required'],
     ['no secret', { target: { user: 'inplace' } }, ' target.secret: is required'],
-    ['a secret that is none', { target: { user: 'inplace', secret: '../etc' } }, ' target.secret: must be'],
+    [
+      'a secret that is none',
+      { target: { user: 'inplace', secret: '../etc' } },
+      ' target.secret: must be',
+    ],
     ['nothing as target', { target: null }, ' target: must be'],
     ['memory for no program', { memoryMebibytes: 64 }, ' memoryMebibytes: must be'],
     ['memory that is no number', { memoryMebibytes: Number.NaN }, ' memoryMebibytes: must be'],

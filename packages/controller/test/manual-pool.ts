@@ -9,12 +9,19 @@ import { type ConductorOptions, runConductor } from '../src/index.js';
 export const candidate = { [marks.candidate]: 'true' };
 export const lease = { namespace: 'kube-system', name: 'inplace-conductor-gpu' };
 
-export const readyPod = (name: string, nodeName: string, owner: string, namespace = 'lab'): Pod => ({
+export const readyPod = (
+  name: string,
+  nodeName: string,
+  owner: string,
+  namespace = 'lab',
+): Pod => ({
   metadata: {
     namespace,
     name,
     labels: { app: owner },
-    ownerReferences: [{ apiVersion: 'apps/v1', kind: 'ReplicaSet', name: owner, uid: owner, controller: true }],
+    ownerReferences: [
+      { apiVersion: 'apps/v1', kind: 'ReplicaSet', name: owner, uid: owner, controller: true },
+    ],
   },
   spec: { nodeName },
   status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] },
@@ -31,10 +38,22 @@ export async function startManualPool(names: readonly string[]) {
   const stopping = new AbortController();
   let running: Promise<unknown> | undefined;
 
-  const put = (name: string, labels: Readonly<Record<string, string>>, reason = 'CandidateForUpdate'): void => {
-    const update = { type: marks.inPlaceCondition, status: 'True', reason, lastTransitionTime: new Date(clock.now()).toISOString() };
+  const put = (
+    name: string,
+    labels: Readonly<Record<string, string>>,
+    reason = 'CandidateForUpdate',
+  ): void => {
+    const update = {
+      type: marks.inPlaceCondition,
+      status: 'True',
+      reason,
+      lastTransitionTime: new Date(clock.now()).toISOString(),
+    };
     const metadata = { name, uid: name, labels: { [marks.pool]: 'gpu', ...labels } };
-    cluster.store.put(resources.nodes, { metadata, status: { conditions: [{ type: 'Ready', status: 'True' }, update] } });
+    cluster.store.put(resources.nodes, {
+      metadata,
+      status: { conditions: [{ type: 'Ready', status: 'True' }, update] },
+    });
   };
   let touches = 0;
   const pool = {
@@ -46,9 +65,13 @@ export async function startManualPool(names: readonly string[]) {
     /** Changes a node in a way that no plan reads. */
     touch(name: string): void {
       const node = cluster.store.get(resources.nodes, { name });
-      cluster.store.put(resources.nodes, { ...node, metadata: { ...node?.metadata, annotations: { touches: String((touches += 1)) } } });
+      cluster.store.put(resources.nodes, {
+        ...node,
+        metadata: { ...node?.metadata, annotations: { touches: String((touches += 1)) } },
+      });
     },
-    onSelected: (name: string): unknown => clock.startTimer(60_000, () => put(name, {}, 'UpdateSuccessful')),
+    onSelected: (name: string): unknown =>
+      clock.startTimer(60_000, () => put(name, {}, 'UpdateSuccessful')),
     selections: [] as string[],
     warnings: [] as string[],
     events: [] as Occurrence[],
@@ -56,7 +79,8 @@ export async function startManualPool(names: readonly string[]) {
     /** The state of the final plan, or the error. */
     end: undefined as unknown,
     readiness: (): unknown => 'not started',
-    until: (condition: () => boolean): Promise<void> => time.runUntil(condition, { limitMilliseconds: 3_600_000 }),
+    until: (condition: () => boolean): Promise<void> =>
+      time.runUntil(condition, { limitMilliseconds: 3_600_000 }),
     wait(milliseconds: number): Promise<void> {
       let isOver = false;
       clock.startTimer(milliseconds, () => (isOver = true));
@@ -69,7 +93,11 @@ export async function startManualPool(names: readonly string[]) {
         pool: 'gpu',
         clock,
         isFinal: ({ state }) => state === 'done' || state === 'held',
-        recorder: { record: (event) => void pool.events.push(event), flush: async () => undefined, stop: async () => undefined },
+        recorder: {
+          record: (event) => void pool.events.push(event),
+          flush: async () => undefined,
+          stop: async () => undefined,
+        },
         onWatching: ({ ready }) => void (pool.readiness = ready),
         onApplied: (plan, snapshot) => void pool.applied.push({ plan, snapshot }),
         onWarning: (text) => void pool.warnings.push(text),
@@ -89,7 +117,8 @@ export async function startManualPool(names: readonly string[]) {
     },
   };
   for (const name of names) put(name, candidate);
-  const isSelected = (node: Node | undefined): boolean => node?.metadata?.labels?.[marks.selected] !== undefined;
+  const isSelected = (node: Node | undefined): boolean =>
+    node?.metadata?.labels?.[marks.selected] !== undefined;
   cluster.onWrite(({ name, before, after }) => {
     if (isSelected(before) || !isSelected(after)) return;
     pool.selections.push(name);
@@ -98,7 +127,8 @@ export async function startManualPool(names: readonly string[]) {
   cluster.onWrite(({ after }) => {
     // The kubelet's part of an eviction.
     const { name = '', namespace, deletionTimestamp } = (after as Pod | undefined)?.metadata ?? {};
-    if (namespace && deletionTimestamp) queueMicrotask(() => cluster.store.remove(resources.pods, { namespace, name }));
+    if (namespace && deletionTimestamp)
+      queueMicrotask(() => cluster.store.remove(resources.pods, { namespace, name }));
   });
   return pool;
 }

@@ -29,7 +29,10 @@ beforeEach(async () => {
   cluster = await startTestCluster();
   client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'firmware' });
   const status = { conditions: [{ type: 'Ready', status: 'True' }] };
-  cluster.store.put(resources.nodes, { metadata: { name: 'a', labels: { pool: 'metal' } }, status });
+  cluster.store.put(resources.nodes, {
+    metadata: { name: 'a', labels: { pool: 'metal' } },
+    status,
+  });
   printed = [];
   jest.spyOn(process.stderr, 'write').mockImplementation((text) => printed.push(String(text)) > 0);
 });
@@ -43,7 +46,11 @@ afterEach(async () => {
 describe('warnings', () => {
   const refused = () =>
     Promise.reject(
-      new Error('fetch failed', { cause: Object.assign(new Error('connect ECONNREFUSED 127.0.0.1:443'), { code: 'ECONNREFUSED' }) }),
+      new Error('fetch failed', {
+        cause: Object.assign(new Error('connect ECONNREFUSED 127.0.0.1:443'), {
+          code: 'ECONNREFUSED',
+        }),
+      }),
     );
 
   it('a rollout that goes well needs no signal, and prints nothing', async () => {
@@ -53,7 +60,10 @@ describe('warnings', () => {
   it('a failed update goes to standard error with its cause, and to the node with the code of that', async () => {
     await runNodeRollout(optionsWith({ update: refused }));
     const chain = 'fetch failed: connect ECONNREFUSED 127.0.0.1:443';
-    expect(printed).toEqual([`warning: pool metal: node/a: the update to v2 failed: ${chain}\n`, expect.stringContaining('retry')]);
+    expect(printed).toEqual([
+      `warning: pool metal: node/a: the update to v2 failed: ${chain}\n`,
+      expect.stringContaining('retry'),
+    ]);
     expect(decodeNode(node()).marks.failureMessage).toBe('fetch failed: ECONNREFUSED');
   });
 
@@ -72,28 +82,49 @@ describe('warnings', () => {
     ['an error', full],
     ['a rejection', () => Promise.resolve().then(full)],
   ])('%s of onWarning is thrown once the failure is on the node', async (_, onWarning) => {
-    await expect(runNodeRollout(optionsWith({ update: refused, onWarning }))).rejects.toThrow('the log is full');
+    await expect(runNodeRollout(optionsWith({ update: refused, onWarning }))).rejects.toThrow(
+      'the log is full',
+    );
     expect(decodeNode(node()).phase).toBe('Failed');
   });
 
   it('an update that is aborted at its timeout keeps its own error', async () => {
-    const update = (_: Node, __: string, signal: AbortSignal) => once(signal, 'abort').then(refused);
+    const update = (_: Node, __: string, signal: AbortSignal) =>
+      once(signal, 'abort').then(refused);
     // In real time, the timeout might pass before the update has begun.
     const time = createVirtualTime();
-    const options = optionsWith({ client: time.observe(client), clock: time.clock, update, policy: { updateTimeout: '1s' } });
+    const options = optionsWith({
+      client: time.observe(client),
+      clock: time.clock,
+      update,
+      policy: { updateTimeout: '1s' },
+    });
     let hasEnded = false;
-    await Promise.all([runNodeRollout(options).finally(() => (hasEnded = true)), time.runUntil(() => hasEnded)]);
-    expect(printed.join()).toContain('failed: the update did not finish in time: fetch failed: connect ECONNREFUSED');
+    await Promise.all([
+      runNodeRollout(options).finally(() => (hasEnded = true)),
+      time.runUntil(() => hasEnded),
+    ]);
+    expect(printed.join()).toContain(
+      'failed: the update did not finish in time: fetch failed: connect ECONNREFUSED',
+    );
   });
 
   it('an empty pool names its labels, and is rolled out once a node has them', async () => {
     const running = runNodeRollout(
-      optionsWith({ labels: { pool: 'metall' }, isFinal: ({ isComplete }: { isComplete: boolean }) => isComplete }),
+      optionsWith({
+        labels: { pool: 'metall' },
+        isFinal: ({ isComplete }: { isComplete: boolean }) => isComplete,
+      }),
     );
     while (printed.length === 0) await setTimeout(20);
-    cluster.store.put(resources.nodes, { ...node(), metadata: { ...node().metadata, labels: { pool: 'metall' } } });
+    cluster.store.put(resources.nodes, {
+      ...node(),
+      metadata: { ...node().metadata, labels: { pool: 'metall' } },
+    });
     expect((await running)?.isComplete).toBe(true);
-    expect(printed).toEqual([expect.stringContaining('none has the labels pool=metall; check the option "labels"')]);
+    expect(printed).toEqual([
+      expect.stringContaining('none has the labels pool=metall; check the option "labels"'),
+    ]);
   });
 
   it('the same one is printed again only after five minutes', () => {
@@ -111,10 +142,22 @@ describe('warnings', () => {
   it.each([
     ['a string', 'busy', 'busy'],
     ['nothing', undefined, 'no reason was given'],
-    ['an object, without its secrets', { status: 503, request: { password: 'x', host: 'bmc' } }, '{"status":503,"request":{"host":"bmc"}}'],
+    [
+      'an object, without its secrets',
+      { status: 503, request: { password: 'x', host: 'bmc' } },
+      '{"status":503,"request":{"host":"bmc"}}',
+    ],
     ['an object with a message', { message: 'busy', code: 'E_BUSY' }, 'busy (E_BUSY)'],
-    ['a response', new Response('', { status: 503, statusText: 'Service Unavailable' }), 'HTTP 503 Service Unavailable'],
-    ['a message that quotes its cause', new Error('flash failed: busy', { cause: new Error('busy') }), 'flash failed: busy'],
+    [
+      'a response',
+      new Response('', { status: 503, statusText: 'Service Unavailable' }),
+      'HTTP 503 Service Unavailable',
+    ],
+    [
+      'a message that quotes its cause',
+      new Error('flash failed: busy', { cause: new Error('busy') }),
+      'flash failed: busy',
+    ],
     [
       'several failed connections',
       new Error('fetch failed', { cause: new AggregateError(['::1', '127.0.0.1']) }),
@@ -150,7 +193,9 @@ describe('options', () => {
   });
 
   it('an isFinal that returns a promise is refused, and does not pass for the end', async () => {
-    await expect(runNodeRollout(optionsWith({ isFinal: () => Promise.resolve(false) }))).rejects.toThrow('"isFinal" must not be async');
+    await expect(
+      runNodeRollout(optionsWith({ isFinal: () => Promise.resolve(false) })),
+    ).rejects.toThrow('"isFinal" must not be async');
   });
 
   it('onApplied is called as a method of the options', async () => {
@@ -166,7 +211,9 @@ describe('options', () => {
   });
 
   it('an AbortController in place of its signal is refused', async () => {
-    await expect(runNodeRollout(optionsWith({}), new AbortController() as never)).rejects.toThrow('must be an AbortSignal');
+    await expect(runNodeRollout(optionsWith({}), new AbortController() as never)).rejects.toThrow(
+      'must be an AbortSignal',
+    );
   });
 
   it.each([

@@ -1,7 +1,12 @@
 import { setTimeout } from 'node:timers/promises';
 import { marks, type Node, type Pod, resources } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
-import { createKubeClient, type KubeClient, type Occurrence, systemClock } from '@gardener-inplace/kube-runtime';
+import {
+  createKubeClient,
+  type KubeClient,
+  type Occurrence,
+  systemClock,
+} from '@gardener-inplace/kube-runtime';
 import { decodeNode, transitionNode } from '@gardener-inplace/node-state';
 import { type NodesPlan, planNodes } from '@gardener-inplace/rollout';
 import { readNodesLease } from '@gardener-inplace/rollout/nodes';
@@ -36,7 +41,13 @@ const putBudget = (disruptionsAllowed: number): unknown =>
   cluster.store.put(resources.podDisruptionBudgets, {
     metadata: { namespace: 'lab', name: 'web', generation: 1 },
     spec: { minAvailable: 2, selector: { matchLabels: { app: 'web' } } },
-    status: { disruptionsAllowed, observedGeneration: 1, expectedPods: 3, desiredHealthy: 2, currentHealthy: 2 + disruptionsAllowed },
+    status: {
+      disruptionsAllowed,
+      observedGeneration: 1,
+      expectedPods: 3,
+      desiredHealthy: 2,
+      currentHealthy: 2 + disruptionsAllowed,
+    },
   });
 
 beforeEach(async () => {
@@ -44,7 +55,13 @@ beforeEach(async () => {
   client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'rollout' });
   [replicas, updates, mostAway, idle] = [[], [], 0, new Set()];
   for (const name of ['a', 'b', 'c']) putNode(name);
-  cluster.onWrite(() => void (mostAway = Math.max(mostAway, nodes().filter(({ spec }) => spec?.unschedulable).length)));
+  cluster.onWrite(
+    () =>
+      void (mostAway = Math.max(
+        mostAway,
+        nodes().filter(({ spec }) => spec?.unschedulable).length,
+      )),
+  );
 });
 
 afterEach(async () => {
@@ -67,7 +84,11 @@ function start(more: Partial<NodeRolloutOptions> = {}, through: KubeClient = cli
     lease,
     target: 'v2',
     isFinal: ({ isComplete }) => isComplete,
-    recorder: { record: (event) => void seen.events.push(event), flush: async () => undefined, stop: async () => undefined },
+    recorder: {
+      record: (event) => void seen.events.push(event),
+      flush: async () => undefined,
+      stop: async () => undefined,
+    },
     onApplied: (plan) => void (seen.plan = lastPlan = plan),
     onWarning: (text) => void seen.warnings.push(text),
     ...more,
@@ -86,9 +107,12 @@ async function until(condition: () => boolean): Promise<void> {
   const end = performance.now() + limitMilliseconds;
   while (!condition()) {
     if (performance.now() > end)
-      throw new Error(`the condition never held after ${updates.join()}: ${lastPlan?.nodes.map(({ detail }) => detail).join('; ')}`);
+      throw new Error(
+        `the condition never held after ${updates.join()}: ${lastPlan?.nodes.map(({ detail }) => detail).join('; ')}`,
+      );
     for (const { metadata } of pods())
-      if (metadata?.deletionTimestamp !== undefined) cluster.store.remove(resources.pods, { namespace: 'lab', name: metadata.name! });
+      if (metadata?.deletionTimestamp !== undefined)
+        cluster.store.remove(resources.pods, { namespace: 'lab', name: metadata.name! });
     for (const each of nodes().filter((found) => !idle.has(nameOf(found)))) await actAsAgent(each);
     await setTimeout(20);
   }
@@ -98,9 +122,12 @@ async function actAsAgent(found: Node): Promise<void> {
   const { phase, marks: shown } = decodeNode(found);
   if (phase !== 'Ready' && phase !== 'Updating') return;
   const left = pods().filter(({ spec }) => spec?.nodeName === nameOf(found));
-  const next = transitionNode(found, phase === 'Ready' ? 'attempt-started' : 'update-succeeded', { now: new Date() });
+  const next = transitionNode(found, phase === 'Ready' ? 'attempt-started' : 'update-succeeded', {
+    now: new Date(),
+  });
   const isApplied = next.ok && (await sendWrites(next.patches, client)).applied;
-  if (isApplied && phase === 'Ready') updates.push([`${nameOf(found)}@${shown.claim?.target}`, ...left.map(nameOf)].join(' '));
+  if (isApplied && phase === 'Ready')
+    updates.push([`${nameOf(found)}@${shown.claim?.target}`, ...left.map(nameOf)].join(' '));
 }
 
 it('leaves a control plane node alone until the etcd of one outside the pool is ready', async () => {
@@ -108,7 +135,11 @@ it('leaves a control plane node alone until the etcd of one outside the pool is 
   putNode('other', { pool: 'other', [marks.controlPlane]: '' });
   const putEtcd = (status: string): unknown =>
     cluster.store.put(resources.pods, {
-      metadata: { namespace: 'kube-system', name: 'etcd-other', annotations: { 'kubernetes.io/config.mirror': 'hash' } },
+      metadata: {
+        namespace: 'kube-system',
+        name: 'etcd-other',
+        annotations: { 'kubernetes.io/config.mirror': 'hash' },
+      },
       spec: { nodeName: 'other', containers: [{ name: 'etcd' }] },
       status: { phase: 'Running', conditions: [{ type: 'Ready', status }] },
     });
@@ -121,7 +152,8 @@ it('leaves a control plane node alone until the etcd of one outside the pool is 
 });
 
 it('two replicas roll a pool within its budget, each node once, across a restart', async () => {
-  for (const name of ['a', 'b', 'c']) cluster.store.put(resources.pods, readyPod(`web-${name}`, name, 'web'));
+  for (const name of ['a', 'b', 'c'])
+    cluster.store.put(resources.pods, readyPod(`web-${name}`, name, 'web'));
   putBudget(1);
   const policy = { maxUnavailable: 2 };
   const first = [start({ policy }), start({ policy })];
@@ -137,7 +169,11 @@ it('two replicas roll a pool within its budget, each node once, across a restart
     await until(() => updates.includes(`${name}@v2`) && phaseOf(name) === 'Idle');
   }
   await until(() => second.every(({ end }) => end !== undefined));
-  expect([second.map(({ end }) => end), updates, mostAway]).toEqual([[true, true], ['a@v2', 'b@v2', 'c@v2'], 1]);
+  expect([second.map(({ end }) => end), updates, mostAway]).toEqual([
+    [true, true],
+    ['a@v2', 'b@v2', 'c@v2'],
+    1,
+  ]);
 });
 
 it.each([
@@ -155,7 +191,9 @@ it.each([
     const rollout = start({ policy, onApplied });
     await until(() => isApplied);
     await rollout.stop();
-    events.push(...rollout.events.map(({ reason, regarding }) => `${reason} ${nameOf(regarding as Node)}`));
+    events.push(
+      ...rollout.events.map(({ reason, regarding }) => `${reason} ${nameOf(regarding as Node)}`),
+    );
   }
   expect(events.filter((line) => /Released|Rollout/.test(line)).sort()).toEqual([
     ...['a', 'b', 'c'].map((name) => `NodeReleased ${name}`),
@@ -165,16 +203,34 @@ it.each([
 });
 
 it('continues the soak in a Lease of format 1', async () => {
-  const progress = { running: [], lastWave: ['a'], durations: [], canaries: ['a'], soakingSince: new Date().toISOString(), workloads: [] };
+  const progress = {
+    running: [],
+    lastWave: ['a'],
+    durations: [],
+    canaries: ['a'],
+    soakingSince: new Date().toISOString(),
+    workloads: [],
+  };
   const annotations = {
-    'inplace.gardener.cloud/nodes-record': JSON.stringify({ version: 1, templateHash: 'v2', selected: {}, progress }),
+    'inplace.gardener.cloud/nodes-record': JSON.stringify({
+      version: 1,
+      templateHash: 'v2',
+      selected: {},
+      progress,
+    }),
     'inplace.gardener.cloud/nodes-target': 'v2',
     'inplace.gardener.cloud/nodes-updating': 'a',
   };
   cluster.store.put(resources.leases, { metadata: { ...lease, annotations } });
-  const rollout = start({ policy: { canary: 1, soak: '1h' }, isUpdated: (each) => nameOf(each) === 'a' });
+  const rollout = start({
+    policy: { canary: 1, soak: '1h' },
+    isUpdated: (each) => nameOf(each) === 'a',
+  });
   await until(() => rollout.plan !== undefined);
-  expect(rollout.plan?.blocker).toMatchObject({ code: 'SOAKING', cause: expect.stringContaining('the soak of a') });
+  expect(rollout.plan?.blocker).toMatchObject({
+    code: 'SOAKING',
+    cause: expect.stringContaining('the soak of a'),
+  });
   expect(rollout.events).toEqual([]);
 });
 
@@ -185,11 +241,17 @@ it('follows a new target, and leaves out the nodes that a gate, isUpdated or set
   const rollout = start({
     target: () => target,
     policy: { maxUnavailable: 4 },
-    gates: [(each) => (nameOf(each) === 'b' ? { code: 'BACKUP', cause: 'a backup is running' } : undefined)],
-    isUpdated: (each, wanted) => each.metadata?.labels?.['runs'] === wanted || updates.includes(`${nameOf(each)}@${wanted}`),
+    gates: [
+      (each) =>
+        nameOf(each) === 'b' ? { code: 'BACKUP', cause: 'a backup is running' } : undefined,
+    ],
+    isUpdated: (each, wanted) =>
+      each.metadata?.labels?.['runs'] === wanted || updates.includes(`${nameOf(each)}@${wanted}`),
     setAside: () => ({ c: { as: 'repair' } }),
   });
-  await until(() => rollout.plan?.nodes[0]?.isUpdated === true && rollout.plan.blocker?.code === 'BACKUP');
+  await until(
+    () => rollout.plan?.nodes[0]?.isUpdated === true && rollout.plan.blocker?.code === 'BACKUP',
+  );
   expect(phaseOf('d')).toBe('Idle');
   target = 'v3';
   await until(() => updates.length === 2 && phaseOf('d') === 'Ready');
@@ -197,13 +259,24 @@ it('follows a new target, and leaves out the nodes that a gate, isUpdated or set
 });
 
 it.each<[string, () => unknown]>([
-  ['NODE_WORSE', () => cluster.store.put(resources.nodes, { ...node('a'), status: { conditions: [{ type: 'Ready', status: 'False' }] } })],
+  [
+    'NODE_WORSE',
+    () =>
+      cluster.store.put(resources.nodes, {
+        ...node('a'),
+        status: { conditions: [{ type: 'Ready', status: 'False' }] },
+      }),
+  ],
   ['NODE_LOST', () => cluster.store.remove(resources.nodes, { name: 'a' })],
 ])('reports %s as a failure once its time is up, and not before', async (code, harm) => {
   let ahead = 0;
-  const rollout = start({ policy: { canary: 1, soak: '1h' }, clock: { ...systemClock, now: () => Date.now() + ahead } });
+  const rollout = start({
+    policy: { canary: 1, soak: '1h' },
+    clock: { ...systemClock, now: () => Date.now() + ahead },
+  });
   const verdict = () => rollout.plan?.nodes.find(({ waitsFor }) => waitsFor === code)?.blocker;
-  const warnings = () => rollout.events.filter(({ type }) => type === 'Warning').map(({ reason }) => reason);
+  const warnings = () =>
+    rollout.events.filter(({ type }) => type === 'Warning').map(({ reason }) => reason);
   await until(() => rollout.plan?.nodes[0]?.isUpdated === true);
   harm();
   await until(() => verdict()?.until !== undefined);
@@ -216,7 +289,14 @@ it.each<[string, () => unknown]>([
 
 it('describes the pool in its Lease, with the answers of its own functions and without the definitions of checks', async () => {
   let isBackupRunning = true;
-  const checks = [{ name: 'ceph', url: 'https://ceph.example.com/?token=hidden', secret: 'ops/hidden', when: 'before' as const }];
+  const checks = [
+    {
+      name: 'ceph',
+      url: 'https://ceph.example.com/?token=hidden',
+      secret: 'ops/hidden',
+      when: 'before' as const,
+    },
+  ];
   start({
     policy: { maxUnavailable: 2, checks },
     gates: [() => (isBackupRunning ? { code: 'BACKUP', cause: 'a backup is running' } : undefined)],
@@ -233,14 +313,19 @@ it('describes the pool in its Lease, with the answers of its own functions and w
   };
   await until(() => reasons() === 'BACKUP,SET_ASIDE,DONE');
   expect(JSON.stringify(stored())).not.toContain('hidden');
-  expect(stored()).toMatchObject({ metadata: { labels: { 'inplace.gardener.cloud/nodes-pool': 'true' } } });
+  expect(stored()).toMatchObject({
+    metadata: { labels: { 'inplace.gardener.cloud/nodes-pool': 'true' } },
+  });
   [isBackupRunning, checks.length] = [false, 0];
   putNode('d');
   await until(() => !reasons().includes('BACKUP') && reasons().split(',').length === 4);
 });
 
 it('writes to no node while the record cannot be stored', async () => {
-  const clear = cluster.faults.add({ match: { resource: 'leases', verb: 'create' }, effect: { type: 'error', code: 500 } });
+  const clear = cluster.faults.add({
+    match: { resource: 'leases', verb: 'create' },
+    effect: { type: 'error', code: 500 },
+  });
   const before = nodes();
   const rollout = start();
   await until(() => rollout.warnings.length > 1);
@@ -250,11 +335,17 @@ it('writes to no node while the record cannot be stored', async () => {
 });
 
 it('warns of a node that refuses a write, and stays ready', async () => {
-  cluster.faults.add({ match: { verb: 'patch', name: 'a' }, effect: { type: 'error', code: 400, message: 'webhook says no' } });
+  cluster.faults.add({
+    match: { verb: 'patch', name: 'a' },
+    effect: { type: 'error', code: 400, message: 'webhook says no' },
+  });
   let readiness = (): unknown => 'not started';
   const rollout = start({ onWatching: ({ ready }) => void (readiness = ready) });
   await until(() => rollout.plan !== undefined);
-  expect([rollout.warnings[0], readiness()]).toEqual(['node/a: webhook says no; retrying', undefined]);
+  expect([rollout.warnings[0], readiness()]).toEqual([
+    'node/a: webhook says no; retrying',
+    undefined,
+  ]);
 });
 
 it('gives back a node that leaves the pool, also before the cache shows that', async () => {
@@ -272,7 +363,10 @@ it('gives back a node that leaves the pool, also before the cache shows that', a
       hasLeft = true;
       cluster.store.put(resources.nodes, {
         ...node('a'),
-        metadata: { ...node('a').metadata, labels: { ...node('a').metadata?.labels, pool: 'other' } },
+        metadata: {
+          ...node('a').metadata,
+          labels: { ...node('a').metadata?.labels, pool: 'other' },
+        },
       });
     }
     return client.list(resource, options);
@@ -292,7 +386,11 @@ it("does not touch a node of Gardener's, and says why it is not complete", async
   const before = node('c');
   const rollout = start({ policy: { maxUnavailable: 2 } });
   await until(() => rollout.plan?.blocker?.code === 'MANAGED_ELSEWHERE');
-  expect([node('c'), rollout.end, rollout.warnings.at(-1)]).toEqual([before, undefined, expect.stringContaining('Gardener updates c')]);
+  expect([node('c'), rollout.end, rollout.warnings.at(-1)]).toEqual([
+    before,
+    undefined,
+    expect.stringContaining('Gardener updates c'),
+  ]);
 });
 
 it('does not retry a Lease that cannot be addressed', async () => {

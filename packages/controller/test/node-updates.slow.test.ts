@@ -19,14 +19,16 @@ let calls: string[];
 let plan: NodesPlan | undefined;
 
 const node = (name: string): Node => cluster.store.get(resources.nodes, { name }) as Node;
-const change = (name: string, patch: object): unknown => cluster.store.put(resources.nodes, mergePatch(node(name), patch) as Node);
+const change = (name: string, patch: object): unknown =>
+  cluster.store.put(resources.nodes, mergePatch(node(name), patch) as Node);
 const register = (name: string): unknown =>
   cluster.store.put(resources.nodes, {
     metadata: { name, labels: { pool: 'metal' } },
     status: { conditions: [{ type: 'Ready', status: 'True' }] },
   });
 const seconds = (count: number): Promise<void> => sleep(time.clock, count * 1000);
-const until = (condition: () => unknown): Promise<void> => time.runUntil(() => Boolean(condition()));
+const until = (condition: () => unknown): Promise<void> =>
+  time.runUntil(() => Boolean(condition()));
 
 async function aborted(signal: AbortSignal): Promise<void> {
   if (!signal.aborted) await once(signal, 'abort');
@@ -48,16 +50,31 @@ afterEach(async () => {
 });
 
 async function start(update: Update = () => undefined, more: Partial<NodeRolloutOptions> = {}) {
-  const connection = await createKubeClient({ server: { url: cluster.url }, userAgent: 'firmware' });
+  const connection = await createKubeClient({
+    server: { url: cluster.url },
+    userAgent: 'firmware',
+  });
   const client = time.observe(connection);
   const stopping = new AbortController();
   const counted: Update = (found, target, signal) => {
     calls.push(`${nameOf(found)}@${target}${found.spec?.unschedulable ? '' : ' uncordoned'}`);
     return update(found, target, signal);
   };
-  const pool = { client, clock: time.clock, labels: { pool: 'metal' }, lease: { namespace: 'kube-system', name: 'metal' }, target: 'v2' };
+  const pool = {
+    client,
+    clock: time.clock,
+    labels: { pool: 'metal' },
+    lease: { namespace: 'kube-system', name: 'metal' },
+    target: 'v2',
+  };
   const running = runNodeRollout(
-    { ...pool, update: counted, onApplied: (applied) => void (plan = applied), onWarning: () => undefined, ...more },
+    {
+      ...pool,
+      update: counted,
+      onApplied: (applied) => void (plan = applied),
+      onWarning: () => undefined,
+      ...more,
+    },
     stopping.signal,
   );
   const stop = async (): Promise<void> => {
@@ -71,7 +88,8 @@ async function start(update: Update = () => undefined, more: Partial<NodeRollout
 }
 
 const completion = (): Promise<void> => until(() => plan?.isComplete);
-const failure = (name: string): Promise<void> => until(() => decodeNode(node(name)).phase === 'Failed');
+const failure = (name: string): Promise<void> =>
+  until(() => decodeNode(node(name)).phase === 'Failed');
 
 async function retry(name: string, client: Parameters<typeof sendWrites>[1]): Promise<void> {
   for (;;) {
@@ -81,15 +99,23 @@ async function retry(name: string, client: Parameters<typeof sendWrites>[1]): Pr
 }
 
 it('two replicas call it once for each node, amid heartbeats and lost answers, although it outlasts a sign of life', async () => {
-  const beat = (): void => ['a', 'b'].forEach((name) => change(name, { status: { nodeInfo: { bootID: String(Math.random()) } } }));
-  const beatEverySecond = (): void => void time.clock.startTimer(1000, () => (beat(), beatEverySecond()));
+  const beat = (): void =>
+    ['a', 'b'].forEach((name) =>
+      change(name, { status: { nodeInfo: { bootID: String(Math.random()) } } }),
+    );
+  const beatEverySecond = (): void =>
+    void time.clock.startTimer(1000, () => (beat(), beatEverySecond()));
   beatEverySecond();
   // The clock waits for requests, so only these fall between a read and its write.
   let requests = 0;
   cluster.onRequest(() => void ((requests += 1) % 7 === 0 && beat()));
   const update: Update = async (found) => {
     await seconds(nameOf(found) === 'a' ? 30 : 0);
-    cluster.faults.add({ match: { verb: 'patch', resource: 'nodes' }, times: 1, effect: { type: 'error', code: 500, afterWrite: true } });
+    cluster.faults.add({
+      match: { verb: 'patch', resource: 'nodes' },
+      times: 1,
+      effect: { type: 'error', code: 500, afterWrite: true },
+    });
   };
   await Promise.all([start(update), start(update)]);
   await completion();
@@ -98,7 +124,10 @@ it('two replicas call it once for each node, amid heartbeats and lost answers, a
 
 it('records the outcome after an outage of the API server, which no other replica takes for a crash', async () => {
   const update: Update = (found) => {
-    const end = nameOf(found) === 'a' ? cluster.faults.add({ effect: { type: 'error', code: 503 } }) : undefined;
+    const end =
+      nameOf(found) === 'a'
+        ? cluster.faults.add({ effect: { type: 'error', code: 503 } })
+        : undefined;
     void seconds(30).then(end);
   };
   await Promise.all([start(update), start(update)]);
@@ -107,25 +136,36 @@ it('records the outcome after an outage of the API server, which no other replic
 });
 
 it('a failure stops the pool with its message, and only a retry repeats it', async () => {
-  const { client } = await start(() => (calls.length === 1 ? Promise.reject(new Error('no answer from the BMC')) : undefined));
+  const { client } = await start(() =>
+    calls.length === 1 ? Promise.reject(new Error('no answer from the BMC')) : undefined,
+  );
   await until(() => plan?.poolStatus.needsPerson);
-  expect([calls, plan?.poolStatus.needsPerson?.cause]).toEqual([['a@v2'], 'on a, no answer from the BMC']);
+  expect([calls, plan?.poolStatus.needsPerson?.cause]).toEqual([
+    ['a@v2'],
+    'on a, no answer from the BMC',
+  ]);
   await retry('a', client);
   await completion();
   expect(calls).toEqual(['a@v2', 'a@v2', 'b@v2']);
 });
 
 it('aborts the signal at the timeout, and a late success still counts', async () => {
-  await start((found, _, signal) => (nameOf(found) === 'a' ? aborted(signal).catch(() => undefined) : undefined), {
-    policy: { updateTimeout: '1s' },
-  });
+  await start(
+    (found, _, signal) =>
+      nameOf(found) === 'a' ? aborted(signal).catch(() => undefined) : undefined,
+    {
+      policy: { updateTimeout: '1s' },
+    },
+  );
   await completion();
   expect(calls).toEqual(['a@v2', 'b@v2']);
 });
 
 it('the end of an attempt that has timed out does not count against its retry', async () => {
   const ending = new AbortController();
-  const { client } = await start(() => (calls.length === 1 ? aborted(ending.signal) : undefined), { policy: { updateTimeout: '2s' } });
+  const { client } = await start(() => (calls.length === 1 ? aborted(ending.signal) : undefined), {
+    policy: { updateTimeout: '2s' },
+  });
   await failure('a');
   await retry('a', client);
   ending.abort();
@@ -155,7 +195,9 @@ it('a new target waits for the call that has timed out, whichever replica makes 
     }
     atOnce -= 1;
   };
-  await Promise.all([1, 2].map(() => start(update, { target: () => target, policy: { updateTimeout: '5s' } })));
+  await Promise.all(
+    [1, 2].map(() => start(update, { target: () => target, policy: { updateTimeout: '5s' } })),
+  );
   await failure('a');
   target = 'v3';
   await until(() => calls.includes('a@v3'));
@@ -171,7 +213,11 @@ it('a stop waits for the update and records its success', async () => {
 
 it.each([
   ['a stop', () => undefined],
-  ['a crash', () => cluster.store.remove(resources.leases, { namespace: 'kube-system', name: 'metal-updates' })],
+  [
+    'a crash',
+    () =>
+      cluster.store.remove(resources.leases, { namespace: 'kube-system', name: 'metal-updates' }),
+  ],
 ])('an update that %s has interrupted is no failure, and is repeated once', async (_, forget) => {
   const { stop } = await start((__, ___, signal) => aborted(signal));
   await until(() => calls.length > 0);
@@ -184,7 +230,10 @@ it.each([
 });
 
 it('begins nothing while it cannot show that it is alive', async () => {
-  const end = cluster.faults.add({ match: { resource: 'leases', name: 'metal-updates' }, effect: { type: 'error', code: 403 } });
+  const end = cluster.faults.add({
+    match: { resource: 'leases', name: 'metal-updates' },
+    effect: { type: 'error', code: 403 },
+  });
   const warnings: string[] = [];
   await start(undefined, { onWarning: (text) => void warnings.push(text) });
   await until(() => warnings.length > 2);
@@ -194,13 +243,22 @@ it('begins nothing while it cannot show that it is alive', async () => {
 });
 
 it('obeys a pause and a node that is set aside in its Lease', async () => {
-  const decided = { 'inplace.gardener.cloud/set-aside': JSON.stringify({ a: { as: 'repair', at: '2026-12-01T00:00:00Z' } }) };
+  const decided = {
+    'inplace.gardener.cloud/set-aside': JSON.stringify({
+      a: { as: 'repair', at: '2026-12-01T00:00:00Z' },
+    }),
+  };
   const address = { namespace: 'kube-system', name: 'metal' };
-  cluster.store.put(resources.leases, { metadata: { ...address, annotations: { ...decided, [marks.paused]: 'true' } } });
+  cluster.store.put(resources.leases, {
+    metadata: { ...address, annotations: { ...decided, [marks.paused]: 'true' } },
+  });
   const { client } = await start();
   await until(() => plan?.blocker?.code === 'PAUSED' && plan.decisions.length === 0);
   expect(calls).toEqual([]);
-  await client.patch(resources.leases, address, { type: 'merge', body: { metadata: { annotations: { [marks.paused]: null } } } });
+  await client.patch(resources.leases, address, {
+    type: 'merge',
+    body: { metadata: { annotations: { [marks.paused]: null } } },
+  });
   await until(() => plan?.poolStatus.counts.updated === 1);
   expect(calls).toEqual(['b@v2']);
 });

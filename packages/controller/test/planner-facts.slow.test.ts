@@ -7,7 +7,8 @@ import * as plainPools from '@gardener-inplace/rollout/nodes';
 import { afterEach, describe, expect, it, jest } from '@jest/globals';
 import type { AnyPool } from './any-program.js';
 
-type Seen = Pick<planners.NodesSnapshot, 'heartbeats' | 'resourceSlices'> & Partial<Record<'pods' | 'otherPods', readonly Pod[]>>;
+type Seen = Pick<planners.NodesSnapshot, 'heartbeats' | 'resourceSlices'> &
+  Partial<Record<'pods' | 'otherPods', readonly Pod[]>>;
 
 const seen: Seen[] = [];
 const noting =
@@ -23,7 +24,10 @@ jest.unstable_mockModule('@gardener-inplace/rollout', () => ({
   planConductor: noting(planners.planConductor),
   planNodes: noting(planners.planNodes),
 }));
-jest.unstable_mockModule('@gardener-inplace/rollout/nodes', () => ({ ...plainPools, planInPlacePool: noting(plainPools.planInPlacePool) }));
+jest.unstable_mockModule('@gardener-inplace/rollout/nodes', () => ({
+  ...plainPools,
+  planInPlacePool: noting(plainPools.planInPlacePool),
+}));
 const { eventsOf, programs, startAnyPool } = await import('./any-program.js');
 
 let pool: AnyPool;
@@ -31,18 +35,26 @@ let lists: Record<'leases' | 'resourceslices', number>;
 afterEach(() => pool.stop());
 
 /** The kubelets renew every ten seconds, except the silent ones. */
-async function prepare(program: (typeof programs)[number], silent: readonly string[] = []): Promise<void> {
+async function prepare(
+  program: (typeof programs)[number],
+  silent: readonly string[] = [],
+): Promise<void> {
   pool = await startAnyPool(program);
   const renew = (names: readonly string[]): void => {
     const spec = { renewTime: new Date(pool.clock.now()).toISOString(), leaseDurationSeconds: 40 };
-    for (const name of names) pool.cluster.store.put(resources.leases, { metadata: { namespace: 'kube-node-lease', name }, spec });
+    for (const name of names)
+      pool.cluster.store.put(resources.leases, {
+        metadata: { namespace: 'kube-node-lease', name },
+        spec,
+      });
     pool.clock.startTimer(10_000, () => renew(['a', 'b', 'c']));
   };
   renew(['a', 'b', 'c', ...silent]);
   for (const name of silent) putOutsider(name);
   const counts = (lists = { leases: 0, resourceslices: 0 });
   pool.cluster.onRequest(({ verb, resource }) => {
-    if (verb === 'list' && (resource === 'leases' || resource === 'resourceslices')) counts[resource] += 1;
+    if (verb === 'list' && (resource === 'leases' || resource === 'resourceslices'))
+      counts[resource] += 1;
   });
   seen.length = 0;
 }
@@ -53,9 +65,14 @@ const putOutsider = (name: string) =>
     status: { conditions: [{ type: 'Ready', status: 'True' }] },
   });
 const refuse = (resource: string, code: number, more = {}) =>
-  pool.cluster.faults.add({ match: { resource, verb: 'list' }, effect: { type: 'error', code }, ...more });
+  pool.cluster.faults.add({
+    match: { resource, verb: 'list' },
+    effect: { type: 'error', code },
+    ...more,
+  });
 const nodes = () => pool.cluster.store.list(resources.nodes) as readonly Node[];
-const hasStarted = (): boolean => nodes().some(({ metadata }) => metadata?.labels?.[marks.selected] !== undefined);
+const hasStarted = (): boolean =>
+  nodes().some(({ metadata }) => metadata?.labels?.[marks.selected] !== undefined);
 const isComplete = (): boolean => eventsOf(pool).includes('RolloutCompleted');
 
 /** Starts the program, and waits until nothing happens any more because the update of the node a hangs. */
@@ -110,7 +127,9 @@ describe.each(programs)('%s', (program) => {
     refuse('leases', 403, { times: 1 });
     const plans = await plansInAMinute();
     expect(plans.length).toBeGreaterThan(10);
-    expect(plans.filter(({ heartbeats }) => heartbeats?.['outsider']?.isSilent !== true)).toEqual([]);
+    expect(plans.filter(({ heartbeats }) => heartbeats?.['outsider']?.isSilent !== true)).toEqual(
+      [],
+    );
   });
 
   it('plans again and again only while a request to reboot is open', async () => {
@@ -121,7 +140,11 @@ describe.each(programs)('%s', (program) => {
       await pool.annotate('c', { [marks.reboot]: value });
       return (await plansInAMinute()).length > 10;
     };
-    expect([await isPolled('ask'), await isPolled('asked'), await isPolled('agreed')]).toEqual([false, true, false]);
+    expect([await isPolled('ask'), await isPolled('asked'), await isPolled('agreed')]).toEqual([
+      false,
+      true,
+      false,
+    ]);
   });
 
   it('passes the pods that a failed workload has outside the pool', async () => {
@@ -133,12 +156,18 @@ describe.each(programs)('%s', (program) => {
         metadata: {
           namespace: 'default',
           name: `logs-${nodeName}`,
-          ownerReferences: [{ apiVersion: 'apps/v1', kind: 'DaemonSet', name: 'logs', uid, controller: true }],
+          ownerReferences: [
+            { apiVersion: 'apps/v1', kind: 'DaemonSet', name: 'logs', uid, controller: true },
+          ],
         },
         spec: { nodeName, containers: [{ name: 'main' }] },
         status,
       });
-    const isPassed = (): boolean => [seen.at(-1)?.pods ?? [], seen.at(-1)?.otherPods ?? []].flat().map(nameOf).includes('logs-outsider');
+    const isPassed = (): boolean =>
+      [seen.at(-1)?.pods ?? [], seen.at(-1)?.otherPods ?? []]
+        .flat()
+        .map(nameOf)
+        .includes('logs-outsider');
     putPod('outsider', 'later', { phase: 'Running' });
     pool.outcomes = { b: 'hangs' };
     await pool.start();
@@ -165,7 +194,9 @@ describe.each(programs)('%s', (program) => {
         spec: { ...spec, nodeName, devices: [{ name: 'gpu' }, { name: 'broken', taints }] },
       });
     await pool.wait(0.015);
-    expect(seen.at(-1)?.resourceSlices).toEqual([expect.objectContaining({ spec: { ...spec, nodeName: 'b', devices: [{}, { taints }] } })]);
+    expect(seen.at(-1)?.resourceSlices).toEqual([
+      expect.objectContaining({ spec: { ...spec, nodeName: 'b', devices: [{}, { taints }] } }),
+    ]);
   });
 });
 
@@ -203,21 +234,33 @@ it.each([
   await pool.start();
   while (seen.length === 0) await Promise.all([setTimeout(20), pool.wait(0.01)]);
   await pool.until(isComplete);
-  expect([seen.filter(({ resourceSlices }) => resourceSlices), pool.warnings]).toEqual([[], warnings]);
+  expect([seen.filter(({ resourceSlices }) => resourceSlices), pool.warnings]).toEqual([
+    [],
+    warnings,
+  ]);
 });
 
-it.each(controlPlaneLabels)('reads the other control plane nodes with the label %s from the server', async (label) => {
-  await prepare('runNodeRollout');
-  const a = nodes()[0]!;
-  pool.cluster.store.put(resources.nodes, { ...a, metadata: { ...a.metadata, labels: { ...a.metadata?.labels, [label]: '' } } });
-  const selectors: unknown[] = [];
-  await pool.start({}, (client) => ({
-    ...client,
-    list: (resource, options) => (selectors.push(options?.labelSelector), client.list(resource, options)),
-  }));
-  await pool.until(hasStarted);
-  expect(selectors).toContain(label);
-});
+it.each(controlPlaneLabels)(
+  'reads the other control plane nodes with the label %s from the server',
+  async (label) => {
+    await prepare('runNodeRollout');
+    const a = nodes()[0]!;
+    pool.cluster.store.put(resources.nodes, {
+      ...a,
+      metadata: { ...a.metadata, labels: { ...a.metadata?.labels, [label]: '' } },
+    });
+    const selectors: unknown[] = [];
+    await pool.start({}, (client) => ({
+      ...client,
+      list: (resource, options) => (
+        selectors.push(options?.labelSelector),
+        client.list(resource, options)
+      ),
+    }));
+    await pool.until(hasStarted);
+    expect(selectors).toContain(label);
+  },
+);
 
 it('passes the pods of a node that only the record of an InPlacePool still names', async () => {
   await prepare('runInPlacePools');
@@ -233,7 +276,11 @@ it('passes the pods of a node that only the record of an InPlacePool still names
     { ...stored.spec, nodeSelector: { matchLabels: { pool: 'pool' } } },
     { version: 1, templateHash: 'v1', selected },
   ];
-  store.put(resources.inPlacePools, { ...stored, spec, status: { record: JSON.stringify(record) } });
+  store.put(resources.inPlacePools, {
+    ...stored,
+    spec,
+    status: { record: JSON.stringify(record) },
+  });
   await pool.start();
   await pool.until(() => seen.length > 0);
   expect(seen[0]?.pods?.map(nameOf)).toEqual(['web']);

@@ -1,5 +1,11 @@
 import { type Pod, resources } from '@gardener-inplace/api';
-import { createMetrics, type KubeClient, type KubeObject, type Resource, type WatchOptions } from '@gardener-inplace/kube-runtime';
+import {
+  createMetrics,
+  type KubeClient,
+  type KubeObject,
+  type Resource,
+  type WatchOptions,
+} from '@gardener-inplace/kube-runtime';
 import type { Decision, PoolPolicy } from '@gardener-inplace/rollout';
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { controllerManifests } from '../src/index.js';
@@ -12,7 +18,8 @@ describe('a controller with a policy', () => {
   let pool: VirtualPool;
   afterEach(() => pool.stop());
 
-  const updated = (): number => pool.machines().filter(({ spec }) => spec.class.name === 'metal-v2').length;
+  const updated = (): number =>
+    pool.machines().filter(({ spec }) => spec.class.name === 'metal-v2').length;
   const isAnyAway = (): boolean => pool.nodes().some(({ spec }) => spec?.unschedulable === true);
 
   /** The virtual clock starts at 08:00. */
@@ -46,7 +53,9 @@ describe('a controller with a policy', () => {
 
   it('waits for a replacement pod outside the pool', async () => {
     await start({ waitForPods: true });
-    const ownerReferences = [{ apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'web', uid: 'web', controller: true }];
+    const ownerReferences = [
+      { apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'web', uid: 'web', controller: true },
+    ];
     const put = (name: string, nodeName: string, status: 'True' | 'False'): void => {
       const pod: Pod = {
         metadata: { name, namespace: 'default', ownerReferences },
@@ -67,11 +76,17 @@ describe('a controller with a policy', () => {
   });
 
   function putPod(kind: string, status: 'True' | 'False'): void {
-    const ownerReferences = [{ apiVersion: 'apps/v1', kind, name: 'app', uid: 'app', controller: true }];
+    const ownerReferences = [
+      { apiVersion: 'apps/v1', kind, name: 'app', uid: 'app', controller: true },
+    ];
     const pod: Pod = {
       metadata: { name: 'app-0', namespace: 'default', ownerReferences },
       spec: { nodeName: 'node-0' },
-      status: { phase: 'Running', conditions: [{ type: 'Ready', status }], containerStatuses: status === 'True' ? [] : [crashing] },
+      status: {
+        phase: 'Running',
+        conditions: [{ type: 'Ready', status }],
+        containerStatuses: status === 'True' ? [] : [crashing],
+      },
     };
     pool.cluster.store.put(resources.pods, pod);
   }
@@ -79,7 +94,10 @@ describe('a controller with a policy', () => {
   it('waits for a pod that is not created again, until its workload is scaled down', async () => {
     await start({ waitForPods: true });
     const scale = (replicas: number): unknown =>
-      pool.cluster.store.put(resources.replicaSets, { metadata: { namespace: 'default', name: 'app', uid: 'app' }, spec: { replicas } });
+      pool.cluster.store.put(resources.replicaSets, {
+        metadata: { namespace: 'default', name: 'app', uid: 'app' },
+        spec: { replicas },
+      });
     scale(1);
     putPod('ReplicaSet', 'True');
     await pool.wait(minute);
@@ -98,21 +116,33 @@ describe('a controller with a policy', () => {
     const withoutPodEvents = (client: KubeClient): KubeClient => ({
       ...client,
       async *watch<T extends KubeObject>(resource: Resource, options?: WatchOptions) {
-        for await (const event of client.watch<T>(resource, options)) if (resource.plural !== 'pods') yield event;
+        for await (const event of client.watch<T>(resource, options))
+          if (resource.plural !== 'pods') yield event;
       },
     });
     const metrics = createMetrics({ program: 'controller', version: '1' });
     const failures: string[] = [];
-    const onDecision = (_: string, { kind, why }: Decision): unknown => kind === 'judge' && failures.push(why);
-    pool.startController(withoutPodEvents, { policy: { soak: '10m', recoveryTimeout: '5m' }, metrics, onDecision });
+    const onDecision = (_: string, { kind, why }: Decision): unknown =>
+      kind === 'judge' && failures.push(why);
+    pool.startController(withoutPodEvents, {
+      policy: { soak: '10m', recoveryTimeout: '5m' },
+      metrics,
+      onDecision,
+    });
     await pool.useClass('metal-v2');
     await pool.time.runUntil(() => updated() === 1 && !isAnyAway());
     await pool.wait(minute);
     // The simulated kubelet would make the pod ready again.
-    pool.cluster.faults.add({ match: { verb: 'patch', resource: 'pods', subresource: 'status' }, effect: { type: 'error', code: 404 } });
+    pool.cluster.faults.add({
+      match: { verb: 'patch', resource: 'pods', subresource: 'status' },
+      effect: { type: 'error', code: 404 },
+    });
     putPod('DaemonSet', 'False');
     await pool.wait(20 * minute);
-    expect([updated(), failures]).toEqual([1, [expect.stringContaining('pod default/app-0 of DaemonSet default/app is not ready')]]);
+    expect([updated(), failures]).toEqual([
+      1,
+      [expect.stringContaining('pod default/app-0 of DaemonSet default/app is not ready')],
+    ]);
     expect(await metrics.text()).toMatch(/phase="Failed"} 1/);
   });
 });
@@ -121,11 +151,20 @@ it.each<[{ window?: 'shoot' }, boolean]>([
   [{}, false],
   [{ window: 'shoot' }, true],
 ])('the manifests for %j grant access to shoot-info: %s', (policy, isGranted) => {
-  const { control } = controllerManifests({ image: 'example.com/inplace:1', config: { namespace, policy } });
+  const { control } = controllerManifests({
+    image: 'example.com/inplace:1',
+    config: { namespace, policy },
+  });
   expect(JSON.stringify(control).includes('"resourceNames":["shoot-info"]')).toBe(isGranted);
 });
 
-it.each([false, true])('the manifests grant access to workloads if waitForPods is set: %s', (waitForPods) => {
-  const { control } = controllerManifests({ image: 'example.com/inplace:1', config: { namespace, policy: { waitForPods } } });
-  expect(JSON.stringify(control).includes('statefulsets')).toBe(waitForPods);
-});
+it.each([false, true])(
+  'the manifests grant access to workloads if waitForPods is set: %s',
+  (waitForPods) => {
+    const { control } = controllerManifests({
+      image: 'example.com/inplace:1',
+      config: { namespace, policy: { waitForPods } },
+    });
+    expect(JSON.stringify(control).includes('statefulsets')).toBe(waitForPods);
+  },
+);

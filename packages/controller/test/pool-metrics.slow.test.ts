@@ -28,8 +28,16 @@ describe('the series of a running program', () => {
   describe.each(programs)('%s', (program) => {
     it('names a failed node and no node that waits, until the lead is lost', async () => {
       await failFirstNode(program);
-      expect(await reasons()).toMatchObject({ problem: ['node=a reason=FAILED 1'], nodes: ['node=a state=failed reason=FAILED 1'] });
-      expect(await pool.series('pool_nodes')).toEqual(['state=waiting 2', 'state=updating 0', 'state=failed 1', 'state=done 0']);
+      expect(await reasons()).toMatchObject({
+        problem: ['node=a reason=FAILED 1'],
+        nodes: ['node=a state=failed reason=FAILED 1'],
+      });
+      expect(await pool.series('pool_nodes')).toEqual([
+        'state=waiting 2',
+        'state=updating 0',
+        'state=failed 1',
+        'state=done 0',
+      ]);
       await pool.end();
       expect(await pool.series(anyGauge)).toEqual([]);
     });
@@ -38,10 +46,17 @@ describe('the series of a running program', () => {
       pool = await startAnyPool(program, { canary: 1, soak: '3m' });
       await pool.start();
       await pool.until(() => pool.updated.length === 1);
-      expect(await pool.series('node_reason')).toEqual([expect.stringMatching(/^node=a state=updating reason=[A-Z_]+ 1$/)]);
+      expect(await pool.series('node_reason')).toEqual([
+        expect.stringMatching(/^node=a state=updating reason=[A-Z_]+ 1$/),
+      ]);
       await pool.wait(1);
       expect(await reasons()).toEqual({ blocker: ['reason=SOAKING 1'], problem: [], nodes: [] });
-      expect(await pool.series('pool_nodes')).toEqual(['state=waiting 2', 'state=updating 0', 'state=failed 0', 'state=done 1']);
+      expect(await pool.series('pool_nodes')).toEqual([
+        'state=waiting 2',
+        'state=updating 0',
+        'state=failed 0',
+        'state=done 1',
+      ]);
       await pool.until(happened('RolloutCompleted'));
       expect(await reasons()).toEqual({ blocker: [], problem: [], nodes: [] });
     });
@@ -50,7 +65,11 @@ describe('the series of a running program', () => {
       pool = await startAnyPool(program, { window: '22:00-04:00' } satisfies PoolPolicy);
       await pool.start();
       await pool.wait(1);
-      expect(await reasons()).toEqual({ blocker: ['reason=WINDOW_CLOSED 1'], problem: [], nodes: [] });
+      expect(await reasons()).toEqual({
+        blocker: ['reason=WINDOW_CLOSED 1'],
+        problem: [],
+        nodes: [],
+      });
     });
 
     it('names reads that keep failing, and then no longer what it last saw of a node', async () => {
@@ -58,11 +77,22 @@ describe('the series of a running program', () => {
       pool.outcomes = { a: 'hangs' };
       await pool.start();
       await pool.wait(1);
-      pool.cluster.faults.add({ match: { resource: 'leases', verb: 'list' }, effect: { type: 'error', code: 500 } });
+      pool.cluster.faults.add({
+        match: { resource: 'leases', verb: 'list' },
+        effect: { type: 'error', code: 500 },
+      });
       await pool.wait(3);
-      expect(await reasons()).toEqual({ blocker: ['reason=READ_FAILED 1'], problem: [], nodes: [expect.stringContaining('node=a')] });
+      expect(await reasons()).toEqual({
+        blocker: ['reason=READ_FAILED 1'],
+        problem: [],
+        nodes: [expect.stringContaining('node=a')],
+      });
       await pool.wait(9);
-      expect(await reasons()).toEqual({ blocker: ['reason=READ_FAILED 1'], problem: ['node= reason=READ_FAILED 1'], nodes: [] });
+      expect(await reasons()).toEqual({
+        blocker: ['reason=READ_FAILED 1'],
+        problem: ['node= reason=READ_FAILED 1'],
+        nodes: [],
+      });
     });
   });
 
@@ -79,7 +109,8 @@ describe('the series of a running program', () => {
 
 describe('the series of a status', () => {
   const open = (): Metrics => createMetrics({ program: 'test', version: '1', withProcess: false });
-  const linesOf = async (metrics: Metrics, name: string) => (await metrics.text()).split('\n').filter((line) => line.startsWith(name));
+  const linesOf = async (metrics: Metrics, name: string) =>
+    (await metrics.text()).split('\n').filter((line) => line.startsWith(name));
   const waitingFor = (code: string, nodes: PoolStatus['nodes'] = []): PoolStatus => ({
     state: 'waiting',
     blocker: { code, cause: 'it waits', help: 'wait', detail: 'it waits' },
@@ -103,9 +134,16 @@ describe('the series of a status', () => {
   it('tells an ill node from one that is only unavailable, and leaves other pools alone', async () => {
     const metrics = open();
     const pools = createPoolMetrics(metrics, createManualClock());
-    const ill = { name: 'a', phase: 'Idle', state: 'done', reason: 'PODS_NOT_STARTING', isIll: true } as const;
+    const ill = {
+      name: 'a',
+      phase: 'Idle',
+      state: 'done',
+      reason: 'PODS_NOT_STARTING',
+      isIll: true,
+    } as const;
     const down = { name: 'b', phase: 'Candidate', state: 'waiting', reason: 'NOT_READY' } as const;
-    for (const pool of ['gpu', 'storage']) pools.setStatus(pool, waitingFor('PODS_NOT_STARTING', [ill, down]));
+    for (const pool of ['gpu', 'storage'])
+      pools.setStatus(pool, waitingFor('PODS_NOT_STARTING', [ill, down]));
     pools.remove('storage');
     expect(await linesOf(metrics, 'gardener_inplace_node_reason')).toEqual([
       'gardener_inplace_node_reason{pool="gpu",node="a",state="ill",reason="PODS_NOT_STARTING"} 1',

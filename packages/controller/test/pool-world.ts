@@ -1,5 +1,17 @@
-import { type Machine, type MachineDeployment, type MachineSet, type Node, type Pod, resources } from '@gardener-inplace/api';
-import { createKubeClient, createInformer, type ClosableKubeClient, silentLogger } from '@gardener-inplace/kube-runtime';
+import {
+  type Machine,
+  type MachineDeployment,
+  type MachineSet,
+  type Node,
+  type Pod,
+  resources,
+} from '@gardener-inplace/api';
+import {
+  createKubeClient,
+  createInformer,
+  type ClosableKubeClient,
+  silentLogger,
+} from '@gardener-inplace/kube-runtime';
 import { readiness, resultPatch } from '@gardener-inplace/node-state/agent';
 import type { PoolPolicy } from '@gardener-inplace/rollout';
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
@@ -27,7 +39,11 @@ export interface PoolWorld {
 
 const apiVersion = 'machine.sapcloud.io/v1alpha1' as const;
 
-const deploymentOf = (replicas: number, className: string, orchestrationType: 'Auto' | 'Manual'): MachineDeployment => ({
+const deploymentOf = (
+  replicas: number,
+  className: string,
+  orchestrationType: 'Auto' | 'Manual',
+): MachineDeployment => ({
   apiVersion,
   kind: 'MachineDeployment',
   metadata: { name: 'pool-z1', namespace, labels: { 'worker.gardener.cloud/pool': 'pool' } },
@@ -35,8 +51,14 @@ const deploymentOf = (replicas: number, className: string, orchestrationType: 'A
     replicas,
     revisionHistoryLimit: 0,
     selector: { matchLabels: { name: 'pool-z1' } },
-    strategy: { type: 'InPlaceUpdate', inPlaceUpdate: { maxSurge: 0, maxUnavailable: 1, orchestrationType } },
-    template: { metadata: { labels: { name: 'pool-z1' } }, spec: { class: { kind: 'MachineClass', name: className } } },
+    strategy: {
+      type: 'InPlaceUpdate',
+      inPlaceUpdate: { maxSurge: 0, maxUnavailable: 1, orchestrationType },
+    },
+    template: {
+      metadata: { labels: { name: 'pool-z1' } },
+      spec: { class: { kind: 'MachineClass', name: className } },
+    },
   },
 });
 
@@ -46,10 +68,20 @@ export async function startPoolWorld({
   agents = true,
 } = {}): Promise<PoolWorld> {
   const cluster = await startTestCluster();
-  const client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'pool-world', fieldManager: 'pool-world' });
+  const client = await createKubeClient({
+    server: { url: cluster.url },
+    userAgent: 'pool-world',
+    fieldManager: 'pool-world',
+  });
   const world = new AbortController();
-  const running = [provideNodes(client, world.signal), ...(agents ? [answerAsAgent(client, world.signal)] : [])];
-  await client.create(resources.machineDeployments, deploymentOf(replicas, 'metal-v1', orchestrationType));
+  const running = [
+    provideNodes(client, world.signal),
+    ...(agents ? [answerAsAgent(client, world.signal)] : []),
+  ];
+  await client.create(
+    resources.machineDeployments,
+    deploymentOf(replicas, 'metal-v1', orchestrationType),
+  );
   const controllers = new Set<() => Promise<void>>();
 
   const list = <T>(resource: (typeof resources)[keyof typeof resources]): readonly T[] =>
@@ -71,7 +103,10 @@ export async function startPoolWorld({
     client,
     startController: (policy = {}, more = {}) => {
       const stopping = new AbortController();
-      const ended = runPoolController({ control: frozenReads(client), namespace, policy, log: silentLogger, ...more }, stopping.signal);
+      const ended = runPoolController(
+        { control: frozenReads(client), namespace, policy, log: silentLogger, ...more },
+        stopping.signal,
+      );
       const stop = async (): Promise<void> => {
         controllers.delete(stop);
         stopping.abort();
@@ -87,7 +122,11 @@ export async function startPoolWorld({
     deployment: () => list<MachineDeployment>(resources.machineDeployments)[0]!,
     useClass: async (name) => {
       const body = { spec: { template: { spec: { class: { name } } } } };
-      await client.patch(resources.machineDeployments, { namespace, name: 'pool-z1' }, { type: 'merge', body });
+      await client.patch(
+        resources.machineDeployments,
+        { namespace, name: 'pool-z1' },
+        { type: 'merge', body },
+      );
     },
     stop: async () => {
       await Promise.all([...controllers].map((stop) => stop()));
@@ -109,15 +148,27 @@ function provideNodes(client: ClosableKubeClient, signal: AbortSignal): Promise<
       count += 1;
       const name = `node-${String(count).padStart(2, '0')}`;
       const at = { namespace, name: machine.metadata?.name ?? '' };
-      await client.create<Node>(resources.nodes, { metadata: { name, labels: { 'topology.kubernetes.io/zone': 'a' } } });
-      await client.patch(resources.nodes, { name }, { type: 'merge', body: { spec: { taints: null } } });
+      await client.create<Node>(resources.nodes, {
+        metadata: { name, labels: { 'topology.kubernetes.io/zone': 'a' } },
+      });
       await client.patch(
         resources.nodes,
         { name },
-        { type: 'strategic', body: { status: { conditions: [{ type: 'Ready', status: 'True' }] } } },
+        { type: 'merge', body: { spec: { taints: null } } },
+      );
+      await client.patch(
+        resources.nodes,
+        { name },
+        {
+          type: 'strategic',
+          body: { status: { conditions: [{ type: 'Ready', status: 'True' }] } },
+        },
         { subresource: 'status' },
       );
-      await client.patch(resources.machines, at, { type: 'merge', body: { metadata: { labels: { node: name } } } });
+      await client.patch(resources.machines, at, {
+        type: 'merge',
+        body: { metadata: { labels: { node: name } } },
+      });
       await client.patch(
         resources.machines,
         at,
@@ -136,9 +187,16 @@ function answerAsAgent(client: ClosableKubeClient, signal: AbortSignal): Promise
     const { ready, result, vocabulary, target } = readiness(node);
     if (!ready || result !== undefined) return;
     const time = new Date().toISOString();
-    const attempt = { ...(target === undefined ? {} : { target }), bootID: 'boot-2', started: time, ended: time };
+    const attempt = {
+      ...(target === undefined ? {} : { target }),
+      bootID: 'boot-2',
+      started: time,
+      ended: time,
+    };
     const body = resultPatch(node, vocabulary, { result: 'successful', attempt });
-    await client.patch(resources.nodes, { name: node.metadata?.name ?? '' }, { type: 'merge', body }).catch(() => undefined);
+    await client
+      .patch(resources.nodes, { name: node.metadata?.name ?? '' }, { type: 'merge', body })
+      .catch(() => undefined);
   };
   nodes.onChange({ added: answer, updated: answer });
   return nodes.start(signal);

@@ -31,7 +31,11 @@ const aboutLead = (): readonly Line[] => lines().filter((line) => 'lease' in lin
 
 beforeAll(() => {
   const bundle = join(root, '../../scripts/bundle-program.mjs');
-  const { status, stderr } = spawnSync(process.execPath, [bundle, join(root, 'src/bin.ts'), program], { encoding: 'utf8' });
+  const { status, stderr } = spawnSync(
+    process.execPath,
+    [bundle, join(root, 'src/bin.ts'), program],
+    { encoding: 'utf8' },
+  );
   if (status !== 0) throw new Error(stderr);
 });
 
@@ -41,9 +45,14 @@ beforeEach(async () => {
   const kubeconfig = join(directory, 'kubeconfig');
   const config = join(directory, 'controller.json');
   await writeFile(kubeconfig, cluster.kubeconfig());
-  await writeFile(config, JSON.stringify({ namespace: lease.namespace, inPlacePools: true, kubeconfig, probePort: 0 }));
+  await writeFile(
+    config,
+    JSON.stringify({ namespace: lease.namespace, inPlacePools: true, kubeconfig, probePort: 0 }),
+  );
   log = '';
-  child = spawn(process.execPath, [program, '--config', config], { stdio: ['ignore', 'ignore', 'pipe'] });
+  child = spawn(process.execPath, [program, '--config', config], {
+    stdio: ['ignore', 'ignore', 'pipe'],
+  });
   child.stderr?.on('data', (chunk: Buffer) => (log += chunk.toString()));
   closed = once(child, 'close');
   while (!log.includes('Became the leader')) {
@@ -62,7 +71,11 @@ afterEach(async () => {
 it('logs when it takes the lead, and when it gives it up', async () => {
   child.kill('SIGTERM');
   await closed;
-  const about = { level: 'info', lease: 'inplace/gardener-inplace-controller', identity: expect.any(String) };
+  const about = {
+    level: 'info',
+    lease: 'inplace/gardener-inplace-controller',
+    identity: expect.any(String),
+  };
   expect(aboutLead()).toMatchObject([
     { ...about, msg: 'Waiting to become the leader' },
     { ...about, msg: 'Became the leader' },
@@ -71,8 +84,12 @@ it('logs when it takes the lead, and when it gives it up', async () => {
 });
 
 it('logs to whom it has lost the lead', async () => {
-  const taken = mergePatch(cluster.store.get(resources.leases, lease), { spec: { holderIdentity: 'another' } });
+  const taken = mergePatch(cluster.store.get(resources.leases, lease), {
+    spec: { holderIdentity: 'another' },
+  });
   cluster.store.put(resources.leases, taken as KubeObject);
   await closed;
-  expect(aboutLead().slice(2)).toMatchObject([{ level: 'error', msg: 'The lease was lost', leader: 'another' }]);
+  expect(aboutLead().slice(2)).toMatchObject([
+    { level: 'error', msg: 'The lease was lost', leader: 'another' },
+  ]);
 });

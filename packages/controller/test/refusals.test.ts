@@ -14,7 +14,9 @@ afterEach(async () => {
 
 describe('a pool whose decisions are refused', () => {
   it('is planned ever more rarely', () => {
-    expect([0, 1, 2, 3, 20, 5000].map((rounds) => refusalBackoff([{}], rounds))).toEqual([20, 40, 80, 160, 30_000, 30_000]);
+    expect([0, 1, 2, 3, 20, 5000].map((rounds) => refusalBackoff([{}], rounds))).toEqual([
+      20, 40, 80, 160, 30_000, 30_000,
+    ]);
   });
 
   it('waits as long as the server asks for', () => {
@@ -23,7 +25,14 @@ describe('a pool whose decisions are refused', () => {
 });
 
 describe('a node that has refused ten writes', () => {
-  const write: Write = { store: 'target', resource: resources.nodes, object: { name: 'a' }, verb: 'patch', type: 'merge', body: {} };
+  const write: Write = {
+    store: 'target',
+    resource: resources.nodes,
+    object: { name: 'a' },
+    verb: 'patch',
+    type: 'merge',
+    body: {},
+  };
 
   it.each([
     ['in an outage', 503, undefined, 15],
@@ -31,19 +40,22 @@ describe('a node that has refused ten writes', () => {
     ['and accepts another step at once', 403, 0, 600],
     ['and accepts another step a day later', 403, 24 * 3600, 0],
     ['a day ago', 403, 'no write for a day', 0],
-  ] as const)('%s is not left out for longer than it deserves after one conflict', (_, code, acceptsAfter, seconds) => {
-    let now = 0;
-    const faulty = createFaultyNodes({ monotonic: () => now }, () => undefined);
-    const error = new KubeError({ code, reason: 'Unknown', message: 'no' });
-    for (let count = 0; count < 10; count += 1) {
-      faulty.refused('configure', { done: false, write, why: 'no', isOvertaken: false, error });
-      now += Math.max(20_000, faulty.nextRetry(['a']));
-    }
-    now += (acceptsAfter === 'no write for a day' ? 24 * 3600 : (acceptsAfter ?? 0)) * 1000;
-    if (typeof acceptsAfter === 'number') faulty.written('candidate', [write]);
-    faulty.refused('select', { done: false, write, why: 'changed', isOvertaken: true });
-    expect(faulty.nextRetry(['a'])).toBe(seconds * 1000);
-  });
+  ] as const)(
+    '%s is not left out for longer than it deserves after one conflict',
+    (_, code, acceptsAfter, seconds) => {
+      let now = 0;
+      const faulty = createFaultyNodes({ monotonic: () => now }, () => undefined);
+      const error = new KubeError({ code, reason: 'Unknown', message: 'no' });
+      for (let count = 0; count < 10; count += 1) {
+        faulty.refused('configure', { done: false, write, why: 'no', isOvertaken: false, error });
+        now += Math.max(20_000, faulty.nextRetry(['a']));
+      }
+      now += (acceptsAfter === 'no write for a day' ? 24 * 3600 : (acceptsAfter ?? 0)) * 1000;
+      if (typeof acceptsAfter === 'number') faulty.written('candidate', [write]);
+      faulty.refused('select', { done: false, write, why: 'changed', isOvertaken: true });
+      expect(faulty.nextRetry(['a'])).toBe(seconds * 1000);
+    },
+  );
 });
 
 describe('a pool that waits for a disruption budget', () => {
@@ -64,7 +76,8 @@ describe('a pool that waits for a disruption budget', () => {
       { subresource: 'status' },
     );
     await world.useClass('metal-v2');
-    const isCandidate = (): boolean => world!.nodes()[0]?.metadata?.labels?.[marks.candidate] !== undefined;
+    const isCandidate = (): boolean =>
+      world!.nodes()[0]?.metadata?.labels?.[marks.candidate] !== undefined;
     await world.until(isCandidate);
     expect(world.nodes()[0]?.spec?.unschedulable).not.toBe(true);
     await world.client.patch(

@@ -11,8 +11,15 @@ async function lookAt(looks: readonly Renewals[]) {
   const control = {
     get: async (_: unknown, { name }: { readonly name: string }) => {
       const renewTime = renewals[name];
-      if (renewTime === undefined) throw new KubeError({ code: 404, reason: 'NotFound', message: 'no lease' });
-      return { spec: { holderIdentity: renewTime === 'given up' ? '' : 'pod-1', renewTime, leaseDurationSeconds: 15 } };
+      if (renewTime === undefined)
+        throw new KubeError({ code: 404, reason: 'NotFound', message: 'no lease' });
+      return {
+        spec: {
+          holderIdentity: renewTime === 'given up' ? '' : 'pod-1',
+          renewTime,
+          leaseDurationSeconds: 15,
+        },
+      };
     },
   } as unknown as KubeClient;
   const guard = createRivalGuard(control, 'shoot', { monotonic: () => seconds * 1000 } as Clock);
@@ -57,7 +64,13 @@ it.each<readonly [string, readonly Renewals[], Awaited<ReturnType<typeof lookAt>
   ],
   [
     'a machine controller runs until its lease is over',
-    [{ [provider]: '1' }, { [provider]: '1' }, { [provider]: '1' }, { [provider]: '1' }, { [provider]: '1' }],
+    [
+      { [provider]: '1' },
+      { [provider]: '1' },
+      { [provider]: '1' },
+      { [provider]: '1' },
+      { [provider]: '1' },
+    ],
     [
       [undefined, true],
       [undefined, true],

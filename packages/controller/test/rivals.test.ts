@@ -1,6 +1,10 @@
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { resources } from '@gardener-inplace/api';
-import { type ClosableKubeClient, createKubeClient, silentLogger } from '@gardener-inplace/kube-runtime';
+import {
+  type ClosableKubeClient,
+  createKubeClient,
+  silentLogger,
+} from '@gardener-inplace/kube-runtime';
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
 import { RivalControllerError, runPoolController } from '../src/index.js';
 
@@ -21,7 +25,10 @@ const start = async (signal: AbortSignal): Promise<Promise<void>> => {
   cluster = await startTestCluster();
   client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'test' });
   cluster.store.put(resources.leases, lease('2026-11-30T12:00:00.000000Z') as never);
-  return runPoolController({ control: client, namespace, log: silentLogger, rivalCheckMilliseconds: 20 }, signal);
+  return runPoolController(
+    { control: client, namespace, log: silentLogger, rivalCheckMilliseconds: 20 },
+    signal,
+  );
 };
 
 describe('beside machine-controller-manager', () => {
@@ -31,7 +38,10 @@ describe('beside machine-controller-manager', () => {
     const timer = setInterval(() => {
       if (cluster === undefined) return;
       second = (second + 1) % 60;
-      cluster.store.put(resources.leases, lease(`2026-11-30T12:01:${String(second).padStart(2, '0')}.000000Z`) as never);
+      cluster.store.put(
+        resources.leases,
+        lease(`2026-11-30T12:01:${String(second).padStart(2, '0')}.000000Z`) as never,
+      );
     }, 30);
     await expect(running).rejects.toThrow(RivalControllerError);
     clearInterval(timer);
@@ -43,12 +53,20 @@ describe('beside machine-controller-manager', () => {
     cluster.store.put(resources.leases, lease('2026-11-30T12:00:00.000000Z') as never);
     cluster.store.put(resources.machineDeployments, {
       metadata: { name: 'pool-z1', namespace },
-      spec: { replicas: 1, strategy: { type: 'InPlaceUpdate' }, template: { spec: { class: { name: 'a' } } } },
+      spec: {
+        replicas: 1,
+        strategy: { type: 'InPlaceUpdate' },
+        template: { spec: { class: { name: 'a' } } },
+      },
     } as never);
     let writes = 0;
     cluster.onWrite(() => (writes += 1));
     const renewed = cluster.onRequest(
-      () => void cluster.store.put(resources.leases, lease(new Date().toISOString().replace('Z', '000Z')) as never),
+      () =>
+        void cluster.store.put(
+          resources.leases,
+          lease(new Date().toISOString().replace('Z', '000Z')) as never,
+        ),
     );
     const ended = runPoolController(
       { control: client, namespace, log: silentLogger, rivalCheckMilliseconds: 20 },
@@ -62,9 +80,15 @@ describe('beside machine-controller-manager', () => {
   it('leases that can not be read are no permission', async () => {
     cluster = await startTestCluster();
     client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'test' });
-    cluster.faults.add({ match: { resource: 'leases' }, effect: { type: 'error', code: 403, reason: 'Forbidden' } });
+    cluster.faults.add({
+      match: { resource: 'leases' },
+      effect: { type: 'error', code: 403, reason: 'Forbidden' },
+    });
     await expect(
-      runPoolController({ control: client, namespace, log: silentLogger, rivalCheckMilliseconds: 1 }, new AbortController().signal),
+      runPoolController(
+        { control: client, namespace, log: silentLogger, rivalCheckMilliseconds: 1 },
+        new AbortController().signal,
+      ),
     ).rejects.toMatchObject({
       code: 403,
     });
@@ -73,9 +97,19 @@ describe('beside machine-controller-manager', () => {
   it('a server that refuses the first reads is waited for', async () => {
     cluster = await startTestCluster();
     client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'test' });
-    cluster.faults.add({ match: { resource: 'leases' }, effect: { type: 'error', code: 403 }, times: 3 });
+    cluster.faults.add({
+      match: { resource: 'leases' },
+      effect: { type: 'error', code: 403 },
+      times: 3,
+    });
     const stopping = new AbortController();
-    const options = { control: client, namespace, log: silentLogger, rivalCheckMilliseconds: 1, onWatching: () => stopping.abort() };
+    const options = {
+      control: client,
+      namespace,
+      log: silentLogger,
+      rivalCheckMilliseconds: 1,
+      onWatching: () => stopping.abort(),
+    };
     await expect(runPoolController(options, stopping.signal)).resolves.toBeUndefined();
   });
 

@@ -6,9 +6,12 @@ let world: PoolWorld;
 afterEach(() => world.stop());
 
 const isClean = ({ metadata, spec }: Node): boolean =>
-  metadata?.labels?.[marks.candidate] === undefined && metadata?.annotations?.[marks.target] === undefined && spec?.unschedulable !== true;
+  metadata?.labels?.[marks.candidate] === undefined &&
+  metadata?.annotations?.[marks.target] === undefined &&
+  spec?.unschedulable !== true;
 
-const classes = (): readonly (string | undefined)[] => world.machines().map(({ spec }) => spec.class.name);
+const classes = (): readonly (string | undefined)[] =>
+  world.machines().map(({ spec }) => spec.class.name);
 const isDone = (): boolean => {
   const { status } = world.deployment();
   return (
@@ -32,7 +35,9 @@ describe('the controller and one automatic pool', () => {
     world = await startPoolWorld();
     world.startController();
     await world.until(() => world.deployment().status?.availableReplicas === 3);
-    const before = [world.machines(), world.nodes()].map((objects) => objects.map(({ metadata }) => metadata?.uid));
+    const before = [world.machines(), world.nodes()].map((objects) =>
+      objects.map(({ metadata }) => metadata?.uid),
+    );
     await world.useClass('metal-v2');
     await world.until(isDone);
     await world.until(
@@ -44,13 +49,20 @@ describe('the controller and one automatic pool', () => {
             .sort(),
         ) === '0,3',
     );
-    expect([world.machines(), world.nodes()].map((objects) => objects.map(({ metadata }) => metadata?.uid))).toEqual(before);
+    expect(
+      [world.machines(), world.nodes()].map((objects) =>
+        objects.map(({ metadata }) => metadata?.uid),
+      ),
+    ).toEqual(before);
   });
 
   it('§1.6 changes no cached object from the first machine to the last update', async () => {
     world = await startPoolWorld();
     const failures: unknown[] = [];
-    world.startController({}, { onReconciled: ({ error }) => void (error !== undefined && failures.push(error)) });
+    world.startController(
+      {},
+      { onReconciled: ({ error }) => void (error !== undefined && failures.push(error)) },
+    );
     const hasFailed = (): boolean => failures.length > 0;
     await world.until(() => world.deployment().status?.availableReplicas === 3 || hasFailed());
     await world.useClass('metal-v2');
@@ -62,7 +74,10 @@ describe('the controller and one automatic pool', () => {
     world = await startPoolWorld();
     let most = 0;
     world.cluster.onWrite(() => {
-      most = Math.max(most, world.nodes().filter(({ spec }) => spec?.unschedulable === true).length);
+      most = Math.max(
+        most,
+        world.nodes().filter(({ spec }) => spec?.unschedulable === true).length,
+      );
     });
     world.startController();
     await world.until(() => world.deployment().status?.availableReplicas === 3);
@@ -78,7 +93,9 @@ describe('the controller and a manual pool', () => {
     world.startController();
     await world.until(() => world.deployment().status?.availableReplicas === 3);
     await world.useClass('metal-v2');
-    await world.until(() => world.nodes().every(({ metadata }) => metadata?.labels?.[marks.candidate] === 'true'));
+    await world.until(() =>
+      world.nodes().every(({ metadata }) => metadata?.labels?.[marks.candidate] === 'true'),
+    );
     expect(world.nodes().filter(({ spec }) => spec?.unschedulable === true)).toEqual([]);
     const body = { metadata: { labels: { [marks.selected]: 'true' } } };
     await world.client.patch(
@@ -86,7 +103,9 @@ describe('the controller and a manual pool', () => {
       { name: 'node-02' },
       { type: 'merge', body },
     );
-    await world.until(() => classes().includes('metal-v2') && world.nodes().filter(isClean).length === 1);
+    await world.until(
+      () => classes().includes('metal-v2') && world.nodes().filter(isClean).length === 1,
+    );
     expect(
       world
         .nodes()

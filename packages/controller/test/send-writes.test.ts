@@ -1,6 +1,10 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { type Node, type Pod, resources } from '@gardener-inplace/api';
-import { type ClosableKubeClient, createKubeClient, type KubeConfigShape } from '@gardener-inplace/kube-runtime';
+import {
+  type ClosableKubeClient,
+  createKubeClient,
+  type KubeConfigShape,
+} from '@gardener-inplace/kube-runtime';
 import type { Write } from '@gardener-inplace/rollout';
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
 import { type ClusterConnection, createEvictionMemory, sendWrites } from '../src/index.js';
@@ -28,10 +32,16 @@ const kubeConfigOf = (server: () => string): KubeConfigShape => ({
   applyToHTTPSOptions: async () => undefined,
 });
 
-const onNode = (name: string) => ({ store: 'target', resource: resources.nodes, object: { name } }) as const;
-const onPod = { store: 'target', resource: resources.pods, object: { namespace: 'default', name: 'web' } } as const;
+const onNode = (name: string) =>
+  ({ store: 'target', resource: resources.nodes, object: { name } }) as const;
+const onPod = {
+  store: 'target',
+  resource: resources.pods,
+  object: { namespace: 'default', name: 'web' },
+} as const;
 const create: Write = { ...onNode('new'), verb: 'create', body: { metadata: { name: 'new' } } };
-const hasCreated = ({ store } = cluster): boolean => store.list(resources.nodes).some(({ metadata }) => metadata.name === 'new');
+const hasCreated = ({ store } = cluster): boolean =>
+  store.list(resources.nodes).some(({ metadata }) => metadata.name === 'new');
 
 describe.each<[string, () => ClusterConnection]>([
   ['a client', () => client],
@@ -51,27 +61,53 @@ describe.each<[string, () => ClusterConnection]>([
     ['a deletion of the pod', true, () => ({ ...onPod, verb: 'delete', uid: web.metadata!.uid! })],
     ['a deletion of its namesake', false, () => ({ ...onPod, verb: 'delete', uid: 'other' })],
     ['an eviction', true, () => ({ ...onPod, verb: 'evict', uid: web.metadata!.uid! })],
-    ['an unchanged node', true, () => ({ ...onNode('busy'), verb: 'check-unchanged', resourceVersion: node.metadata!.resourceVersion! })],
-    ['a changed node', false, () => ({ ...onNode('busy'), verb: 'check-unchanged', resourceVersion: '0' })],
+    [
+      'an unchanged node',
+      true,
+      () => ({
+        ...onNode('busy'),
+        verb: 'check-unchanged',
+        resourceVersion: node.metadata!.resourceVersion!,
+      }),
+    ],
+    [
+      'a changed node',
+      false,
+      () => ({ ...onNode('busy'), verb: 'check-unchanged', resourceVersion: '0' }),
+    ],
     ['a node that is gone', true, () => ({ ...onNode('gone'), verb: 'check-gone', uid: 'gone' })],
-    ['a node that is still there', false, () => ({ ...onNode('busy'), verb: 'check-gone', uid: node.metadata!.uid! })],
+    [
+      'a node that is still there',
+      false,
+      () => ({ ...onNode('busy'), verb: 'check-gone', uid: node.metadata!.uid! }),
+    ],
     ['a drained node', true, () => ({ ...onNode('empty'), verb: 'check-drained' })],
     ['a node with a pod', false, () => ({ ...onNode('busy'), verb: 'check-drained' })],
   ])('after %s, the next write is sent: %s', async (__, isSent, write) => {
-    expect(await sendWrites([write(), create], connect())).toMatchObject(isSent ? { applied: true } : { applied: false, isConflict: true });
+    expect(await sendWrites([write(), create], connect())).toMatchObject(
+      isSent ? { applied: true } : { applied: false, isConflict: true },
+    );
     expect(hasCreated()).toBe(isSent);
   });
 
   it('a check that the server fails stops the writes', async () => {
     cluster.faults.add({ match: { verb: 'get' }, effect: { type: 'error', code: 503 } });
-    const result = await sendWrites([{ ...onNode('gone'), verb: 'check-gone', uid: 'gone' }, create], connect());
+    const result = await sendWrites(
+      [{ ...onNode('gone'), verb: 'check-gone', uid: 'gone' }, create],
+      connect(),
+    );
     expect([result, hasCreated()]).toMatchObject([{ applied: false, isConflict: false }, false]);
   });
 
   it('a refused eviction is remembered', async () => {
-    cluster.faults.add({ match: { name: 'web' }, effect: { type: 'error', code: 403, reason: 'Forbidden' } });
+    cluster.faults.add({
+      match: { name: 'web' },
+      effect: { type: 'error', code: 403, reason: 'Forbidden' },
+    });
     const evictions = createEvictionMemory();
-    expect(await sendWrites([{ ...onPod, verb: 'evict', uid: 'web' }], connect(), { evictions })).toMatchObject({ applied: false });
+    expect(
+      await sendWrites([{ ...onPod, verb: 'evict', uid: 'web' }], connect(), { evictions }),
+    ).toMatchObject({ applied: false });
     expect(evictions.answers()).toMatchObject({ web: { outcome: 'forbidden' } });
   });
 });

@@ -6,17 +6,29 @@ let fleet: Fleet;
 afterEach(() => fleet.stop());
 
 /** Two members of a store, each with a disk on node-0. One may be away. */
-async function startWithStore(options: Partial<FleetOptions> = {}, nodeOfSecond = 'node-0'): Promise<void> {
+async function startWithStore(
+  options: Partial<FleetOptions> = {},
+  nodeOfSecond = 'node-0',
+): Promise<void> {
   fleet = await startFleet({ nodes: 1, ...options });
   fleet.cluster.store.put(resources.nodes, { metadata: { name: 'spare' } });
   for (const [index, nodeName] of ['node-0', nodeOfSecond].entries()) {
     const name = `data-${index}`;
-    const nodeSelectorTerms = [{ matchExpressions: [{ key: 'kubernetes.io/hostname', operator: 'In', values: [nodeName] }] }];
-    const spec = { claimRef: { namespace: 'default', name }, nodeAffinity: { required: { nodeSelectorTerms } } };
+    const nodeSelectorTerms = [
+      { matchExpressions: [{ key: 'kubernetes.io/hostname', operator: 'In', values: [nodeName] }] },
+    ];
+    const spec = {
+      claimRef: { namespace: 'default', name },
+      nodeAffinity: { required: { nodeSelectorTerms } },
+    };
     fleet.cluster.store.put(resources.persistentVolumes, { metadata: { name }, spec });
     fleet.cluster.store.put(resources.pods, {
       metadata: { namespace: 'default', name: `store-${index}`, labels: { app: 'store' } },
-      spec: { nodeName, containers: [{ name: 'main' }], volumes: [{ name: 'data', persistentVolumeClaim: { claimName: name } }] },
+      spec: {
+        nodeName,
+        containers: [{ name: 'main' }],
+        volumes: [{ name: 'data', persistentVolumeClaim: { claimName: name } }],
+      },
       status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] },
     });
   }
@@ -44,7 +56,9 @@ it('is ready and rolls without the right to read volumes', async () => {
 
 it('leaves a budget to the node of another pool that is being drained', async () => {
   await startWithStore({}, 'other');
-  fleet.cluster.store.put(resources.nodes, { metadata: { name: 'other', annotations: { [marks.target]: 'v2' } } });
+  fleet.cluster.store.put(resources.nodes, {
+    metadata: { name: 'other', annotations: { [marks.target]: 'v2' } },
+  });
   await fleet.update(isCordoned, 5);
   expect(isCordoned()).toBe(false);
 });

@@ -7,11 +7,17 @@ it('a conductor does without a mark for a minute after the server has denied it,
   const clock = createManualClock();
   const marks = createUnusedMarks({ target: {} as KubeClient, pool: 'gpu', clock });
   const write = { purpose: 'close', object: { name: 'node-1' } } as ConductorWrite;
-  const error = new KubeError({ code: 403, reason: 'Forbidden', message: 'the conductor may change only the labels' });
+  const error = new KubeError({
+    code: 403,
+    reason: 'Forbidden',
+    message: 'the conductor may change only the labels',
+  });
   const denied = (): string[] => ['close', 'stage'].filter((purpose) => marks.wasDenied(purpose));
   expect(denied()).toEqual([]);
 
-  expect(marks.isDenied(write, { done: false, write, why: error.message, isOvertaken: false, error })).toBe(true);
+  expect(
+    marks.isDenied(write, { done: false, write, why: error.message, isOvertaken: false, error }),
+  ).toBe(true);
   await clock.advance(59_999);
   expect(denied()).toEqual(['close']);
   await clock.advance(1);

@@ -18,16 +18,30 @@ describe('typical use', () => {
 
     const { items } = JSON.parse(said[0] ?? '') as { readonly items: readonly KubeObject[] };
     expect(items.map(({ kind }) => kind)).toContain('Deployment');
-    expect(target.map(({ kind }) => kind)).toEqual(['ClusterRole', 'ClusterRoleBinding', 'Role', 'RoleBinding', 'Role', 'RoleBinding']);
+    expect(target.map(({ kind }) => kind)).toEqual([
+      'ClusterRole',
+      'ClusterRoleBinding',
+      'Role',
+      'RoleBinding',
+      'Role',
+      'RoleBinding',
+    ]);
   });
 
   it('embeds the controller, until its signal aborts', async () => {
     const world = await startPoolWorld({ replicas: 2 });
     const kubeconfig = world.cluster.kubeconfig();
 
-    const client = await createKubeClient({ kubeconfig, userAgent: 'my-controller', fieldManager: 'my-controller' });
+    const client = await createKubeClient({
+      kubeconfig,
+      userAgent: 'my-controller',
+      fieldManager: 'my-controller',
+    });
     const stopping = new AbortController();
-    const ended = runPoolController({ control: client, namespace: 'shoot--dev--demo', log: createLogger() }, stopping.signal);
+    const ended = runPoolController(
+      { control: client, namespace: 'shoot--dev--demo', log: createLogger() },
+      stopping.signal,
+    );
 
     await world.until(() => world.deployment().status?.availableReplicas === 2);
     stopping.abort();

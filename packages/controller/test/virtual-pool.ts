@@ -7,7 +7,13 @@ import {
   type Node,
   resources,
 } from '@gardener-inplace/api';
-import { type Clock, createKubeClient, type KubeClient, type KubeObject, silentLogger } from '@gardener-inplace/kube-runtime';
+import {
+  type Clock,
+  createKubeClient,
+  type KubeClient,
+  type KubeObject,
+  silentLogger,
+} from '@gardener-inplace/kube-runtime';
 import {
   createVirtualTime,
   memoryHost,
@@ -37,7 +43,10 @@ export interface VirtualPool {
   readonly cluster: TestCluster;
   readonly client: KubeClient;
   /** @param through what its requests go through. */
-  startController(through?: (client: KubeClient) => KubeClient, more?: Partial<ControllerOptions>): ControllerProcess;
+  startController(
+    through?: (client: KubeClient) => KubeClient,
+    more?: Partial<ControllerOptions>,
+  ): ControllerProcess;
   /** Patches of controllers that changed nothing. */
   readonly inVain: readonly string[];
   patchDeployment(body: object): Promise<void>;
@@ -59,7 +68,10 @@ interface ControllerProcess {
 }
 
 /** A clock that runs ahead of another. */
-export const ahead = (clock: Clock, milliseconds: number): Clock => ({ ...clock, now: () => clock.now() + milliseconds });
+export const ahead = (clock: Clock, milliseconds: number): Clock => ({
+  ...clock,
+  now: () => clock.now() + milliseconds,
+});
 
 const deploymentOf = (replicas: number, maxUnavailable: number): MachineDeployment => ({
   apiVersion: 'machine.sapcloud.io/v1alpha1',
@@ -69,7 +81,10 @@ const deploymentOf = (replicas: number, maxUnavailable: number): MachineDeployme
     replicas,
     minReadySeconds: 500,
     selector: { matchLabels: { name: 'pool-z1' } },
-    strategy: { type: 'InPlaceUpdate', inPlaceUpdate: { maxSurge: 0, maxUnavailable, orchestrationType: 'Auto' } },
+    strategy: {
+      type: 'InPlaceUpdate',
+      inPlaceUpdate: { maxSurge: 0, maxUnavailable, orchestrationType: 'Auto' },
+    },
     template: {
       metadata: { labels: { name: 'pool-z1', [marks.pool]: 'pool' } },
       spec: { class: { kind: 'MachineClass', name: 'metal-v1' } },
@@ -78,12 +93,19 @@ const deploymentOf = (replicas: number, maxUnavailable: number): MachineDeployme
 });
 
 /** The server answers a write that changes nothing with the version that was there. */
-export const noticing = (client: KubeClient, { store }: TestCluster, inVain: string[]): KubeClient => ({
+export const noticing = (
+  client: KubeClient,
+  { store }: TestCluster,
+  inVain: string[],
+): KubeClient => ({
   ...client,
-  patch: async <T extends KubeObject>(...[resource, object, patch, options]: Parameters<KubeClient['patch']>): Promise<T> => {
+  patch: async <T extends KubeObject>(
+    ...[resource, object, patch, options]: Parameters<KubeClient['patch']>
+  ): Promise<T> => {
     const before = store.get(resource, object)?.metadata?.resourceVersion;
     const answer = await client.patch<T>(resource, object, patch, options);
-    if (answer.metadata?.resourceVersion === before) inVain.push(`${resource.plural}/${object.name}: ${JSON.stringify(patch.body)}`);
+    if (answer.metadata?.resourceVersion === before)
+      inVain.push(`${resource.plural}/${object.name}: ${JSON.stringify(patch.body)}`);
     return answer;
   },
 });
@@ -96,7 +118,8 @@ export async function startVirtualPool({
 }: VirtualPoolOptions): Promise<VirtualPool> {
   const time = createVirtualTime({ now: Date.parse('2026-12-01T08:00:00Z') });
   const cluster = await startTestCluster({ now: () => new Date(time.clock.now()) });
-  const connect = (userAgent: string) => createKubeClient({ server: { url: cluster.url }, userAgent, maximumRequestsInFlight: 50 });
+  const connect = (userAgent: string) =>
+    createKubeClient({ server: { url: cluster.url }, userAgent, maximumRequestsInFlight: 50 });
   const [ofPool, ofController] = [await connect('pool'), await connect('controller')];
   const client = time.observe(ofPool);
   const surroundings = { client, log: silentLogger, clock: time.clock };
@@ -109,32 +132,54 @@ export async function startVirtualPool({
     const name = `node-${index}`;
     const host = memoryHost({ osImage: 'Garden Linux 1443.8.0', kubeletVersion: '1.35.4' });
     hosts.set(name, host);
-    const node: Node = { metadata: { name, labels: { [marks.pool]: 'pool', ...labelsOf?.(name) } } };
-    return { node, boot: async (manifest: Node) => kubelets.join(manifest, host), release: async () => kubelets.leave(name) };
+    const node: Node = {
+      metadata: { name, labels: { [marks.pool]: 'pool', ...labelsOf?.(name) } },
+    };
+    return {
+      node,
+      boot: async (manifest: Node) => kubelets.join(manifest, host),
+      release: async () => kubelets.leave(name),
+    };
   });
   const update = () => ({ osImage: 'Garden Linux 1592.4.0', kubeletVersion: '1.36.2' });
   const hostsOf = (group: number) => (name: string) =>
-    Number(name.slice('node-'.length)) % rebootMilliseconds.length === group ? hosts.get(name) : undefined;
+    Number(name.slice('node-'.length)) % rebootMilliseconds.length === group
+      ? hosts.get(name)
+      : undefined;
   const running = [
     kubelets.stopped,
-    startMachineProvider({ ...surroundings, control: client, target: client, namespace, inventory }, signal).stopped,
+    startMachineProvider(
+      { ...surroundings, control: client, target: client, namespace, inventory },
+      signal,
+    ).stopped,
     ...rebootMilliseconds.map(
       (milliseconds, group) =>
-        startAgents({ ...surroundings, hosts: hostsOf(group), update, rebootMilliseconds: milliseconds }, signal).stopped,
+        startAgents(
+          { ...surroundings, hosts: hostsOf(group), update, rebootMilliseconds: milliseconds },
+          signal,
+        ).stopped,
     ),
   ];
   for (const name of ['metal-v1', 'metal-v2', 'metal-v3'])
-    await client.create<MachineClass>(resources.machineClasses, { metadata: { name, namespace }, nodeTemplate: {} });
+    await client.create<MachineClass>(resources.machineClasses, {
+      metadata: { name, namespace },
+      nodeTemplate: {},
+    });
   await client.create(resources.machineDeployments, deploymentOf(replicas, maxUnavailable));
 
   const inVain: string[] = [];
   const controllers = new Set<ControllerProcess>();
-  const list = <T>(resource: (typeof resources)[keyof typeof resources]) => cluster.store.list(resource) as unknown as readonly T[];
+  const list = <T>(resource: (typeof resources)[keyof typeof resources]) =>
+    cluster.store.list(resource) as unknown as readonly T[];
   const nodes = () => list<Node>(resources.nodes);
   const machines = () => list<Machine>(resources.machines);
   const deployment = () => list<MachineDeployment>(resources.machineDeployments)[0]!;
   const patchDeployment = async (body: object): Promise<void> =>
-    void (await client.patch(resources.machineDeployments, { namespace, name: 'pool-z1' }, { type: 'merge', body }));
+    void (await client.patch(
+      resources.machineDeployments,
+      { namespace, name: 'pool-z1' },
+      { type: 'merge', body },
+    ));
   return {
     time,
     cluster,
@@ -172,7 +217,10 @@ export async function startVirtualPool({
         log: silentLogger,
         clock: time.clock,
       };
-      const ended = runPoolController({ ...options, rivalCheckMilliseconds: 60_000, ...more }, ending.signal);
+      const ended = runPoolController(
+        { ...options, rivalCheckMilliseconds: 60_000, ...more },
+        ending.signal,
+      );
       const controller: ControllerProcess = {
         ended,
         stop: async () => {

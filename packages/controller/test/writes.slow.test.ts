@@ -11,7 +11,11 @@ const isWrite = (verb: string): boolean => !['get', 'list', 'watch'].includes(ve
 
 describe('what the controller writes', () => {
   it('is at most 0.38 of what machine-controller-manager writes for a node, and a status at most once a second', async () => {
-    pool = await startVirtualPool({ replicas: 12, maxUnavailable: 2, rebootMilliseconds: [2000, 2750, 2250, 3000, 2500] });
+    pool = await startVirtualPool({
+      replicas: 12,
+      maxUnavailable: 2,
+      rebootMilliseconds: [2000, 2750, 2250, 3000, 2500],
+    });
     const { time, cluster } = pool;
     pool.startController();
     await time.runUntil(() => pool.isRolled('metal-v1'));
@@ -20,13 +24,22 @@ describe('what the controller writes', () => {
     cluster.onRequest(({ verb, resource, subresource, name, userAgent }) => {
       if (!userAgent.startsWith('controller') || !isWrite(verb)) return;
       writes += 1;
-      if (subresource !== 'status' || (resource !== 'machinesets' && resource !== 'machinedeployments')) return;
-      statusWrites.set(`${resource}/${name}`, [...(statusWrites.get(`${resource}/${name}`) ?? []), time.clock.monotonic()]);
+      if (
+        subresource !== 'status' ||
+        (resource !== 'machinesets' && resource !== 'machinedeployments')
+      )
+        return;
+      statusWrites.set(`${resource}/${name}`, [
+        ...(statusWrites.get(`${resource}/${name}`) ?? []),
+        time.clock.monotonic(),
+      ]);
     });
     await pool.useClass('metal-v2');
     await time.runUntil(() => pool.isRolled('metal-v2'));
     expect(writes / 12 / upstreamWritesPerNode).toBeLessThanOrEqual(0.38);
-    const pauses = [...statusWrites.values()].flatMap((times) => times.slice(1).map((moment, at) => moment - times[at]!));
+    const pauses = [...statusWrites.values()].flatMap((times) =>
+      times.slice(1).map((moment, at) => moment - times[at]!),
+    );
     expect(pauses.length).toBeGreaterThan(5);
     expect(Math.min(...pauses)).toBeGreaterThanOrEqual(1000);
   });
@@ -48,18 +61,30 @@ describe('what the controller writes', () => {
     };
     const template = (spec: object) => ({ spec: { template: { spec } } });
     await comeToRest(() => pool.isRolled('metal-v1'));
-    await pool.patchDeployment(template({ drainTimeout: '1h', nodeTemplate: { metadata: { labels: { a: '1', b: '2' } } } }));
+    await pool.patchDeployment(
+      template({ drainTimeout: '1h', nodeTemplate: { metadata: { labels: { a: '1', b: '2' } } } }),
+    );
     await comeToRest(() => pool.machines().every(({ spec }) => spec.drainTimeout === '1h'));
-    await pool.patchDeployment(template({ drainTimeout: '60m', nodeTemplate: { metadata: { labels: { b: null } } } }));
-    await comeToRest(() => pool.machines().every(({ spec }) => spec.nodeTemplate?.metadata?.labels?.['b'] === undefined));
+    await pool.patchDeployment(
+      template({ drainTimeout: '60m', nodeTemplate: { metadata: { labels: { b: null } } } }),
+    );
+    await comeToRest(() =>
+      pool.machines().every(({ spec }) => spec.nodeTemplate?.metadata?.labels?.['b'] === undefined),
+    );
     await pool.useClass('metal-v2');
     await comeToRest(() => pool.isRolled('metal-v2'));
     await pool.patchDeployment({ spec: { paused: true } });
     await pool.useClass('metal-v3');
-    await comeToRest(() => pool.deployment().status?.conditions?.some(({ reason }) => reason === 'DeploymentPaused') === true);
+    await comeToRest(
+      () =>
+        pool
+          .deployment()
+          .status?.conditions?.some(({ reason }) => reason === 'DeploymentPaused') === true,
+    );
     await pool.patchDeployment({ spec: { paused: null } });
     await time.runUntil(() => pool.machines().some(({ spec }) => spec.class.name === 'metal-v3'));
-    const chosen = pool.machines().find(({ spec }) => spec.class.name === 'metal-v3')?.metadata?.name ?? '';
+    const chosen =
+      pool.machines().find(({ spec }) => spec.class.name === 'metal-v3')?.metadata?.name ?? '';
     await pool.patchDeployment({
       metadata: { annotations: { [marks.triggerDeletion]: `${chosen}~2026-12-01T08:00:00Z` } },
       spec: { replicas: 2 },
@@ -72,7 +97,11 @@ describe('what the controller writes', () => {
     // One in vain shows that they are noticed.
     const noticed: string[] = [];
     const same = { type: 'merge', body: { spec: { replicas: 3 } } } as const;
-    await noticing(pool.client, cluster, noticed).patch(resources.machineDeployments, { namespace, name: 'pool-z1' }, same);
+    await noticing(pool.client, cluster, noticed).patch(
+      resources.machineDeployments,
+      { namespace, name: 'pool-z1' },
+      same,
+    );
     expect(noticed).toEqual(['machinedeployments/pool-z1: {"spec":{"replicas":3}}']);
   });
 });

@@ -1,5 +1,6 @@
 /** A unit of UTF-16 on the scale of its UTF-8 bytes: surrogates stand for code points above everything else. */
-const rank = (unit: number): number => (unit >= 0xe000 ? unit - 0x800 : unit >= 0xd800 ? unit + 0x2000 : unit);
+const rank = (unit: number): number =>
+  unit >= 0xe000 ? unit - 0x800 : unit >= 0xd800 ? unit + 0x2000 : unit;
 
 /**
  * Orders strings by their UTF-8 bytes, the order of `status.declaredFeatures`: `/`, digits, capitals, lower case.
@@ -18,7 +19,8 @@ export const byBytes = (a: string, b: string): number => {
 const isSorted = (names: readonly unknown[]): names is readonly string[] => {
   let previous: string | undefined;
   for (const name of names) {
-    if (typeof name !== 'string' || (previous !== undefined && byBytes(previous, name) >= 0)) return false;
+    if (typeof name !== 'string' || (previous !== undefined && byBytes(previous, name) >= 0))
+      return false;
     previous = name;
   }
   return true;
@@ -26,4 +28,6 @@ const isSorted = (names: readonly unknown[]): names is readonly string[] => {
 
 /** The distinct names, in byte order. Anything that is not a string is left out. */
 export const sortedNames = (names: readonly unknown[]): readonly string[] =>
-  isSorted(names) ? names : [...new Set(names)].filter((name) => typeof name === 'string').sort(byBytes);
+  isSorted(names)
+    ? names
+    : [...new Set(names)].filter((name) => typeof name === 'string').sort(byBytes);

@@ -24,7 +24,12 @@ export interface Settled {
 }
 
 /** @internal */
-export function settle({ version, release = releaseOf(version), registry = forVersion(release), featureGates }: Component): Settled {
+export function settle({
+  version,
+  release = releaseOf(version),
+  registry = forVersion(release),
+  featureGates,
+}: Component): Settled {
   warnOfMisspeltGate(featureGates);
   return { version, release, registry, isOn: isMechanismOn(release, featureGates) };
 }

@@ -31,10 +31,15 @@ export function discover(
   registry: Registry = registryFor(configuration?.kubeletVersion),
 ): readonly string[] {
   const { featureGates, kubeletVersion } = configuration ?? {};
-  const isOff = featureGates?.['NodeDeclaredFeatures'] === false && !isMechanismOn(releaseOf(kubeletVersion), featureGates);
+  const isOff =
+    featureGates?.['NodeDeclaredFeatures'] === false &&
+    !isMechanismOn(releaseOf(kubeletVersion), featureGates);
   if (isOff) return [];
   const version = typeof kubeletVersion === 'string' ? readVersion(kubeletVersion) : undefined;
   return registry.features
-    .filter((feature) => isDeclaredBy(feature, configuration) && !(version && isPastMaxVersion(feature, version)))
+    .filter(
+      (feature) =>
+        isDeclaredBy(feature, configuration) && !(version && isPastMaxVersion(feature, version)),
+    )
     .map(({ name }) => name);
 }

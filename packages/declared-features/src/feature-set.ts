@@ -10,7 +10,11 @@ export interface FeatureSet {
 /** Creates a set from positions. Positions outside the registry are ignored. */
 export const featureSet = (size: number, positions: Iterable<number>): FeatureSet => ({
   size,
-  positions: new Set([...positions].filter((position) => Number.isInteger(position) && position >= 0 && position < size)),
+  positions: new Set(
+    [...positions].filter(
+      (position) => Number.isInteger(position) && position >= 0 && position < size,
+    ),
+  ),
 });
 
 /** Creates a set from names. Unregistered names are ignored. */
@@ -23,9 +27,19 @@ export const featureSetOf = (registry: Registry, names: Iterable<string>): Featu
 /** Returns the positions that are only in the first set, ascending. Error `SIZE_MISMATCH` for sets from different registries. */
 export function difference(a: FeatureSet, b: FeatureSet): Result<readonly number[]> {
   if (a.size !== b.size) {
-    return { ok: false, error: { code: 'SIZE_MISMATCH', value: [a.size, b.size], detail: `size mismatch: ${a.size} and ${b.size}` } };
+    return {
+      ok: false,
+      error: {
+        code: 'SIZE_MISMATCH',
+        value: [a.size, b.size],
+        detail: `size mismatch: ${a.size} and ${b.size}`,
+      },
+    };
   }
-  return { ok: true, value: [...a.positions].filter((position) => !b.positions.has(position)).sort((x, y) => x - y) };
+  return {
+    ok: true,
+    value: [...a.positions].filter((position) => !b.positions.has(position)).sort((x, y) => x - y),
+  };
 }
 
 /** @deprecated This returns an object, not a boolean. Use {@link difference}: its `value` is empty if `a` is a subset of `b`. */

@@ -23,14 +23,30 @@ export { discover } from './discover.js';
 export { requiredForScheduling, requiredForUpdate, type Requirement } from './inference.js';
 export { match, matchNode, type Match } from './match.js';
 export { knownNames, registeredNames } from './known-names.js';
-export { difference, featureSet, featureSetOf, formatFeatureSet, isSubset, type FeatureSet } from './feature-set.js';
+export {
+  difference,
+  featureSet,
+  featureSetOf,
+  formatFeatureSet,
+  isSubset,
+  type FeatureSet,
+} from './feature-set.js';
 
 export type { FeasibleNodes } from './nodes/feasible.js';
-export { createNodeFeatureIndex, type NodeFeatureIndex, type NodeFeatureIndexOptions } from './nodes/node-feature-index.js';
+export {
+  createNodeFeatureIndex,
+  type NodeFeatureIndex,
+  type NodeFeatureIndexOptions,
+} from './nodes/node-feature-index.js';
 export type { Explanation, Shortfall } from './nodes/explain.js';
 
 export { strandedPods, type StrandedPodsInput } from './preflight/stranded-pods.js';
-export { preflight, type Preflight, type PreflightInput, type StrandedPod } from './preflight/preflight.js';
+export {
+  preflight,
+  type Preflight,
+  type PreflightInput,
+  type StrandedPod,
+} from './preflight/preflight.js';
 export type { BlockedNode } from './preflight/blocked.js';
 export type { AffectedPod } from './preflight/departures.js';
 export type { NodeChange } from './preflight/outlook.js';
@@ -48,7 +64,12 @@ export {
   type QueueingHint,
 } from './scheduler/queueing-hints.js';
 export { podSignature } from './scheduler/signature.js';
-export { extenderFilter, type ExtenderArgs, type ExtenderFilterResult, type NodeLookup } from './scheduler/extender.js';
+export {
+  extenderFilter,
+  type ExtenderArgs,
+  type ExtenderFilterResult,
+  type NodeLookup,
+} from './scheduler/extender.js';
 
 export { admit } from './admission/admit.js';
 export type { AdmissionRequest, AdmissionState, ClusterNodes } from './admission/request.js';
@@ -56,7 +77,17 @@ export type { AdmissionVerdict } from './admission/verdict.js';
 export type { ResourceSlice } from './admission/resource-slice.js';
 export type { NodeSelector, NodeSelectorTerm } from './admission/node-selector.js';
 
-export { admitPod, updatePod, type Kubelet, type PodAdmission, type PodUpdate } from './kubelet/kubelet.js';
+export {
+  admitPod,
+  updatePod,
+  type Kubelet,
+  type PodAdmission,
+  type PodUpdate,
+} from './kubelet/kubelet.js';
 export { reportedFeatures, staleFeatures } from './kubelet/reporting.js';
-export { isFeatureName, validateDeclaredFeatures, type DeclaredFeaturesError } from './status/validation.js';
+export {
+  isFeatureName,
+  validateDeclaredFeatures,
+  type DeclaredFeaturesError,
+} from './status/validation.js';
 export { storedFeatures } from './status/storage.js';

@@ -14,7 +14,10 @@ type Version = string | null | undefined;
 
 const nothing: Requirement = { ok: true, value: Object.freeze([]) };
 
-const fail = (code: string, value: unknown, detail: string): Requirement => ({ ok: false, error: { code, value, detail } });
+const fail = (code: string, value: unknown, detail: string): Requirement => ({
+  ok: false,
+  error: { code, value, detail },
+});
 
 /** The error for a value that cannot be a pod. Undefined if it may be one. @internal */
 export function notAPod(pod: unknown): Requirement | undefined {
@@ -30,19 +33,36 @@ function podFor(registry: Registry, pod: Input<Pod>): Pod {
 
 /** About half of the built-in features concern only updates. Leaving them out makes the question about a pod faster. */
 const runningFeatures: ReadonlyMap<Registry, readonly Feature[]> = new Map(
-  builtIn.map((registry) => [registry, registry.features.filter((feature) => 'isNeededToRun' in feature)]),
+  builtIn.map((registry) => [
+    registry,
+    registry.features.filter((feature) => 'isNeededToRun' in feature),
+  ]),
 );
 
-const infer = (features: readonly Feature[], targetVersion: Version, isNeeded: (feature: Feature) => boolean): Requirement => {
-  if (typeof targetVersion !== 'string') return fail('TARGET_VERSION_MISSING', targetVersion, 'target version cannot be nil');
+const infer = (
+  features: readonly Feature[],
+  targetVersion: Version,
+  isNeeded: (feature: Feature) => boolean,
+): Requirement => {
+  if (typeof targetVersion !== 'string')
+    return fail('TARGET_VERSION_MISSING', targetVersion, 'target version cannot be nil');
   const version = readVersion(targetVersion);
-  if (version === undefined) return fail('VERSION_UNPARSABLE', targetVersion, 'target version is not a version such as 1.36.2');
+  if (version === undefined)
+    return fail(
+      'VERSION_UNPARSABLE',
+      targetVersion,
+      'target version is not a version such as 1.36.2',
+    );
   let required: string[] | undefined;
   for (const feature of features) {
     try {
       if (isPastMaxVersion(feature, version) || !isNeeded(feature)) continue;
     } catch (error) {
-      return fail('PREDICATE_FAILED', feature.name, `predicate of feature ${feature.name} failed: ${reasonOf(error)}`);
+      return fail(
+        'PREDICATE_FAILED',
+        feature.name,
+        `predicate of feature ${feature.name} failed: ${reasonOf(error)}`,
+      );
     }
     (required ??= []).push(feature.name);
   }
@@ -72,7 +92,11 @@ export function requiredForScheduling(
   const refusal = notAPod(pod);
   if (refusal !== undefined) return refusal;
   const subject = podFor(registry, pod);
-  return infer(runningFeatures.get(registry) ?? registry.features, targetVersion, (feature) => feature.isNeededToRun?.(subject) === true);
+  return infer(
+    runningFeatures.get(registry) ?? registry.features,
+    targetVersion,
+    (feature) => feature.isNeededToRun?.(subject) === true,
+  );
 }
 
 /**
@@ -92,11 +116,19 @@ export function requiredForUpdate(
   targetVersion: Version,
   registry: Registry = registryFor(targetVersion),
 ): Requirement {
-  return inferForUpdate(oldPod, newPod, { version: targetVersion, release: releaseOf(targetVersion), registry });
+  return inferForUpdate(oldPod, newPod, {
+    version: targetVersion,
+    release: releaseOf(targetVersion),
+    registry,
+  });
 }
 
 /** {@link requiredForUpdate} for a component, whose release may differ from that of its version. @internal */
-export function inferForUpdate(oldPod: Input<Pod>, newPod: Input<Pod>, { version, release, registry }: Omit<Settled, 'isOn'>): Requirement {
+export function inferForUpdate(
+  oldPod: Input<Pod>,
+  newPod: Input<Pod>,
+  { version, release, registry }: Omit<Settled, 'isOn'>,
+): Requirement {
   const refusal = notAPod(oldPod) ?? notAPod(newPod);
   if (refusal !== undefined) return refusal;
   const before = podFor(registry, oldPod);
@@ -107,6 +139,8 @@ export function inferForUpdate(oldPod: Input<Pod>, newPod: Input<Pod>, { version
     version,
     (feature) =>
       feature.isNeededToUpdate?.(before, after) === true ||
-      (countsNewNeeds && feature.isNeededToRun?.(after) === true && feature.isNeededToRun(before) !== true),
+      (countsNewNeeds &&
+        feature.isNeededToRun?.(after) === true &&
+        feature.isNeededToRun(before) !== true),
   );
 }

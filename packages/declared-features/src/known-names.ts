@@ -12,8 +12,13 @@ import { textOf } from './text.js';
  * ```
  * @source k8s.io/component-helpers/nodedeclaredfeatures
  */
-export function knownNames(registry: Registry, names: readonly string[] | null | undefined): readonly string[] {
-  return Array.isArray(names) ? sortedNames(names).filter((name) => registry.positions.has(name)) : [];
+export function knownNames(
+  registry: Registry,
+  names: readonly string[] | null | undefined,
+): readonly string[] {
+  return Array.isArray(names)
+    ? sortedNames(names).filter((name) => registry.positions.has(name))
+    : [];
 }
 
 /**
@@ -25,16 +30,27 @@ export function knownNames(registry: Registry, names: readonly string[] | null |
  * ```
  * @source k8s.io/component-helpers/nodedeclaredfeatures
  */
-export function registeredNames(registry: Registry, names: readonly string[]): Result<readonly string[]> {
+export function registeredNames(
+  registry: Registry,
+  names: readonly string[],
+): Result<readonly string[]> {
   let previous: string | undefined;
   for (const name of names) {
-    if (!registry.positions.has(name)) return fail('FEATURE_UNKNOWN', name, `unknown feature ${textOf(name)}`);
+    if (!registry.positions.has(name))
+      return fail('FEATURE_UNKNOWN', name, `unknown feature ${textOf(name)}`);
     if (previous !== undefined && byBytes(previous, name) >= 0) {
-      return fail('LIST_NOT_SORTED', name, `unknown feature ${name} at this place: the list must be sorted and without repetition`);
+      return fail(
+        'LIST_NOT_SORTED',
+        name,
+        `unknown feature ${name} at this place: the list must be sorted and without repetition`,
+      );
     }
     previous = name;
   }
   return { ok: true, value: names };
 }
 
-const fail = (code: string, value: unknown, detail: string): Result<never> => ({ ok: false, error: { code, value, detail } });
+const fail = (code: string, value: unknown, detail: string): Result<never> => ({
+  ok: false,
+  error: { code, value, detail },
+});

@@ -30,12 +30,16 @@ const fewNames = 16;
  * ```
  * @source KEP-5328 "Matching"
  */
-export function match(required: readonly string[], declared: readonly string[] | null | undefined): Match {
+export function match(
+  required: readonly string[],
+  declared: readonly string[] | null | undefined,
+): Match {
   if (required.length === 0) return matched;
   const names: readonly string[] = Array.isArray(declared) ? declared : [];
   const set = required.length > fewNames ? new Set(names) : undefined;
   let missing: string[] | undefined;
-  for (const name of required) if (!(set ? set.has(name) : names.includes(name))) (missing ??= []).push(name);
+  for (const name of required)
+    if (!(set ? set.has(name) : names.includes(name))) (missing ??= []).push(name);
   return missing ? { isMatch: false, unsatisfied: sortedNames(missing) } : matched;
 }
 
@@ -49,11 +53,18 @@ export function match(required: readonly string[], declared: readonly string[] |
  * matchNode(['A'], undefined); // { ok: false, error: { code: 'NODE_MISSING', … } }
  * ```
  */
-export function matchNode(required: readonly string[], node: Input<Node> | null | undefined): Result<Match> {
+export function matchNode(
+  required: readonly string[],
+  node: Input<Node> | null | undefined,
+): Result<Match> {
   if (required.length > 0 && (node === null || node === undefined)) {
-    return { ok: false, error: { code: 'NODE_MISSING', value: node, detail: 'node cannot be nil' } };
+    return {
+      ok: false,
+      error: { code: 'NODE_MISSING', value: node, detail: 'node cannot be nil' },
+    };
   }
   const detail = wrongKind(node, 'Node');
-  if (detail !== undefined) return { ok: false, error: { code: 'WRONG_KIND', value: undefined, detail } };
+  if (detail !== undefined)
+    return { ok: false, error: { code: 'WRONG_KIND', value: undefined, detail } };
   return { ok: true, value: match(required, declaredFeaturesOf(node)) };
 }

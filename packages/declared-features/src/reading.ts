@@ -21,13 +21,17 @@ export const nameOf = (object: Input<Node> | Input<Pod>): string | undefined => 
 };
 
 /** Says why a value cannot be a pod or a node. Undefined if it may be one. */
-export function wrongKind(value: unknown, kind: 'Pod' | 'Node' | 'ResourceSlice'): string | undefined {
+export function wrongKind(
+  value: unknown,
+  kind: 'Pod' | 'Node' | 'ResourceSlice',
+): string | undefined {
   const problem = readable(() => kindProblem(value, kind));
   return problem && `expected ${problem}`;
 }
 
 /** Whether a value may be a pod or a node. Warns if not, for functions whose result has no place for an error. */
-export const isOrWarn = (value: unknown, kind: 'Pod' | 'Node'): boolean => readable(() => warnOfKind(value, kind)) !== true;
+export const isOrWarn = (value: unknown, kind: 'Pod' | 'Node'): boolean =>
+  readable(() => warnOfKind(value, kind)) !== true;
 
 /** The entries that may be of this kind; the others get a warning. Text is one such entry, not a list of letters or bytes. */
 export function onlyOf<T>(kind: 'Pod' | 'Node', entries: Iterable<T>): T[] {
@@ -54,6 +58,8 @@ export const featuresOrWarn = (node: Input<Node> | null | undefined): readonly s
  * so objects without one there are not searched.
  */
 export function withoutDates<T extends Node | Pod>(object: Input<Node | Pod>): T {
-  const time = readable(() => object.metadata?.creationTimestamp ?? object.metadata?.deletionTimestamp);
+  const time = readable(
+    () => object.metadata?.creationTimestamp ?? object.metadata?.deletionTimestamp,
+  );
   return (typeof time === 'object' && time !== null ? toPlain<unknown>(object) : object) as T;
 }

@@ -6,7 +6,9 @@ export interface ComponentVersion {
 }
 
 const number = '(?:0|[1-9][0-9]*)';
-const semantic = new RegExp(`^(${number}\\.${number}\\.${number})(?:-([0-9A-Za-z.-]+))?(?:\\+[0-9A-Za-z.-]+)?$`);
+const semantic = new RegExp(
+  `^(${number}\\.${number}\\.${number})(?:-([0-9A-Za-z.-]+))?(?:\\+[0-9A-Za-z.-]+)?$`,
+);
 const generic = new RegExp(`^(${number}(?:\\.[0-9]+)+)`);
 const zeroPadded = /^0[0-9]+$/;
 const isNumber = /^[0-9]+$/;
@@ -42,7 +44,10 @@ const parse = (text: string): ComponentVersion | undefined => {
   const bare = text.trim().replace(/^v/, '');
   const [, numbers, suffix] = semantic.exec(bare) ?? [];
   const preRelease = suffix?.split('.') ?? [];
-  if (numbers !== undefined && !preRelease.some((identifier) => identifier === '' || zeroPadded.test(identifier))) {
+  if (
+    numbers !== undefined &&
+    !preRelease.some((identifier) => identifier === '' || zeroPadded.test(identifier))
+  ) {
     return { numbers: numbersOf(numbers), preRelease };
   }
   const leading = generic.exec(bare)?.[1];
@@ -50,7 +55,8 @@ const parse = (text: string): ComponentVersion | undefined => {
 };
 
 const compareIdentifiers = (a: string, b: string): number => {
-  if (isNumber.test(a) && isNumber.test(b)) return Number(BigInt(a) > BigInt(b)) - Number(BigInt(a) < BigInt(b));
+  if (isNumber.test(a) && isNumber.test(b))
+    return Number(BigInt(a) > BigInt(b)) - Number(BigInt(a) < BigInt(b));
   return Number(a > b) - Number(a < b);
 };
 

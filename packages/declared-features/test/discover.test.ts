@@ -18,7 +18,14 @@ const everyFlag = { mountOptions: true, userNamespacesHostNetwork: true };
 describe('what a kubelet declares', () => {
   it.each([
     ['1.34.9', []],
-    ['1.35.2', ['GuaranteedQoSPodCPUResize', 'InPlacePodLevelResourcesVerticalScaling', 'RestartAllContainersOnContainerExits']],
+    [
+      '1.35.2',
+      [
+        'GuaranteedQoSPodCPUResize',
+        'InPlacePodLevelResourcesVerticalScaling',
+        'RestartAllContainersOnContainerExits',
+      ],
+    ],
     [
       '1.36.2',
       [
@@ -44,18 +51,34 @@ describe('what a kubelet declares', () => {
       ],
     ],
   ])('%s with everything on', (kubeletVersion, expected) => {
-    expect(discover({ kubeletVersion, featureGates: everyGate, runtimeFeatures: everyFlag, cpuManagerPolicy: 'static' })).toEqual(expected);
+    expect(
+      discover({
+        kubeletVersion,
+        featureGates: everyGate,
+        runtimeFeatures: everyFlag,
+        cpuManagerPolicy: 'static',
+      }),
+    ).toEqual(expected);
   });
 
-  it.each(['1.35.2', '1.36.2', '1.37.0'])('%s with everything off declares nothing', (kubeletVersion) => {
-    expect(discover({ kubeletVersion, featureGates: {}, runtimeFeatures: everyFlag })).toEqual([]);
-  });
+  it.each(['1.35.2', '1.36.2', '1.37.0'])(
+    '%s with everything off declares nothing',
+    (kubeletVersion) => {
+      expect(discover({ kubeletVersion, featureGates: {}, runtimeFeatures: everyFlag })).toEqual(
+        [],
+      );
+    },
+  );
 
   it('needs the runtime as well where a feature says so', () => {
     const featureGates = { UserNamespacesHostNetworkSupport: true, VolumeBindMountOptions: true };
     expect(discover({ featureGates })).toEqual([]);
-    expect(discover({ featureGates, runtimeFeatures: { mountOptions: true } })).toEqual(['VolumeBindMountOptions']);
-    expect(discover({ featureGates, runtimeFeatures: { userNamespacesHostNetwork: true } })).toEqual(['UserNamespacesHostNetworkSupport']);
+    expect(discover({ featureGates, runtimeFeatures: { mountOptions: true } })).toEqual([
+      'VolumeBindMountOptions',
+    ]);
+    expect(
+      discover({ featureGates, runtimeFeatures: { userNamespacesHostNetwork: true } }),
+    ).toEqual(['UserNamespacesHostNetworkSupport']);
   });
 
   it.each([
@@ -64,14 +87,17 @@ describe('what a kubelet declares', () => {
     ['static', true, ['GuaranteedQoSPodCPUResize']],
     ['static', false, []],
     [undefined, true, []],
-  ])('1.35 with CPU manager policy %s and the exclusive-CPU gate %s', (cpuManagerPolicy, gate, expected) => {
-    const configuration = {
-      kubeletVersion: '1.35.2',
-      featureGates: { InPlacePodVerticalScalingExclusiveCPUs: gate },
-      ...(cpuManagerPolicy && { cpuManagerPolicy }),
-    };
-    expect(discover(configuration)).toEqual(expected);
-  });
+  ])(
+    '1.35 with CPU manager policy %s and the exclusive-CPU gate %s',
+    (cpuManagerPolicy, gate, expected) => {
+      const configuration = {
+        kubeletVersion: '1.35.2',
+        featureGates: { InPlacePodVerticalScalingExclusiveCPUs: gate },
+        ...(cpuManagerPolicy && { cpuManagerPolicy }),
+      };
+      expect(discover(configuration)).toEqual(expected);
+    },
+  );
 
   it.each([
     ['1.35', []],
@@ -85,7 +111,9 @@ describe('what a kubelet declares', () => {
       ],
     ],
   ] as const)('%s with the gates it came with', (release, expected) => {
-    expect(discover({ kubeletVersion: `${release}.0`, featureGates: defaultGates(release) })).toEqual(expected);
+    expect(
+      discover({ kubeletVersion: `${release}.0`, featureGates: defaultGates(release) }),
+    ).toEqual(expected);
   });
 
   it('1.37 comes with the gates of 1.36', () => {
@@ -100,7 +128,10 @@ describe('the gate NodeDeclaredFeatures', () => {
     ['1.37.0', ['RestartAllContainersOnContainerExits']],
     ['1.99.0', ['RestartAllContainersOnContainerExits']],
   ])('switched off in %s', (kubeletVersion, expected) => {
-    const featureGates = { RestartAllContainersOnContainerExits: true, NodeDeclaredFeatures: false };
+    const featureGates = {
+      RestartAllContainersOnContainerExits: true,
+      NodeDeclaredFeatures: false,
+    };
     expect(discover({ kubeletVersion, featureGates })).toEqual(expected);
   });
 });
@@ -113,7 +144,10 @@ describe('maxVersion in discovery', () => {
     isDeclaredBy: () => true,
   };
   const declared = (kubeletVersion: string | undefined, maxVersion = '1.38.0') =>
-    discover({ featureGates: {}, ...(kubeletVersion !== undefined && { kubeletVersion }) }, createRegistry([{ ...feature, maxVersion }]));
+    discover(
+      { featureGates: {}, ...(kubeletVersion !== undefined && { kubeletVersion }) },
+      createRegistry([{ ...feature, maxVersion }]),
+    );
 
   it.each([
     [undefined, ['F']],
@@ -140,5 +174,7 @@ it('a predicate that fails leaves its feature out', () => {
     },
   };
   const registry = createRegistry([broken, ...forVersion('1.36').features]);
-  expect(discover({ featureGates: { ExtendWebSocketsToKubelet: true } }, registry)).toEqual(['ExtendWebSocketsToKubelet']);
+  expect(discover({ featureGates: { ExtendWebSocketsToKubelet: true } }, registry)).toEqual([
+    'ExtendWebSocketsToKubelet',
+  ]);
 });

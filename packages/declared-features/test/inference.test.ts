@@ -1,5 +1,10 @@
 import { describe, expect, it } from '@jest/globals';
-import { createRegistry, requiredForScheduling, requiredForUpdate, type Feature } from '../src/index.js';
+import {
+  createRegistry,
+  requiredForScheduling,
+  requiredForUpdate,
+  type Feature,
+} from '../src/index.js';
 import { pod, restartAllPod } from './pods.js';
 
 const always: Feature = {
@@ -12,7 +17,11 @@ const always: Feature = {
 
 describe('the target version', () => {
   it.each([null, undefined])('%s is an error', (version) => {
-    const error = { code: 'TARGET_VERSION_MISSING', value: version, detail: 'target version cannot be nil' };
+    const error = {
+      code: 'TARGET_VERSION_MISSING',
+      value: version,
+      detail: 'target version cannot be nil',
+    };
     expect(requiredForScheduling(pod(), version)).toEqual({ ok: false, error });
     expect(requiredForUpdate(pod(), pod(), version)).toEqual({ ok: false, error });
   });
@@ -25,8 +34,14 @@ describe('the target version', () => {
   it('decides which features are known', () => {
     const needy = restartAllPod();
     expect(requiredForScheduling(needy, '1.34.8')).toEqual({ ok: true, value: [] });
-    expect(requiredForScheduling(needy, '1.35.0')).toEqual({ ok: true, value: ['RestartAllContainersOnContainerExits'] });
-    expect(requiredForScheduling(needy, '1.99.0')).toEqual({ ok: true, value: ['RestartAllContainersOnContainerExits'] });
+    expect(requiredForScheduling(needy, '1.35.0')).toEqual({
+      ok: true,
+      value: ['RestartAllContainersOnContainerExits'],
+    });
+    expect(requiredForScheduling(needy, '1.99.0')).toEqual({
+      ok: true,
+      value: ['RestartAllContainersOnContainerExits'],
+    });
     expect(requiredForScheduling(needy, 'v0.0.0-master+$Format:%H$')).toEqual({
       ok: true,
       value: ['RestartAllContainersOnContainerExits'],
@@ -57,7 +72,10 @@ describe('maxVersion is inclusive and measured against who asks', () => {
         throw new Error('asked');
       },
     };
-    expect(requiredForScheduling(pod(), '1.36.0', createRegistry([broken]))).toEqual({ ok: true, value: [] });
+    expect(requiredForScheduling(pod(), '1.36.0', createRegistry([broken]))).toEqual({
+      ok: true,
+      value: [],
+    });
   });
 });
 
@@ -70,11 +88,20 @@ it('a predicate that fails is an error, not an exception', () => {
   };
   expect(requiredForScheduling(pod(), '1.36.0', createRegistry([broken]))).toEqual({
     ok: false,
-    error: { code: 'PREDICATE_FAILED', value: 'Always', detail: 'predicate of feature Always failed: bad pod' },
+    error: {
+      code: 'PREDICATE_FAILED',
+      value: 'Always',
+      detail: 'predicate of feature Always failed: bad pod',
+    },
   });
 });
 
 it('names come in byte order, whatever the order of registration', () => {
-  const registry = createRegistry(['b', 'B/x', 'B', 'a', 'B1'].map((name) => ({ ...always, name })));
-  expect(requiredForScheduling(pod(), '1.36.0', registry)).toEqual({ ok: true, value: ['B', 'B/x', 'B1', 'a', 'b'] });
+  const registry = createRegistry(
+    ['b', 'B/x', 'B', 'a', 'B1'].map((name) => ({ ...always, name })),
+  );
+  expect(requiredForScheduling(pod(), '1.36.0', registry)).toEqual({
+    ok: true,
+    value: ['B', 'B/x', 'B1', 'a', 'b'],
+  });
 });

@@ -13,7 +13,11 @@ import {
 } from '../src/index.js';
 
 const registry = createRegistry(
-  ['a', 'b', 'c', 'd'].map((name) => ({ name, requirements: { featureGates: [] }, isDeclaredBy: () => true })),
+  ['a', 'b', 'c', 'd'].map((name) => ({
+    name,
+    requirements: { featureGates: [] },
+    isDeclaredBy: () => true,
+  })),
 );
 
 describe('matching', () => {
@@ -35,7 +39,9 @@ describe('matching', () => {
     const required = Array.from({ length: 100_000 }, (_, position) => `F${position}`);
     const declared = required.slice(1).reverse();
     let searches = 0;
-    const counted = Object.assign([...declared], { includes: (name: string) => ((searches += 1), declared.includes(name)) });
+    const counted = Object.assign([...declared], {
+      includes: (name: string) => ((searches += 1), declared.includes(name)),
+    });
     expect(match(required.slice(0, 50), counted)).toEqual({ isMatch: false, unsatisfied: ['F0'] });
     expect(searches).toBe(0);
     expect(match(required, declared)).toEqual({ isMatch: false, unsatisfied: ['F0'] });
@@ -47,9 +53,15 @@ describe('matching', () => {
   });
 
   it('a missing node is an error, unless nothing is required', () => {
-    expect(matchNode(['a'], null)).toEqual({ ok: false, error: { code: 'NODE_MISSING', value: null, detail: 'node cannot be nil' } });
+    expect(matchNode(['a'], null)).toEqual({
+      ok: false,
+      error: { code: 'NODE_MISSING', value: null, detail: 'node cannot be nil' },
+    });
     expect(matchNode([], null)).toEqual({ ok: true, value: { isMatch: true } });
-    expect(matchNode(['a'], {})).toEqual({ ok: true, value: { isMatch: false, unsatisfied: ['a'] } });
+    expect(matchNode(['a'], {})).toEqual({
+      ok: true,
+      value: { isMatch: false, unsatisfied: ['a'] },
+    });
   });
 });
 
@@ -73,9 +85,18 @@ describe('reading a list against a registry', () => {
 
 describe('sets of features', () => {
   it('differ by what the second lacks', () => {
-    expect(difference(featureSet(64, [3, 1, 2]), featureSet(64, [2]))).toEqual({ ok: true, value: [1, 3] });
-    expect(isSubset(featureSet(64, [1]), featureSet(64, [1, 2]))).toEqual({ ok: true, value: true });
-    expect(isSubset(featureSet(64, [1, 3]), featureSet(64, [1, 2]))).toEqual({ ok: true, value: false });
+    expect(difference(featureSet(64, [3, 1, 2]), featureSet(64, [2]))).toEqual({
+      ok: true,
+      value: [1, 3],
+    });
+    expect(isSubset(featureSet(64, [1]), featureSet(64, [1, 2]))).toEqual({
+      ok: true,
+      value: true,
+    });
+    expect(isSubset(featureSet(64, [1, 3]), featureSet(64, [1, 2]))).toEqual({
+      ok: true,
+      value: false,
+    });
   });
 
   it('over registries of different sizes can not be compared', () => {

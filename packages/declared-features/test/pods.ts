@@ -13,16 +13,32 @@ export const restartAllRule: NonNullable<Container['restartPolicyRules']> = [
 
 /** A pod that needs `RestartAllContainersOnContainerExits` to run. */
 export const restartAllPod = (spec: PodSpec = {}, name = 'p'): Pod =>
-  pod({ containers: [{ name: 'c', restartPolicy: 'Never', restartPolicyRules: restartAllRule }], ...spec }, name);
+  pod(
+    {
+      containers: [{ name: 'c', restartPolicy: 'Never', restartPolicyRules: restartAllRule }],
+      ...spec,
+    },
+    name,
+  );
 
-export const container = (resources?: ResourceRequirements, rest: Partial<Container> = {}): Container => ({
+export const container = (
+  resources?: ResourceRequirements,
+  rest: Partial<Container> = {},
+): Container => ({
   name: 'c',
   ...(resources && { resources }),
   ...rest,
 });
 
-export const node = (name: string, declaredFeatures?: readonly string[], kubeletVersion?: string): Node => ({
+export const node = (
+  name: string,
+  declaredFeatures?: readonly string[],
+  kubeletVersion?: string,
+): Node => ({
   kind: 'Node',
   metadata: { name },
-  status: { ...(declaredFeatures && { declaredFeatures }), ...(kubeletVersion !== undefined && { nodeInfo: { kubeletVersion } }) },
+  status: {
+    ...(declaredFeatures && { declaredFeatures }),
+    ...(kubeletVersion !== undefined && { nodeInfo: { kubeletVersion } }),
+  },
 });

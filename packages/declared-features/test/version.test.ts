@@ -3,7 +3,9 @@ import { createRegistry, requiredForScheduling, retiredFeatures } from '../src/i
 
 /** A feature has ended once the version is later than its bound. */
 const isLater = (version: string, bound: string): boolean => {
-  const registry = createRegistry([{ name: 'F', maxVersion: bound, requirements: { featureGates: [] }, isDeclaredBy: () => true }]);
+  const registry = createRegistry([
+    { name: 'F', maxVersion: bound, requirements: { featureGates: [] }, isDeclaredBy: () => true },
+  ]);
   return retiredFeatures(version, registry).length > 0;
 };
 

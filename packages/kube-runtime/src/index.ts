@@ -9,7 +9,11 @@
  * @packageDocumentation
  */
 
-export { createKubeClient, type ClosableKubeClient, type KubeClientOptions } from './client/client.js';
+export {
+  createKubeClient,
+  type ClosableKubeClient,
+  type KubeClientOptions,
+} from './client/client.js';
 export type { RequestFacts } from './client/call.js';
 export { inClusterNamespace } from './client/access/in-cluster.js';
 export { readKubeconfigContexts } from './client/access/kubeconfig-files.js';
@@ -42,36 +46,87 @@ export { createServerClock } from './clock/server-clock.js';
 export { readReplicas } from './client/read-replicas.js';
 export { readServerVersion } from './client/server-version.js';
 export { sleep } from './clock/sleep.js';
-export { evictionOutcomeOf, evictPod, type EvictionOutcome, type PodToEvict } from './eviction/evict-pod.js';
+export {
+  evictionOutcomeOf,
+  evictPod,
+  type EvictionOutcome,
+  type PodToEvict,
+} from './eviction/evict-pod.js';
 export type { AddedFacts, ChangeHandlers, DeletedFacts } from './informer/handlers.js';
 export type { InformerHealth } from './informer/health.js';
 export { informerCheck, waitForSync } from './informer/informer-check.js';
 export { createInformer, type Informer, type InformerOptions } from './informer/informer.js';
 export { type Indexers, keyOf, referenceOf } from './informer/store.js';
-export { checkConfig, type ConfigCheck, configChecks, type ConfigFields, parseConfig } from './process/config.js';
+export {
+  checkConfig,
+  type ConfigCheck,
+  configChecks,
+  type ConfigFields,
+  parseConfig,
+} from './process/config.js';
 export { ConfigError, type ConfigErrorFacts, type ConfigProblem } from './program/config-error.js';
 export { isYamlTooDeep, readConfigFile } from './program/config-file.js';
 export { type ConfigSchema, configTypes } from './program/config-schema.js';
 export { type ConfigFormat, defineConfig } from './program/define-config.js';
 export { type Program, type ProgramContext, runProgram } from './program/program.js';
-export { accessManifests, type AccessManifestOptions, type Manifest } from './manifests/access-manifests.js';
+export {
+  accessManifests,
+  type AccessManifestOptions,
+  type Manifest,
+} from './manifests/access-manifests.js';
 export { programManifests, type ProgramManifestOptions } from './manifests/program-manifests.js';
 export { describeStartFailure, StartError } from './process/start-failure.js';
-export { createLogger, type LogFields, type Logger, type LoggerOptions, silentLogger } from './process/logger.js';
-export { type ControllerOptions, type ReconcileContext, type ReconcileReport, runController } from './queue/controller.js';
+export {
+  createLogger,
+  type LogFields,
+  type Logger,
+  type LoggerOptions,
+  silentLogger,
+} from './process/logger.js';
+export {
+  type ControllerOptions,
+  type ReconcileContext,
+  type ReconcileReport,
+  runController,
+} from './queue/controller.js';
 export { type ReconcileResult, type Retry, retryFor, TerminalError } from './queue/outcome.js';
 export type { QueueObserver } from './queue/queue-observer.js';
 export type { FailureDelayOptions } from './queue/rate-limit.js';
-export { createWorkQueue, type Priority, type WorkQueue, type WorkQueueOptions } from './queue/work-queue.js';
+export {
+  createWorkQueue,
+  type Priority,
+  type WorkQueue,
+  type WorkQueueOptions,
+} from './queue/work-queue.js';
 export { mergePatchOf, patchIfChanged } from './client/patch-if-changed.js';
 export { microTime } from './clock/micro-time.js';
 export type { EventReference, Occurrence } from './events/event.js';
-export { createEventRecorder, type EventRecorder, type EventRecorderOptions } from './events/event-recorder.js';
-export { createLeaderElector, type LeaderElector, type LeaderElectorOptions, type Leadership } from './leader/leader-elector.js';
+export {
+  createEventRecorder,
+  type EventRecorder,
+  type EventRecorderOptions,
+} from './events/event-recorder.js';
+export {
+  createLeaderElector,
+  type LeaderElector,
+  type LeaderElectorOptions,
+  type Leadership,
+} from './leader/leader-elector.js';
 export { createMetrics, type Metrics, type MetricsOptions } from './process/metrics.js';
 export type { WebhookObserver } from './process/webhook-metrics.js';
-export { type Check, type ProbeServer, type ProbeServerOptions, startProbeServer } from './process/probe-server.js';
-export { onShutdown, type ProcessLike, type Shutdown, type ShutdownOptions, type ShutdownStep } from './process/shutdown.js';
+export {
+  type Check,
+  type ProbeServer,
+  type ProbeServerOptions,
+  startProbeServer,
+} from './process/probe-server.js';
+export {
+  onShutdown,
+  type ProcessLike,
+  type Shutdown,
+  type ShutdownOptions,
+  type ShutdownStep,
+} from './process/shutdown.js';
 export { createOwnWrites, type OwnWrites, type OwnWritesOptions } from './informer/own-writes.js';
 export {
   type AccessQuestion,

@@ -12,7 +12,8 @@ import { describe, expect, it } from '@jest/globals';
 const root = join(import.meta.dirname, '../../..');
 const own = join(root, 'scripts/loopback-only.mjs');
 
-const failureOf = async (emitter: NodeJS.EventEmitter): Promise<string> => ((await once(emitter, 'error')) as [Error])[0].message;
+const failureOf = async (emitter: NodeJS.EventEmitter): Promise<string> =>
+  ((await once(emitter, 'error')) as [Error])[0].message;
 
 describe('§12.4 a test reaches nobody beyond this machine, so the suite downloads nothing', () => {
   it.each([
@@ -27,24 +28,40 @@ describe('§12.4 a test reaches nobody beyond this machine, so the suite downloa
   });
 
   it('by fetch', async () => {
-    const failure = (await fetch('http://elsewhere.invalid/').catch((error: unknown) => error)) as Error;
-    expect((failure.cause as Error).message).toBe('tests reach nobody beyond this machine, so not elsewhere.invalid');
+    const failure = (await fetch('http://elsewhere.invalid/').catch(
+      (error: unknown) => error,
+    )) as Error;
+    expect((failure.cause as Error).message).toBe(
+      'tests reach nobody beyond this machine, so not elsewhere.invalid',
+    );
   });
 
   it('in a program that a test starts', async () => {
-    const script = "require('node:net').connect(9, '192.0.2.1').once('error', ({ message }) => console.log(message))";
+    const script =
+      "require('node:net').connect(9, '192.0.2.1').once('error', ({ message }) => console.log(message))";
     const child = spawn(process.execPath, ['-e', script], { stdio: ['ignore', 'pipe', 'ignore'] });
-    expect(await text(child.stdout)).toBe('tests reach nobody beyond this machine, so not 192.0.2.1\n');
+    expect(await text(child.stdout)).toBe(
+      'tests reach nobody beyond this machine, so not 192.0.2.1\n',
+    );
   });
 
   it('in any folder with tests', async () => {
-    const { default: config } = (await import(pathToFileURL(join(root, 'jest.config.mjs')).href)) as {
-      readonly default: { readonly projects: readonly { readonly displayName: string; readonly setupFiles?: readonly string[] }[] };
+    const { default: config } = (await import(
+      pathToFileURL(join(root, 'jest.config.mjs')).href
+    )) as {
+      readonly default: {
+        readonly projects: readonly {
+          readonly displayName: string;
+          readonly setupFiles?: readonly string[];
+        }[];
+      };
     };
     expect(config.projects.map(({ displayName }) => displayName)).toEqual(
       expect.arrayContaining(['api', 'cli', 'kube-runtime', 'suites', 'control-plane', 'scripts']),
     );
-    expect(config.projects.filter(({ setupFiles }) => setupFiles?.includes(own) !== true)).toEqual([]);
+    expect(config.projects.filter(({ setupFiles }) => setupFiles?.includes(own) !== true)).toEqual(
+      [],
+    );
   });
 
   it('but whoever listens on it', async () => {

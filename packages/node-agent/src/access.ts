@@ -5,7 +5,11 @@ export const agentAccess: readonly AccessRule[] = [
   { apiGroups: [''], resources: ['nodes'], verbs: ['get', 'list', 'watch', 'patch'] },
   { apiGroups: [''], resources: ['nodes/status'], verbs: ['patch'] },
   { apiGroups: [''], resources: ['pods'], verbs: ['list', 'delete'] },
-  { apiGroups: ['certificates.k8s.io'], resources: ['certificatesigningrequests'], verbs: ['get', 'create'] },
+  {
+    apiGroups: ['certificates.k8s.io'],
+    resources: ['certificatesigningrequests'],
+    verbs: ['get', 'create'],
+  },
 ];
 
 /**
@@ -20,7 +24,9 @@ export const agentLeaseAccess: readonly AccessRule[] = [
  * The agent's RBAC rules in `kube-system`. They let every node read all Secrets there, so prefer `agentSecretAccessTo` if you know the
  * names.
  */
-export const agentSecretAccess: readonly AccessRule[] = [{ apiGroups: [''], resources: ['secrets'], verbs: ['get', 'list', 'watch'] }];
+export const agentSecretAccess: readonly AccessRule[] = [
+  { apiGroups: [''], resources: ['secrets'], verbs: ['get', 'list', 'watch'] },
+];
 
 /**
  * RBAC rules for the named Secrets only; empty if none is named. If a pool moves to another Secret, list both until all its nodes have

@@ -1,7 +1,18 @@
-import { accessManifests, type ConfigProblem, configTypes, defineConfig, type Manifest } from '@gardener-inplace/kube-runtime';
+import {
+  accessManifests,
+  type ConfigProblem,
+  configTypes,
+  defineConfig,
+  type Manifest,
+} from '@gardener-inplace/kube-runtime';
 import { agentAccess, agentLeaseAccess, agentSecretAccessTo } from './access.js';
 import { leasePrefix } from './adapters/health-reports.js';
-import { type InstallerOptions, installerManifests, installerProblems, installerSchema } from './installer-manifests.js';
+import {
+  type InstallerOptions,
+  installerManifests,
+  installerProblems,
+  installerSchema,
+} from './installer-manifests.js';
 
 /** Options of `agentManifests`. Name at least one pool or Secret, or give only `inPlacePools`. */
 export interface AgentManifestOptions {
@@ -36,7 +47,13 @@ const format = defineConfig<AgentManifestOptions>(
       ? [...installerProblems(inPlacePools), ...withoutEffect({ pools, secrets, heartbeat })]
       : [pools, secrets].flat().length > 0
         ? []
-        : [{ path: 'pools', detail: 'is required', help: 'list the worker pools that run this agent, so that it may read their Secrets' }],
+        : [
+            {
+              path: 'pools',
+              detail: 'is required',
+              help: 'list the worker pools that run this agent, so that it may read their Secrets',
+            },
+          ],
 );
 
 /**
@@ -48,7 +65,12 @@ const format = defineConfig<AgentManifestOptions>(
  * @example agentManifests({ pools: ['workers', 'gpu'] });
  */
 export function agentManifests(options: AgentManifestOptions): readonly Manifest[] {
-  const { pools = [], secrets = [], heartbeat = true, inPlacePools } = format.check(options, 'agentManifests');
+  const {
+    pools = [],
+    secrets = [],
+    heartbeat = true,
+    inPlacePools,
+  } = format.check(options, 'agentManifests');
   if (inPlacePools !== undefined) return installerManifests(inPlacePools);
   const names = [...pools.map((pool) => `gardener-node-agent-${pool}`), ...secrets];
   return [
@@ -66,12 +88,25 @@ export function agentManifests(options: AgentManifestOptions): readonly Manifest
 /** RBAC has no patterns for names. Without this policy a node could take over every leader election in `kube-system`. */
 function leasePolicy(): readonly Manifest[] {
   const apiVersion = 'admissionregistration.k8s.io/v1';
-  const metadata = () => ({ name: `${program}-leases`, labels: { 'app.kubernetes.io/name': program } });
-  const rule = { apiGroups: ['coordination.k8s.io'], apiVersions: ['*'], operations: ['CREATE', 'UPDATE'], resources: ['leases'] };
+  const metadata = () => ({
+    name: `${program}-leases`,
+    labels: { 'app.kubernetes.io/name': program },
+  });
+  const rule = {
+    apiGroups: ['coordination.k8s.io'],
+    apiVersions: ['*'],
+    operations: ['CREATE', 'UPDATE'],
+    resources: ['leases'],
+  };
   const spec = {
     failurePolicy: 'Fail',
     matchConstraints: { resourceRules: [rule] },
-    matchConditions: [{ name: 'node-agents', expression: `has(request.userInfo.groups) && '${subject.name}' in request.userInfo.groups` }],
+    matchConditions: [
+      {
+        name: 'node-agents',
+        expression: `has(request.userInfo.groups) && '${subject.name}' in request.userInfo.groups`,
+      },
+    ],
     validations: [
       {
         expression: `object.metadata.name.startsWith('${leasePrefix}')`,
@@ -80,7 +115,9 @@ function leasePolicy(): readonly Manifest[] {
       },
     ],
   };
-  const matchResources = { namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'kube-system' } } };
+  const matchResources = {
+    namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'kube-system' } },
+  };
   const binding = { policyName: metadata().name, validationActions: ['Deny'], matchResources };
   return [
     { apiVersion, kind: 'ValidatingAdmissionPolicy', metadata: metadata(), spec },

@@ -8,7 +8,8 @@ import { runFromConfig } from './config/run-from-config.js';
 export const agentProgram = (version: string): Program<AgentConfig> => ({
   name: program,
   version,
-  summary: "Applies the pool's OperatingSystemConfig to this node, and updates the node in place once it is drained.",
+  summary:
+    "Applies the pool's OperatingSystemConfig to this node, and updates the node in place once it is drained.",
   readConfig: readAgentConfigFile,
   logFields: ({ nodeName }) => ({ component: 'node-agent', node: nodeName }),
   // As in gardener-node-agent. A systemd job may take longer; the next process picks up its result.

@@ -76,11 +76,21 @@ export { createCommandRunner, type CommandRunnerOptions } from './adapters/comma
 export { createHostInfo, type HostInfoOptions } from './adapters/host-info.js';
 export { createKubeletProbe } from './adapters/kubelet-probe.js';
 export { createNodeApi, type NodeApiOptions } from './adapters/kube-node-api.js';
-export { createContainerdImages, type ContainerdImagesOptions } from './adapters/containerd-images.js';
+export {
+  createContainerdImages,
+  type ContainerdImagesOptions,
+} from './adapters/containerd-images.js';
 export { createCertificateRequester } from './adapters/certificate-requests.js';
-export { createKubeconfigAccess, type KubeconfigAccessOptions } from './adapters/kubeconfig-access.js';
+export {
+  createKubeconfigAccess,
+  type KubeconfigAccessOptions,
+} from './adapters/kubeconfig-access.js';
 export { systemClock } from './adapters/system-clock.js';
 export type { AgentConfig } from './config/agent-config.js';
-export { agentConfigSchema, readAgentConfig, type ConfigReading } from './config/read-agent-config.js';
+export {
+  agentConfigSchema,
+  readAgentConfig,
+  type ConfigReading,
+} from './config/read-agent-config.js';
 export { agentManifests, type AgentManifestOptions } from './agent-manifests.js';
 export type { InstallerOptions } from './installer-manifests.js';

@@ -1,5 +1,11 @@
 import { isRecord, marks, resources } from '@gardener-inplace/api';
-import { accessManifests, type ConfigProblem, type ConfigSchema, configTypes, type Manifest } from '@gardener-inplace/kube-runtime';
+import {
+  accessManifests,
+  type ConfigProblem,
+  type ConfigSchema,
+  configTypes,
+  type Manifest,
+} from '@gardener-inplace/kube-runtime';
 import { kubeadmKubeconfig } from './config/kubelet-kubeconfig.js';
 import { readAgentConfig } from './config/read-agent-config.js';
 
@@ -28,7 +34,11 @@ export const installerSchema: ConfigSchema = configTypes.object(
   ['image', 'namespace'],
 );
 
-const fileOf = (config: object = {}): object => ({ kubeconfig: kubeadmKubeconfig, ...config, inPlacePools: true });
+const fileOf = (config: object = {}): object => ({
+  kubeconfig: kubeadmKubeconfig,
+  ...config,
+  inPlacePools: true,
+});
 
 /** The problems of `config`, so that a mistake shows before it reaches every node. */
 export function installerProblems(options: unknown): readonly ConfigProblem[] {
@@ -36,7 +46,9 @@ export function installerProblems(options: unknown): readonly ConfigProblem[] {
   const reading = readAgentConfig(fileOf(config));
   return [
     ...(reading.ok ? [] : reading.problems),
-    ...('nodeName' in config ? [{ path: 'nodeName', detail: 'is set by the DaemonSet', help: 'leave it out' }] : []),
+    ...('nodeName' in config
+      ? [{ path: 'nodeName', detail: 'is set by the DaemonSet', help: 'leave it out' }]
+      : []),
   ].map((problem) => ({ ...problem, path: `inPlacePools.config.${problem.path}` }));
 }
 
@@ -56,7 +68,12 @@ export function installerManifests(options: InstallerOptions): readonly Manifest
       subject: { kind: 'Group', name: 'system:nodes' },
       rules: [{ apiGroups: [group], resources: [plural], verbs: ['get', 'list'] }],
     }),
-    { apiVersion: 'apps/v1', kind: 'DaemonSet', metadata: { name: program, namespace: options.namespace, labels }, spec },
+    {
+      apiVersion: 'apps/v1',
+      kind: 'DaemonSet',
+      metadata: { name: program, namespace: options.namespace, labels },
+      spec,
+    },
   ];
 }
 
@@ -75,7 +92,12 @@ function podOf({ image, config, uninstall = false }: InstallerOptions): object {
     ],
     // An init container's request counts for as long as the pod exists, so it is that of the idle one.
     resources: { requests: { cpu: '1m', memory: '8Mi' } },
-    securityContext: { privileged: true, runAsUser: 0, runAsGroup: 0, readOnlyRootFilesystem: true },
+    securityContext: {
+      privileged: true,
+      runAsUser: 0,
+      runAsGroup: 0,
+      readOnlyRootFilesystem: true,
+    },
     terminationMessagePolicy: 'FallbackToLogsOnError',
     volumeMounts: [{ name: 'work', mountPath: '/scratch' }],
   };
@@ -99,7 +121,11 @@ function podOf({ image, config, uninstall = false }: InstallerOptions): object {
     hostNetwork: true,
     nodeSelector: { 'kubernetes.io/os': 'linux' },
     // The installer must neither replace nor remove the agent of a Gardener pool.
-    affinity: { nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: [outsideGardener] } } },
+    affinity: {
+      nodeAffinity: {
+        requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: [outsideGardener] },
+      },
+    },
     tolerations: [{ operator: 'Exists' }],
     initContainers: [installer],
     containers: [idle],

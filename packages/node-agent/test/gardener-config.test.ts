@@ -27,7 +27,9 @@ apiServer: { server: "https://api.example", caFile: /ca.crt }
 controllers:
   operatingSystemConfig: { secretName: pool, kubernetesVersion: 1.35.4 }
   token: { syncPeriod: 12h0m0s, syncConfigs: [{ secretName: gardener-valitail, path: /token }] }`;
-  expect(await read({ 'config-v2.yaml': '{}', 'config-v1.yaml': text, 'last-applied-osc.yaml': '{}' })).toEqual({
+  expect(
+    await read({ 'config-v2.yaml': '{}', 'config-v1.yaml': text, 'last-applied-osc.yaml': '{}' }),
+  ).toEqual({
     apiServer: 'https://api.example',
     clusterCA: '/ca.crt',
     secretName: 'pool',
@@ -40,8 +42,16 @@ it.each([
   ['the content must be an object', ''],
   ['is not valid YAML', 'a: ['],
   ['is larger than 1 MiB', '#'.repeat(2 ** 20 + 1)],
-  ['controllers.token.syncConfigs[0].path is required', 'controllers: { token: { syncConfigs: [{ secretName: a }] } }'],
-  ['controllers.token.syncPeriod must be a positive duration', 'controllers: { token: { syncPeriod: 0s } }'],
+  [
+    'controllers.token.syncConfigs[0].path is required',
+    'controllers: { token: { syncConfigs: [{ secretName: a }] } }',
+  ],
+  [
+    'controllers.token.syncPeriod must be a positive duration',
+    'controllers: { token: { syncPeriod: 0s } }',
+  ],
 ])('a file is refused: %s', async (why, text) => {
-  await expect(read({ 'config.yaml': text })).rejects.toThrow(`/var/lib/gardener-node-agent/config.yaml: ${why}`);
+  await expect(read({ 'config.yaml': text })).rejects.toThrow(
+    `/var/lib/gardener-node-agent/config.yaml: ${why}`,
+  );
 });

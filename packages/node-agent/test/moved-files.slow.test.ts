@@ -4,8 +4,20 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from '@jest/globals';
 import { marks, type OperatingSystemConfig } from '@gardener-inplace/api';
 import { createAgentFiles } from '../src/adapters/rooted-files.js';
-import { annotationsOf, checksumOf, config, type ConfigParts, textFile } from '../../node-update/test/fixture.js';
-import { apply, newNode, settle, withContainerd, withPorts } from '../../node-update/test/shoot/shoot-node.js';
+import {
+  annotationsOf,
+  checksumOf,
+  config,
+  type ConfigParts,
+  textFile,
+} from '../../node-update/test/fixture.js';
+import {
+  apply,
+  newNode,
+  settle,
+  withContainerd,
+  withPorts,
+} from '../../node-update/test/shoot/shoot-node.js';
 
 const scratch = mkdtempSync(join(tmpdir(), 'inplace-moved-'));
 afterAll(() => rmSync(scratch, { recursive: true }));
@@ -19,7 +31,10 @@ async function diskAfter(first: OperatingSystemConfig, ...later: readonly Operat
   await settle(node);
   for (const osc of later) await apply(node, osc);
   expect(annotationsOf(node)[marks.appliedChecksum]).toBe(checksumOf(later.at(-1) ?? first));
-  return { read: (path: string) => readFileSync(join(root, path), 'utf8'), stat: (path: string) => statSync(join(root, path)) };
+  return {
+    read: (path: string) => readFileSync(join(root, path), 'utf8'),
+    stat: (path: string) => statSync(join(root, path)),
+  };
 }
 
 const unit = '/etc/systemd/system/a.service';
@@ -48,7 +63,10 @@ it('a config that names a directory as a file can be corrected, and the director
 
 describe('a config.toml among the files', () => {
   const toml = '/etc/containerd/config.toml';
-  const withFile = withContainerd({}, { files: [textFile(toml, 'version = 2\noom_score = 1', 0o600)] });
+  const withFile = withContainerd(
+    {},
+    { files: [textFile(toml, 'version = 2\noom_score = 1', 0o600)] },
+  );
 
   it("gets the pool's settings", async () => {
     expect((await diskAfter(withFile)).read(toml)).toMatch(/oom_score = 1.*pause:1/s);
@@ -56,6 +74,9 @@ describe('a config.toml among the files', () => {
 
   it('stays without its entry, and keeps its mode', async () => {
     const disk = await diskAfter(withFile, withContainerd({ sandboxImage: 'pause:2' }));
-    expect([disk.read(toml), disk.stat(toml).mode & 0o777]).toEqual([expect.stringContaining('pause:2'), 0o600]);
+    expect([disk.read(toml), disk.stat(toml).mode & 0o777]).toEqual([
+      expect.stringContaining('pause:2'),
+      0o600,
+    ]);
   });
 });

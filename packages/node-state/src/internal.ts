@@ -15,7 +15,15 @@ export {
   isTakenUpElsewhere,
   isUpdatedByGardenlet,
 } from './node/decode.js';
-export { conductorPrefix, type DrainNote, drainNoteOf, isDenial, type Obstacle, type Room, wayBackOwner } from './node/drain-note.js';
+export {
+  conductorPrefix,
+  type DrainNote,
+  drainNoteOf,
+  isDenial,
+  type Obstacle,
+  type Room,
+  wayBackOwner,
+} from './node/drain-note.js';
 export { encodeEffects, type TaintEffect, timeoutMessage } from './node/encode.js';
 export { lint } from './node/lint.js';
 export {
@@ -30,8 +38,23 @@ export { hasRetryRequest, readMarks } from './node/marks.js';
 export { nodePatch } from './node/patch.js';
 export { poolNamedIn, suffixedKeys } from './node/pool-notes.js';
 export { stagingOf } from './node/staging.js';
-export { hasSoftTaint, hasTaintOfRollout, isHard, poolAnnotation, taintedBy, taintOwnerOf } from './node/taints.js';
-export { checkedAs, conditions, metadata, nodeShape, readableMetadata, readableNode, readingOf } from './objects/read.js';
+export {
+  hasSoftTaint,
+  hasTaintOfRollout,
+  isHard,
+  poolAnnotation,
+  taintedBy,
+  taintOwnerOf,
+} from './node/taints.js';
+export {
+  checkedAs,
+  conditions,
+  metadata,
+  nodeShape,
+  readableMetadata,
+  readableNode,
+  readingOf,
+} from './objects/read.js';
 export {
   amount,
   count,
@@ -51,5 +74,16 @@ export {
   time,
 } from './objects/shape.js';
 export { type Addressed, strategicPatch } from './objects/write.js';
-export { formatTarget, parseTarget, poolId, revisionOf, withoutConflicts } from './protocol/assignment.js';
-export { formatRequestTarget, isRequestTarget, parseRequestTarget, requestOn } from './protocol/requests.js';
+export {
+  formatTarget,
+  parseTarget,
+  poolId,
+  revisionOf,
+  withoutConflicts,
+} from './protocol/assignment.js';
+export {
+  formatRequestTarget,
+  isRequestTarget,
+  parseRequestTarget,
+  requestOn,
+} from './protocol/requests.js';

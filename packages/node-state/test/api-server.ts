@@ -7,7 +7,10 @@ interface Request {
 }
 
 /** In a strategic patch, conditions merge by type. */
-function mergeConditions(before: readonly Condition[], wanted: readonly Condition[]): readonly Condition[] {
+function mergeConditions(
+  before: readonly Condition[],
+  wanted: readonly Condition[],
+): readonly Condition[] {
   const others = before.filter(({ type }) => !wanted.some((condition) => condition.type === type));
   return [...others, ...wanted.filter((condition) => !('$patch' in condition))];
 }
@@ -19,9 +22,11 @@ function mergeConditions(before: readonly Condition[], wanted: readonly Conditio
  */
 export function patched(node: Node, { subresource, body }: Request): Node {
   const { resourceVersion } = node.metadata ?? {};
-  if ((body.metadata?.resourceVersion ?? resourceVersion) !== resourceVersion) throw new Error('the patch conflicts');
+  if ((body.metadata?.resourceVersion ?? resourceVersion) !== resourceVersion)
+    throw new Error('the patch conflicts');
   const metadata = { ...body.metadata, resourceVersion: String(Number(resourceVersion) + 1) };
-  if (subresource === undefined) return mergePatch(node, { metadata, spec: body.spec ?? {} }) as Node;
+  if (subresource === undefined)
+    return mergePatch(node, { metadata, spec: body.spec ?? {} }) as Node;
   const conditions = mergeConditions(node.status?.conditions ?? [], body.status?.conditions ?? []);
   return mergePatch(node, { metadata, status: { conditions } }) as Node;
 }

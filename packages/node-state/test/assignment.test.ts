@@ -2,7 +2,12 @@
 import { type InPlacePool, marks } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import { assignmentOf } from '../src/agent.js';
-import { formatRequestTarget, formatTarget, parseRequestTarget, parseTarget } from '../src/internal.js';
+import {
+  formatRequestTarget,
+  formatTarget,
+  parseRequestTarget,
+  parseTarget,
+} from '../src/internal.js';
 import { has, nodeWith, type Part } from './nodes.js';
 
 type Spec = Partial<InPlacePool['spec']>;
@@ -27,11 +32,21 @@ describe('the pools of a node', () => {
 
   it('give it a revision if exactly one selects it', () => {
     const revision = expect.stringMatching(/^pool:os:[0-9a-z]+$/);
-    expect(assigned([elsewhere, os])).toStrictEqual({ pool: os, revision, isClaimed: false, selectedBy: ['os'], obeyed: [os] });
+    expect(assigned([elsewhere, os])).toStrictEqual({
+      pool: os,
+      revision,
+      isClaimed: false,
+      selectedBy: ['os'],
+      obeyed: [os],
+    });
   });
 
   it('are sorted by name, and give it no revision if there are several', () => {
-    expect(assigned([os, gpu])).toStrictEqual({ ...unassigned, selectedBy: ['gpu', 'os'], obeyed: [gpu, os] });
+    expect(assigned([os, gpu])).toStrictEqual({
+      ...unassigned,
+      selectedBy: ['gpu', 'os'],
+      obeyed: [gpu, os],
+    });
   });
 
   it.each<[string, readonly (string | undefined)[], readonly string[]]>([
@@ -43,7 +58,9 @@ describe('the pools of a node', () => {
     ['three versions of which two agree', ['1.35.1', '1.35.1', '1.36.0'], []],
     ['a version that cannot be compared', ['1.35.1', 'latest'], []],
   ])('are obeyed unless their Kubernetes versions conflict: %s', (_, versions, names) => {
-    const pools = versions.map((kubernetesVersion, index) => pool('abc'.charAt(index), kubernetesVersion ? { kubernetesVersion } : {}));
+    const pools = versions.map((kubernetesVersion, index) =>
+      pool('abc'.charAt(index), kubernetesVersion ? { kubernetesVersion } : {}),
+    );
     expect(assigned(pools).obeyed?.map(({ metadata }) => metadata?.name)).toEqual(names);
   });
 });
@@ -70,15 +87,20 @@ describe('the revision of a pool', () => {
     ['for another revision', 'pool:os:old:7', false, undefined],
     ['on request for another revision', 'pool:os:old:7+1', false, undefined],
     ['by another kind of pool', 'v2', false, undefined],
-  ])('is compared with the target of a node that was claimed %s', (_, target, isClaimed, isClaimedOnRequest) => {
-    const found = assigned([os], has.claimFor(target, '12:00:00'));
-    expect([found.isClaimed, found.isClaimedOnRequest]).toEqual([isClaimed, isClaimedOnRequest]);
-  });
+  ])(
+    'is compared with the target of a node that was claimed %s',
+    (_, target, isClaimed, isClaimedOnRequest) => {
+      const found = assigned([os], has.claimFor(target, '12:00:00'));
+      expect([found.isClaimed, found.isClaimedOnRequest]).toEqual([isClaimed, isClaimedOnRequest]);
+    },
+  );
 });
 
 describe('a request to update a node', () => {
   it.each(['', 'false', 'no', 'off', '0', ' False '])('is not made by the value %j', (value) => {
-    expect(assigned([os], has.annotation(marks.updateRequest, value))).not.toHaveProperty('request');
+    expect(assigned([os], has.annotation(marks.updateRequest, value))).not.toHaveProperty(
+      'request',
+    );
   });
 
   it.each([
@@ -90,7 +112,10 @@ describe('a request to update a node', () => {
     ['the pool that it names, although another selects the node', 'pool=gpu', [os], 'gpu'],
     ['the only pool if "pool=" ends another word', 'spool=full', [os], 'os'],
   ])('goes to %s', (_, value, pools, name) => {
-    expect(assigned(pools, has.annotation(marks.updateRequest, value)).request).toEqual({ value, pool: name });
+    expect(assigned(pools, has.annotation(marks.updateRequest, value)).request).toEqual({
+      value,
+      pool: name,
+    });
   });
 });
 

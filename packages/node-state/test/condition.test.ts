@@ -1,14 +1,24 @@
 import type { Condition, Node } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
-import { conditionOf, conditionReasonOf, inPlaceConditionFor, mergeCondition } from '../src/marks.js';
+import {
+  conditionOf,
+  conditionReasonOf,
+  inPlaceConditionFor,
+  mergeCondition,
+} from '../src/marks.js';
 
 const candidate = 'node.machine.sapcloud.io/candidate-for-update';
 const selected = 'node.machine.sapcloud.io/selected-for-update';
 const result = 'node.machine.sapcloud.io/update-result';
 
 const node = (labels: Readonly<Record<string, string>>, reason?: string): Node => ({
-  metadata: { labels, annotations: { 'node.machine.sapcloud.io/update-failed-reason': 'no space left' } },
-  status: { conditions: reason === undefined ? [] : [{ type: 'InPlaceUpdate', status: 'True', reason }] },
+  metadata: {
+    labels,
+    annotations: { 'node.machine.sapcloud.io/update-failed-reason': 'no space left' },
+  },
+  status: {
+    conditions: reason === undefined ? [] : [{ type: 'InPlaceUpdate', status: 'True', reason }],
+  },
 });
 
 describe('the condition that marks call for', () => {
@@ -16,16 +26,61 @@ describe('the condition that marks call for', () => {
     ['no mark', {}, undefined, undefined],
     ['no mark after an update', {}, 'UpdateSuccessful', 'UpdateSuccessful'],
     ['a candidate', { [candidate]: '' }, undefined, 'CandidateForUpdate'],
-    ['a candidate after an earlier update', { [candidate]: '' }, 'UpdateSuccessful', 'CandidateForUpdate'],
-    ['a candidate that carries an old result', { [candidate]: '', [result]: 'successful' }, 'UpdateSuccessful', 'CandidateForUpdate'],
-    ['a selected node', { [candidate]: '', [selected]: '' }, 'CandidateForUpdate', 'SelectedForUpdate'],
+    [
+      'a candidate after an earlier update',
+      { [candidate]: '' },
+      'UpdateSuccessful',
+      'CandidateForUpdate',
+    ],
+    [
+      'a candidate that carries an old result',
+      { [candidate]: '', [result]: 'successful' },
+      'UpdateSuccessful',
+      'CandidateForUpdate',
+    ],
+    [
+      'a selected node',
+      { [candidate]: '', [selected]: '' },
+      'CandidateForUpdate',
+      'SelectedForUpdate',
+    ],
     ['a selected node that is not a candidate', { [selected]: '' }, undefined, undefined],
-    ['a drain that machine-controller-manager finished', { [candidate]: '', [selected]: '' }, 'DrainSuccessful', 'DrainSuccessful'],
-    ['a node that was told', { [candidate]: '', [selected]: '' }, 'ReadyForUpdate', 'ReadyForUpdate'],
-    ['a success', { [candidate]: '', [selected]: '', [result]: 'successful' }, 'ReadyForUpdate', 'UpdateSuccessful'],
-    ['a failure', { [candidate]: '', [selected]: '', [result]: 'failed' }, 'ReadyForUpdate', 'UpdateFailed'],
-    ['a late success', { [candidate]: '', [selected]: '', [result]: 'successful' }, 'UpdateFailed', 'UpdateSuccessful'],
-    ['a failure that a person took away', { [candidate]: '', [selected]: '' }, 'UpdateFailed', 'SelectedForUpdate'],
+    [
+      'a drain that machine-controller-manager finished',
+      { [candidate]: '', [selected]: '' },
+      'DrainSuccessful',
+      'DrainSuccessful',
+    ],
+    [
+      'a node that was told',
+      { [candidate]: '', [selected]: '' },
+      'ReadyForUpdate',
+      'ReadyForUpdate',
+    ],
+    [
+      'a success',
+      { [candidate]: '', [selected]: '', [result]: 'successful' },
+      'ReadyForUpdate',
+      'UpdateSuccessful',
+    ],
+    [
+      'a failure',
+      { [candidate]: '', [selected]: '', [result]: 'failed' },
+      'ReadyForUpdate',
+      'UpdateFailed',
+    ],
+    [
+      'a late success',
+      { [candidate]: '', [selected]: '', [result]: 'successful' },
+      'UpdateFailed',
+      'UpdateSuccessful',
+    ],
+    [
+      'a failure that a person took away',
+      { [candidate]: '', [selected]: '' },
+      'UpdateFailed',
+      'SelectedForUpdate',
+    ],
     [
       'a failure is told whenever it was reported',
       { [candidate]: '', [selected]: '', [result]: 'failed' },
@@ -49,14 +104,18 @@ describe('the condition that marks call for', () => {
   });
 
   it('says why an update failed', () => {
-    expect(conditionOf(node({ [candidate]: '', [selected]: '', [result]: 'failed' }))?.message).toBe(
-      'Node in-place update failed: no space left',
-    );
+    expect(
+      conditionOf(node({ [candidate]: '', [selected]: '', [result]: 'failed' }))?.message,
+    ).toBe('Node in-place update failed: no space left');
   });
 });
 
 describe('§6.1 a condition over a standing one', () => {
-  const at = (reason: string, status: Condition['status'], lastTransitionTime: string): Condition => ({
+  const at = (
+    reason: string,
+    status: Condition['status'],
+    lastTransitionTime: string,
+  ): Condition => ({
     type: 'InPlaceUpdate',
     status,
     reason,
@@ -68,7 +127,9 @@ describe('§6.1 a condition over a standing one', () => {
     ['starts anew with another reason', at('UpdateFailed', 'True', 'new'), 'new'],
     ['starts anew with another status', at('ReadyForUpdate', 'False', 'new'), 'new'],
   ])('%s', (_, wanted, time) => {
-    expect(mergeCondition(at('ReadyForUpdate', 'True', 'old'), wanted)?.lastTransitionTime).toBe(time);
+    expect(mergeCondition(at('ReadyForUpdate', 'True', 'old'), wanted)?.lastTransitionTime).toBe(
+      time,
+    );
   });
 
   it('without a type is nothing', () => {
@@ -96,7 +157,12 @@ describe('a merge of conditions', () => {
   const wanted = { ...untimed, lastTransitionTime: 'new', message: 'no space left' };
 
   it.each([
-    ['takes the new message with the old time', old, wanted, { ...wanted, lastTransitionTime: 'old' }],
+    [
+      'takes the new message with the old time',
+      old,
+      wanted,
+      { ...wanted, lastTransitionTime: 'old' },
+    ],
     ['takes the new time if the existing condition has none', untimed, wanted, wanted],
     ['takes the first condition as it is', undefined, wanted, wanted],
     ['ignores a condition without a status', old, { ...wanted, status: '' }, old],
@@ -106,9 +172,27 @@ describe('a merge of conditions', () => {
 });
 
 it.each([
-  ['a finished drain gives way to a result', { [candidate]: '', [selected]: '', [result]: 'failed' }, 'DrainSuccessful', 'UpdateFailed'],
-  ['a candidate that waits keeps its reason', { [candidate]: '' }, 'CandidateForUpdate', 'CandidateForUpdate'],
-  ['a running drain keeps its reason', { [candidate]: '' }, 'SelectedForUpdate', 'SelectedForUpdate'],
+  [
+    'a finished drain gives way to a result',
+    { [candidate]: '', [selected]: '', [result]: 'failed' },
+    'DrainSuccessful',
+    'UpdateFailed',
+  ],
+  [
+    'a candidate that waits keeps its reason',
+    { [candidate]: '' },
+    'CandidateForUpdate',
+    'CandidateForUpdate',
+  ],
+  [
+    'a running drain keeps its reason',
+    { [candidate]: '' },
+    'SelectedForUpdate',
+    'SelectedForUpdate',
+  ],
 ])('%s, and gets the message of its reason', (_, labels, existing, reason) => {
-  expect(conditionOf(node(labels, existing))).toMatchObject({ reason, message: expect.stringMatching(/^Node /) });
+  expect(conditionOf(node(labels, existing))).toMatchObject({
+    reason,
+    message: expect.stringMatching(/^Node /),
+  });
 });

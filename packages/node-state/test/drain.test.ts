@@ -1,7 +1,14 @@
 // What a drain leaves on its node: the cordon, the exclusion from load balancers, and its note. An update undoes only its own.
 import { marks } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
-import { drainNoteOf, exclusionRemoval, hasExclusionMarks, hasLostExclusion, hasOwnExclusion, isDenial } from '../src/internal.js';
+import {
+  drainNoteOf,
+  exclusionRemoval,
+  hasExclusionMarks,
+  hasLostExclusion,
+  hasOwnExclusion,
+  isDenial,
+} from '../src/internal.js';
 import { encodeEffects } from '../src/marks.js';
 import { has, nodeWith, type Part, today } from './nodes.js';
 
@@ -10,8 +17,10 @@ const context = { vocabulary: 'shipped', now: today('13:00:00'), owner: 'us' } a
 const note = (value: unknown): Part => has.annotation(marks.drain, value);
 
 describe('a cordon', () => {
-  const cordon = (parts: readonly Part[]) => encodeEffects(nodeWith(...parts), ['cordon'], context)?.body;
-  const uncordon = (parts: readonly Part[]) => encodeEffects(nodeWith(...parts), ['uncordon'], context)?.body;
+  const cordon = (parts: readonly Part[]) =>
+    encodeEffects(nodeWith(...parts), ['cordon'], context)?.body;
+  const uncordon = (parts: readonly Part[]) =>
+    encodeEffects(nodeWith(...parts), ['uncordon'], context)?.body;
   const owned = { metadata: { annotations: { [marks.cordonOwner]: 'us' } } };
 
   it('is set and removed together with its owner', () => {
@@ -34,20 +43,34 @@ describe('a cordon', () => {
   });
 
   it.each<[string, readonly Part[]]>([
-    ['it has another owner', [has.candidate, has.condition('SelectedForUpdate'), has.cordonOf('them')]],
+    [
+      'it has another owner',
+      [has.candidate, has.condition('SelectedForUpdate'), has.cordonOf('them')],
+    ],
     ['it was there before our claim', [has.candidate, has.condition('ReadyForUpdate'), has.claim]],
     ['the node is not a candidate', [has.condition('SelectedForUpdate')]],
     ['the node has no condition', [has.candidate]],
-    ['the node is only waiting', [has.candidate, has.selected, has.condition('CandidateForUpdate')]],
-    ['the success is that of an earlier update', [has.candidate, has.selected, has.condition('UpdateSuccessful')]],
-    ['the failed node is no longer selected', [has.candidate, has.failure, has.condition('UpdateFailed')]],
+    [
+      'the node is only waiting',
+      [has.candidate, has.selected, has.condition('CandidateForUpdate')],
+    ],
+    [
+      'the success is that of an earlier update',
+      [has.candidate, has.selected, has.condition('UpdateSuccessful')],
+    ],
+    [
+      'the failed node is no longer selected',
+      [has.candidate, has.failure, has.condition('UpdateFailed')],
+    ],
   ])('is left alone if %s', (_, more) => {
     const parts = [has.cordon, ...more];
     expect([cordon(parts), uncordon(parts)]).toEqual([undefined, undefined]);
   });
 
   it("takes our name with it once it has gone, but not another owner's", () => {
-    expect(uncordon([has.annotation(marks.cordonOwner, 'us')])).toEqual({ metadata: { annotations: { [marks.cordonOwner]: null } } });
+    expect(uncordon([has.annotation(marks.cordonOwner, 'us')])).toEqual({
+      metadata: { annotations: { [marks.cordonOwner]: null } },
+    });
     expect(uncordon([has.annotation(marks.cordonOwner, 'them')])).toBeUndefined();
   });
 
@@ -60,11 +83,21 @@ describe('a cordon', () => {
       [handedOver, has.condition('UpdateSuccessful', '11:00:00')],
       true,
     ],
-    ['is taken over while a machine controller drains the node', [has.candidate, has.condition('SelectedForUpdate')], true],
-    ['is left alone if an update has ended since', [handedOver, has.condition('UpdateSuccessful', '12:30:00')], false],
+    [
+      'is taken over while a machine controller drains the node',
+      [has.candidate, has.condition('SelectedForUpdate')],
+      true,
+    ],
+    [
+      'is left alone if an update has ended since',
+      [handedOver, has.condition('UpdateSuccessful', '12:30:00')],
+      false,
+    ],
     ['is left alone without a note', [], false],
   ])("under a conductor's name %s", (_, parts, isTakenOver) => {
-    expect(cordon([has.cordonOf('inplace-conductor-a'), ...parts])).toEqual(isTakenOver ? owned : undefined);
+    expect(cordon([has.cordonOf('inplace-conductor-a'), ...parts])).toEqual(
+      isTakenOver ? owned : undefined,
+    );
   });
 });
 
@@ -76,10 +109,28 @@ describe('the exclusion from load balancers', () => {
 
   it.each<[string, readonly Part[], boolean, boolean, object | undefined]>([
     ['is absent on a plain node', [], false, false, undefined],
-    ['is ours with our annotation', [excluded('true'), byUs], true, false, { labels: noLabel, annotations: noAnnotation }],
-    ['is ours with the value of an earlier release', [excluded('gardener-inplace')], true, false, { labels: noLabel }],
+    [
+      'is ours with our annotation',
+      [excluded('true'), byUs],
+      true,
+      false,
+      { labels: noLabel, annotations: noAnnotation },
+    ],
+    [
+      'is ours with the value of an earlier release',
+      [excluded('gardener-inplace')],
+      true,
+      false,
+      { labels: noLabel },
+    ],
     ['belongs to others without our annotation', [excluded('true')], false, false, undefined],
-    ['is lost if the label was changed', [excluded(''), byUs], false, true, { annotations: noAnnotation }],
+    [
+      'is lost if the label was changed',
+      [excluded(''), byUs],
+      false,
+      true,
+      { annotations: noAnnotation },
+    ],
     ['is lost if the label was removed', [byUs], false, true, { annotations: noAnnotation }],
     [
       'of others stays when our wait for it ends',
@@ -90,8 +141,14 @@ describe('the exclusion from load balancers', () => {
     ],
   ])('%s', (_, parts, isOurs, isLost, removed) => {
     const node = nodeWith(...parts);
-    expect([hasOwnExclusion(node), hasLostExclusion(node), hasExclusionMarks(node)]).toEqual([isOurs, isLost, removed !== undefined]);
-    expect(encodeEffects(node, ['uncordon'], context)?.body).toEqual(removed && { metadata: removed });
+    expect([hasOwnExclusion(node), hasLostExclusion(node), hasExclusionMarks(node)]).toEqual([
+      isOurs,
+      isLost,
+      removed !== undefined,
+    ]);
+    expect(encodeEffects(node, ['uncordon'], context)?.body).toEqual(
+      removed && { metadata: removed },
+    );
   });
 
   it('needs no removal on a plain node', () => {

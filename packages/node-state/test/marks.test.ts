@@ -6,13 +6,18 @@ import { has, nodeWith, type Part, today } from './nodes.js';
 
 describe('the marks of a node', () => {
   it('are none where null stands for what is absent', () => {
-    const node = { metadata: { labels: { [marks.candidate]: null }, annotations: { [marks.cordonOwner]: null } } } as unknown as Node;
+    const node = {
+      metadata: { labels: { [marks.candidate]: null }, annotations: { [marks.cordonOwner]: null } },
+    } as unknown as Node;
     const { candidate, cordonOwner } = readMarks(node);
     expect({ candidate, cordonOwner }).toEqual({ candidate: false, cordonOwner: undefined });
   });
 
   it('are its own, not those of a prototype', () => {
-    const labels = Object.create({ [marks.candidate]: 'true', [marks.updateResult]: 'successful' }) as Record<string, string>;
+    const labels = Object.create({
+      [marks.candidate]: 'true',
+      [marks.updateResult]: 'successful',
+    }) as Record<string, string>;
     const node: Node = { metadata: { labels } };
     expect(readMarks(node).candidate).toBe(false);
   });
@@ -24,27 +29,71 @@ describe('a single mark', () => {
   const failureMessage = has.annotation(marks.updateFailureMessage, 'of the GEP');
 
   it.each<[string, readonly Part[], object]>([
-    ['a claim may have a target of 200 characters', [has.claimFor(longest, '12:00:00')], { claim: { target: longest, since } }],
-    ['a claim with a longer target is absent', [has.claimFor(`${longest}x`, '12:00:00')], { claim: undefined }],
-    ['a claim with an empty target is absent', [has.claimFor('', '12:00:00')], { claim: undefined }],
-    ['a claim whose time cannot be read is absent', [has.claimFor('v2', 'noon')], { claim: undefined }],
-    ['unschedulable: false is not a cordon', [{ spec: { unschedulable: false } }], { cordoned: false }],
-    ['the condition has its time', [has.condition('UpdateFailed', '12:00:00')], { reason: 'UpdateFailed', reasonSince: since }],
-    ['a time that cannot be read is absent', [has.condition('UpdateFailed', 'noon')], { reason: 'UpdateFailed', reasonSince: undefined }],
+    [
+      'a claim may have a target of 200 characters',
+      [has.claimFor(longest, '12:00:00')],
+      { claim: { target: longest, since } },
+    ],
+    [
+      'a claim with a longer target is absent',
+      [has.claimFor(`${longest}x`, '12:00:00')],
+      { claim: undefined },
+    ],
+    [
+      'a claim with an empty target is absent',
+      [has.claimFor('', '12:00:00')],
+      { claim: undefined },
+    ],
+    [
+      'a claim whose time cannot be read is absent',
+      [has.claimFor('v2', 'noon')],
+      { claim: undefined },
+    ],
+    [
+      'unschedulable: false is not a cordon',
+      [{ spec: { unschedulable: false } }],
+      { cordoned: false },
+    ],
+    [
+      'the condition has its time',
+      [has.condition('UpdateFailed', '12:00:00')],
+      { reason: 'UpdateFailed', reasonSince: since },
+    ],
+    [
+      'a time that cannot be read is absent',
+      [has.condition('UpdateFailed', 'noon')],
+      { reason: 'UpdateFailed', reasonSince: undefined },
+    ],
     [
       'conditions of other types are ignored',
       [{ status: { conditions: [{ type: 'Ready', reason: 'ReadyForUpdate' }] } }],
       { ready: false },
     ],
-    ['a failure may have the message of the GEP', [failureMessage], { failureMessage: 'of the GEP' }],
+    [
+      'a failure may have the message of the GEP',
+      [failureMessage],
+      { failureMessage: 'of the GEP' },
+    ],
     [
       'the shipped message comes first',
       [failureMessage, has.annotation(marks.updateFailedReason, 'shipped')],
       { failureMessage: 'shipped' },
     ],
-    ['rejected results are counted', [has.annotation(marks.rejectedResults, '12')], { rejectedResults: 12 }],
-    ['a negative count is 0', [has.annotation(marks.rejectedResults, '-1')], { rejectedResults: 0 }],
-    ['a count of ten digits is 0', [has.annotation(marks.rejectedResults, '1000000000')], { rejectedResults: 0 }],
+    [
+      'rejected results are counted',
+      [has.annotation(marks.rejectedResults, '12')],
+      { rejectedResults: 12 },
+    ],
+    [
+      'a negative count is 0',
+      [has.annotation(marks.rejectedResults, '-1')],
+      { rejectedResults: 0 },
+    ],
+    [
+      'a count of ten digits is 0',
+      [has.annotation(marks.rejectedResults, '1000000000')],
+      { rejectedResults: 0 },
+    ],
   ])('%s', (_, parts, expected) => {
     expect(readMarks(nodeWith(...parts))).toMatchObject(expected);
   });
@@ -57,7 +106,11 @@ describe('the annotation of an attempt', () => {
   it.each<[string, unknown, object | undefined]>([
     ['is read with all its fields', full, full],
     ['needs only a boot ID and a start', least, least],
-    ['loses fields that are empty, unknown or not strings', { ...least, target: '', checksum: 1, ended: null, other: 'o' }, least],
+    [
+      'loses fields that are empty, unknown or not strings',
+      { ...least, target: '', checksum: 1, ended: null, other: 'o' },
+      least,
+    ],
     ['is malformed without a boot ID', { started: 's' }, undefined],
     ['is malformed with an empty start', { bootID: 'b', started: '' }, undefined],
     ['is malformed if it is not an object', null, undefined],
@@ -66,10 +119,14 @@ describe('the annotation of an attempt', () => {
   });
 
   it('is written with its keys in a fixed order', () => {
-    expect(formatAttempt(full)).toBe('{"target":"t","checksum":"c","bootID":"b","started":"s","ended":"e"}');
+    expect(formatAttempt(full)).toBe(
+      '{"target":"t","checksum":"c","bootID":"b","started":"s","ended":"e"}',
+    );
   });
 
   it('is not written without a boot ID and a start', () => {
-    expect(() => formatAttempt({} as never)).toThrow('the options "bootID", "started" are required');
+    expect(() => formatAttempt({} as never)).toThrow(
+      'the options "bootID", "started" are required',
+    );
   });
 });

@@ -15,9 +15,12 @@ import { patched } from './api-server.js';
 type Vocabulary = 'gep' | 'shipped';
 
 const vocabularies = ['gep', 'shipped'] as const;
-const at = (seconds: number): string => new Date(Date.parse('2026-11-30T12:00:00Z') + seconds * 1000).toISOString();
+const at = (seconds: number): string =>
+  new Date(Date.parse('2026-11-30T12:00:00Z') + seconds * 1000).toISOString();
 const now = at(0);
-const rows = transitions.filter(({ by }) => by !== 'machine-controller-manager' && by !== 'gardener-node-agent');
+const rows = transitions.filter(
+  ({ by }) => by !== 'machine-controller-manager' && by !== 'gardener-node-agent',
+);
 
 const bare: Node = {
   metadata: { name: 'n1', uid: 'u1', resourceVersion: '1', labels: { rack: 'a1' } },
@@ -68,7 +71,10 @@ describe.each(vocabularies)('transitionNode in the vocabulary %s', (vocabulary) 
   });
 
   it('predicts what the server holds after any sequence of events', () => {
-    const steps = fc.array(fc.record({ choice: fc.nat(), target: fc.constantFrom('v2', 'v3') }), { minLength: 10, maxLength: 40 });
+    const steps = fc.array(fc.record({ choice: fc.nat(), target: fc.constantFrom('v2', 'v3') }), {
+      minLength: 10,
+      maxLength: 40,
+    });
     fc.assert(
       fc.property(steps, (chosen) => {
         const { node, send } = served(bare, vocabulary);
@@ -90,14 +96,19 @@ describe.each(vocabularies)('transitionNode in the vocabulary %s', (vocabulary) 
   it('answers a late success in the vocabulary of the failure', () => {
     const { send, play } = served(bare, vocabulary);
     play([...toReady, 'deadline-passed', 'acknowledged']);
-    expect(send('update-succeeded', { vocabulary: undefined })).toMatchObject({ phase: 'Succeeded' });
+    expect(send('update-succeeded', { vocabulary: undefined })).toMatchObject({
+      phase: 'Succeeded',
+    });
   });
 });
 
 describe('transitionNode', () => {
   it('needs no actor, because phase and event select one row', () => {
     expect(new Set(rows.map(({ from, on }) => `${from} ${on}`)).size).toBe(rows.length);
-    for (const phase of phases) expect(possibleTransitions(phase).filter(({ on }) => !rows.some((row) => row.on === on))).toEqual([]);
+    for (const phase of phases)
+      expect(
+        possibleTransitions(phase).filter(({ on }) => !rows.some((row) => row.on === on)),
+      ).toEqual([]);
   });
 
   it('sends the cordon in a second patch if the status changes too', () => {
@@ -111,14 +122,29 @@ describe('transitionNode', () => {
         { type: 'merge', body: { spec: { unschedulable: true } } },
       ],
     });
-    expect(decodeNode(node())).toMatchObject({ phase: 'Draining', marks: { cordoned: true, cordonOwner: 'gardener-inplace' } });
+    expect(decodeNode(node())).toMatchObject({
+      phase: 'Draining',
+      marks: { cordoned: true, cordonOwner: 'gardener-inplace' },
+    });
   });
 
   it('keeps the ready mark of machine-controller-manager when it takes a node over', () => {
-    const conditions = [{ type: marks.inPlaceCondition, status: 'True', reason: 'ReadyForUpdate', lastTransitionTime: at(-60) }] as const;
-    const node = withLabels({ ...bare, status: { conditions } }, { [marks.candidate]: 'true', [marks.selected]: 'true' });
+    const conditions = [
+      {
+        type: marks.inPlaceCondition,
+        status: 'True',
+        reason: 'ReadyForUpdate',
+        lastTransitionTime: at(-60),
+      },
+    ] as const;
+    const node = withLabels(
+      { ...bare, status: { conditions } },
+      { [marks.candidate]: 'true', [marks.selected]: 'true' },
+    );
     expect(served(node).send('taken-over')).toMatchObject({ phase: 'Ready' });
-    expect(() => served(node).send('taken-over', {})).toThrow('"target" is required for taken-over');
+    expect(() => served(node).send('taken-over', {})).toThrow(
+      '"target" is required for taken-over',
+    );
   });
 
   it('reports a result for the target that the attempt began with', () => {
@@ -127,17 +153,24 @@ describe('transitionNode', () => {
     send('retargeted', { target: 'v3' });
     send('drained', {});
     send('update-succeeded', {});
-    expect(decodeNode(node()).marks).toMatchObject({ claim: { target: 'v3' }, attempt: { target: 'v2' } });
+    expect(decodeNode(node()).marks).toMatchObject({
+      claim: { target: 'v3' },
+      attempt: { target: 'v2' },
+    });
   });
 
   it('starts no attempt at another target than that of the node', () => {
     const { send, play } = served(bare);
     play(toReady);
-    expect(send('attempt-started', { target: 'v1' })).toMatchObject({ error: { help: 'its target is v2, so start no other' } });
+    expect(send('attempt-started', { target: 'v1' })).toMatchObject({
+      error: { help: 'its target is v2, so start no other' },
+    });
   });
 
   it('names the allowed events', () => {
-    expect(transitionNode(withLabels(bare, { [marks.candidate]: 'true' }), 'drained', { now })).toEqual({
+    expect(
+      transitionNode(withLabels(bare, { [marks.candidate]: 'true' }), 'drained', { now }),
+    ).toEqual({
       ok: false,
       error: {
         code: 'EVENT_NOT_ALLOWED',
@@ -149,20 +182,35 @@ describe('transitionNode', () => {
   });
 
   it('does not let an old result pass for a new one', () => {
-    const node = withLabels(bare, { [marks.candidate]: 'true', [marks.updateResult]: 'successful' });
-    expect(transitionNode(node, 'slot-granted', { now, target: 'v2' })).toMatchObject({ error: { code: 'MARKS_IN_THE_WAY' } });
+    const node = withLabels(bare, {
+      [marks.candidate]: 'true',
+      [marks.updateResult]: 'successful',
+    });
+    expect(transitionNode(node, 'slot-granted', { now, target: 'v2' })).toMatchObject({
+      error: { code: 'MARKS_IN_THE_WAY' },
+    });
   });
 
   it.each([
     [bare, 'slot-granted', { now }, 'the option "target" is required'],
     [bare, 'retargeted', { now, target: '' }, 'target must be a non-empty string'],
-    [bare, 'slot-granted', { now, target: 'v'.repeat(254) }, 'target must have at most 200 characters'],
+    [
+      bare,
+      'slot-granted',
+      { now, target: 'v'.repeat(254) },
+      'target must have at most 200 characters',
+    ],
     [bare, 'drained', undefined, 'the option "now" is required'],
     [bare, 'drained', { now: 'noon' }, 'transitionNode: now'],
     [bare, 'drained', { now, vocabluary: 'gep' }, 'did you mean "vocabulary"?'],
     [bare, 'drained', { now, vocabulary: 'GEP' }, 'vocabulary must be gep or shipped'],
     [bare, 'slotGranted', { now }, 'did you mean "slot-granted"?'],
-    [bare, 'slot-granted', { now, target: 'v2', owner: 'o'.repeat(254) }, 'owner must have at most 200 characters'],
+    [
+      bare,
+      'slot-granted',
+      { now, target: 'v2', owner: 'o'.repeat(254) },
+      'owner must have at most 200 characters',
+    ],
     [{ ...bare, kind: 'Pod' }, 'template-changed', { now }, 'must be a Node, not the kind "Pod"'],
     ['n1', 'drained', { now }, 'must be a Node, not text'],
     [{}, 'drained', { now }, 'must be a Node with a name'],

@@ -5,7 +5,8 @@ import { mergePatch } from '@gardener-inplace/api/helpers';
 /** A merge patch for a node. */
 export type Part = object;
 
-export const nodeWith = (...parts: readonly Part[]): Node => parts.reduce<unknown>(mergePatch, { metadata: { name: 'n1' } }) as Node;
+export const nodeWith = (...parts: readonly Part[]): Node =>
+  parts.reduce<unknown>(mergePatch, { metadata: { name: 'n1' } }) as Node;
 
 /** A time on the day of all cases. `has.claim` is from 12:00:00. */
 export const today = (clock: string): string => `2026-11-30T${clock}Z`;
@@ -30,7 +31,10 @@ export const has = {
   selected: label(marks.selected),
   claim: claimFor('v2', '12:00:00'),
   cordon: { spec: { unschedulable: true } },
-  cordonOf: (owner: string): Part => ({ ...annotation(marks.cordonOwner, owner), spec: { unschedulable: true } }),
+  cordonOf: (owner: string): Part => ({
+    ...annotation(marks.cordonOwner, owner),
+    spec: { unschedulable: true },
+  }),
   readyLabel: label(marks.readyForUpdate),
   /** Says that the ready mark is for `has.claim`. */
   readyForClaim: annotation(marks.readyFor, 'v2@2026-11-30T12:00:00Z'),
@@ -39,16 +43,36 @@ export const has = {
   failure: label(marks.updateResult, 'failed'),
   /** An attempt that began at 12:02:00. It is open unless it has an end. */
   attempt: (target: string | undefined, end?: string): Part =>
-    annotation(marks.attempt, { target, bootID: 'boot-1', started: today('12:02:00'), ended: end && today(end) }),
+    annotation(marks.attempt, {
+      target,
+      bootID: 'boot-1',
+      started: today('12:02:00'),
+      ended: end && today(end),
+    }),
   condition: (reason: string, clock?: string): Part => ({
-    status: { conditions: [{ type: 'InPlaceUpdate', status: 'True', reason, ...(clock && { lastTransitionTime: today(clock) }) }] },
+    status: {
+      conditions: [
+        {
+          type: 'InPlaceUpdate',
+          status: 'True',
+          reason,
+          ...(clock && { lastTransitionTime: today(clock) }),
+        },
+      ],
+    },
   }),
   /** Several `InPlaceUpdate` conditions, as after a retry by Gardener's manual. */
   conditions: (...reasons: readonly string[]): Part => ({
-    status: { conditions: reasons.map((reason) => ({ type: 'InPlaceUpdate', status: 'True', reason })) },
+    status: {
+      conditions: reasons.map((reason) => ({ type: 'InPlaceUpdate', status: 'True', reason })),
+    },
   }),
   taints: (...taints: readonly Taint[]): Part => ({ spec: { taints } }),
 };
 
 /** The taint of waiting nodes. */
-export const softTaint: Taint = { key: 'deployment.machine.sapcloud.io/prefer-no-schedule', value: 'True', effect: 'PreferNoSchedule' };
+export const softTaint: Taint = {
+  key: 'deployment.machine.sapcloud.io/prefer-no-schedule',
+  value: 'True',
+  effect: 'PreferNoSchedule',
+};

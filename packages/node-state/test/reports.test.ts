@@ -10,7 +10,8 @@ const x = (length: number): string => 'x'.repeat(length);
 
 describe("the host's report", () => {
   const report = { revision: 'pool:metal:1', state: 'outdated', at };
-  const read = (fields: object) => hostReportOf(nodeWith(has.annotation(marks.hostReport, { ...report, ...fields })));
+  const read = (fields: object) =>
+    hostReportOf(nodeWith(has.annotation(marks.hostReport, { ...report, ...fields })));
 
   it.each<[string, object]>([
     ['only its required fields', {}],
@@ -27,7 +28,11 @@ describe("the host's report", () => {
     ['drops an unknown field', { other: 1 }, {}],
     ['drops an empty detail', { detail: '' }, {}],
     ['drops onRequest if it is false', { onRequest: false }, {}],
-    ['drops onRequest unless the node is outdated', { state: 'up-to-date', onRequest: true }, { state: 'up-to-date' }],
+    [
+      'drops onRequest unless the node is outdated',
+      { state: 'up-to-date', onRequest: true },
+      { state: 'up-to-date' },
+    ],
     [
       'cuts its strings after 1,000 characters',
       { revision: x(1001), detail: x(1001), heard: x(1001) },
@@ -65,22 +70,52 @@ describe("the host's report", () => {
 describe('staging', () => {
   const report = { state: 'staged', checksum: 'c2' };
   const request = { owner: 'ops', checksum: 'c2', since: at };
-  const reported = (fields: object): Part => has.annotation(marks.staging, { ...report, ...fields });
-  const requested = (fields: object): Part => has.annotation(marks.stagingRequest, { ...request, ...fields });
+  const reported = (fields: object): Part =>
+    has.annotation(marks.staging, { ...report, ...fields });
+  const requested = (fields: object): Part =>
+    has.annotation(marks.stagingRequest, { ...request, ...fields });
   const applied = (checksum: string): Part => has.annotation(marks.appliedChecksum, checksum);
 
   it.each<[string, readonly Part[], object]>([
     ['is empty under an agent that does not stage', [], {}],
     ['has a report alone', [reported({})], { report }],
     ['has a request alone', [requested({})], { request }],
-    ['has both, without unknown fields', [reported({ other: 1 }), requested({ other: 1 })], { report, request }],
-    ['has a report for the applied config', [reported({ applied: 'c1' }), applied('c1')], { report: { ...report, applied: 'c1' } }],
-    ['drops a report once another config is applied', [reported({ applied: 'c1' }), applied('c2')], {}],
+    [
+      'has both, without unknown fields',
+      [reported({ other: 1 }), requested({ other: 1 })],
+      { report, request },
+    ],
+    [
+      'has a report for the applied config',
+      [reported({ applied: 'c1' }), applied('c1')],
+      { report: { ...report, applied: 'c1' } },
+    ],
+    [
+      'drops a report once another config is applied',
+      [reported({ applied: 'c1' }), applied('c2')],
+      {},
+    ],
     ['drops a report from before the first config', [reported({}), applied('c1')], {}],
-    ['says how far the operating system is', [reported({ os: 'begun' })], { report: { ...report, os: 'begun' } }],
-    ['takes a checksum of 200 characters', [reported({ checksum: x(200) })], { report: { ...report, checksum: x(200) } }],
-    ['cuts a detail after 1,000 characters', [reported({ detail: x(1001) })], { report: { ...report, detail: x(1000) } }],
-    ['cuts an owner after 1,000 characters', [requested({ owner: x(1001) })], { request: { ...request, owner: x(1000) } }],
+    [
+      'says how far the operating system is',
+      [reported({ os: 'begun' })],
+      { report: { ...report, os: 'begun' } },
+    ],
+    [
+      'takes a checksum of 200 characters',
+      [reported({ checksum: x(200) })],
+      { report: { ...report, checksum: x(200) } },
+    ],
+    [
+      'cuts a detail after 1,000 characters',
+      [reported({ detail: x(1001) })],
+      { report: { ...report, detail: x(1000) } },
+    ],
+    [
+      'cuts an owner after 1,000 characters',
+      [requested({ owner: x(1001) })],
+      { request: { ...request, owner: x(1000) } },
+    ],
     ['drops a request without an owner', [requested({ owner: undefined })], {}],
     ['drops a request without a checksum', [requested({ checksum: undefined })], {}],
     ['drops a request without a time', [requested({ since: undefined })], {}],
@@ -90,9 +125,12 @@ describe('staging', () => {
     expect(stagingOf(nodeWith(...parts))).toStrictEqual(staging);
   });
 
-  it.each(['waiting', 'staging', 'staged', 'skipped', 'failed'])('may be in the state %s', (state) => {
-    expect(stagingOf(nodeWith(reported({ state }))).report).toEqual({ state, checksum: 'c2' });
-  });
+  it.each(['waiting', 'staging', 'staged', 'skipped', 'failed'])(
+    'may be in the state %s',
+    (state) => {
+      expect(stagingOf(nodeWith(reported({ state }))).report).toEqual({ state, checksum: 'c2' });
+    },
+  );
 
   it.each<[string, Part]>([
     ['is not JSON', has.annotation(marks.staging, '{')],
@@ -104,7 +142,11 @@ describe('staging', () => {
     ['has an unknown state of the operating system', reported({ os: 'done' })],
   ])('counts as failed if the report %s', (_, part) => {
     expect(stagingOf(nodeWith(part))).toEqual({
-      report: { state: 'failed', checksum: '', detail: 'the annotation inplace.gardener.cloud/staging is malformed' },
+      report: {
+        state: 'failed',
+        checksum: '',
+        detail: 'the annotation inplace.gardener.cloud/staging is malformed',
+      },
     });
   });
 });
@@ -116,20 +158,56 @@ describe('a node as one of its pools sees it', () => {
 
   it.each<[string, Record<string, string>, boolean | undefined, string | undefined, string]>([
     ['a single pool uses the plain name', { [plain]: ofGpu }, undefined, ofGpu, plain],
-    ['its own report appears under the plain name', { [plain]: ofGpu, [`${plain}.os`]: ofOs }, undefined, ofOs, `${plain}.os`],
-    ["another pool's report is hidden", { [plain]: ofGpu, [`${plain}.gpu`]: ofGpu }, undefined, undefined, `${plain}.os`],
-    ['its report from before the second pool still counts', { [plain]: ofOs, [`${plain}.gpu`]: ofGpu }, undefined, ofOs, `${plain}.os`],
-    ['a node that has just become shared hides the report of the other pool', { [plain]: ofGpu }, true, undefined, `${plain}.os`],
-    ['a node that is no longer shared reads the old name and writes the plain one', { [`${plain}.os`]: ofOs }, false, ofOs, plain],
+    [
+      'its own report appears under the plain name',
+      { [plain]: ofGpu, [`${plain}.os`]: ofOs },
+      undefined,
+      ofOs,
+      `${plain}.os`,
+    ],
+    [
+      "another pool's report is hidden",
+      { [plain]: ofGpu, [`${plain}.gpu`]: ofGpu },
+      undefined,
+      undefined,
+      `${plain}.os`,
+    ],
+    [
+      'its report from before the second pool still counts',
+      { [plain]: ofOs, [`${plain}.gpu`]: ofGpu },
+      undefined,
+      ofOs,
+      `${plain}.os`,
+    ],
+    [
+      'a node that has just become shared hides the report of the other pool',
+      { [plain]: ofGpu },
+      true,
+      undefined,
+      `${plain}.os`,
+    ],
+    [
+      'a node that is no longer shared reads the old name and writes the plain one',
+      { [`${plain}.os`]: ofOs },
+      false,
+      ofOs,
+      plain,
+    ],
   ])('%s', (_, annotations, isShared, report, key) => {
     const { node, keyOf } = poolView({ metadata: { name: 'n1', annotations } }, 'os', isShared);
-    expect([node.metadata?.name, node.metadata?.annotations?.[plain], keyOf(plain)]).toEqual(['n1', report, key]);
+    expect([node.metadata?.name, node.metadata?.annotations?.[plain], keyOf(plain)]).toEqual([
+      'n1',
+      report,
+      key,
+    ]);
   });
 
   it('lists the annotations of all pools, and no others', () => {
     const keys = [plain, `${marks.staging}.os`, `${marks.stagingRequest}.gpu`];
     const others = [marks.stagingMode, 'inplace.gardener.cloud/attempt.os'];
-    expect(poolView(nodeWith(...[...keys, ...others].map((key) => has.annotation(key, ''))), 'os').keys).toEqual(keys);
+    expect(
+      poolView(nodeWith(...[...keys, ...others].map((key) => has.annotation(key, ''))), 'os').keys,
+    ).toEqual(keys);
   });
 
   it("keeps an annotation's name within 63 characters, and two long pool names apart", () => {
@@ -140,7 +218,9 @@ describe('a node as one of its pools sees it', () => {
   });
 
   it("has strings in place of a client's Dates", () => {
-    expect(poolView({ metadata: { creationTimestamp: new Date(at) } }, 'os').node).toEqual({ metadata: { creationTimestamp: at } });
+    expect(poolView({ metadata: { creationTimestamp: new Date(at) } }, 'os').node).toEqual({
+      metadata: { creationTimestamp: at },
+    });
   });
 
   it.each([

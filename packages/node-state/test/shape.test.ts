@@ -3,7 +3,20 @@ import { marks, type Node } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import { decodeNode } from '../src/index.js';
 import * as internal from '../src/internal.js';
-import { checkedAs, count, data, integer, list, map, nodeShape, object, objectOfData, readAs, type Shape, text } from '../src/internal.js';
+import {
+  checkedAs,
+  count,
+  data,
+  integer,
+  list,
+  map,
+  nodeShape,
+  object,
+  objectOfData,
+  readAs,
+  type Shape,
+  text,
+} from '../src/internal.js';
 
 const nested = (levels: number): unknown => (levels === 1 ? 0 : [nested(levels - 1)]);
 const zeros = (length: number): readonly number[] => Array.from({ length }, () => 0);
@@ -94,7 +107,11 @@ describe('a value with parts', () => {
     ['a list', list(text), ['a', 'b']],
     ['a map', map(text), { a: 'x' }],
     ['an object without an optional field', person, { name: 'a' }],
-    ['an object with a field that the shape does not name', person, { name: 'a', other: Number.NaN }],
+    [
+      'an object with a field that the shape does not name',
+      person,
+      { name: 'a', other: Number.NaN },
+    ],
     ['an object whose other fields are JSON', record, { name: 'a', other: [1] }],
   ])('is not copied if it fits: %s', (_, shape, value) => {
     const reading = readAs(value, shape);
@@ -103,12 +120,36 @@ describe('a value with parts', () => {
   });
 
   it.each<[string, Shape, unknown, unknown, readonly string[]]>([
-    ['a list loses a wrong entry', list(text), ['a', 1], ['a'], ['[1]: expected a string, found a number']],
+    [
+      'a list loses a wrong entry',
+      list(text),
+      ['a', 1],
+      ['a'],
+      ['[1]: expected a string, found a number'],
+    ],
     ['a list loses null', list(text), [null, 'a'], ['a'], ['[0]: expected an entry, found null']],
-    ['a map loses a wrong value', map(text), { a: 'x', b: true }, { a: 'x' }, ['b: expected a string, found a boolean']],
+    [
+      'a map loses a wrong value',
+      map(text),
+      { a: 'x', b: true },
+      { a: 'x' },
+      ['b: expected a string, found a boolean'],
+    ],
     ['null in a map is absent', map(text), { a: 'x', b: null }, { a: 'x' }, []],
-    ['null is absent even where JSON is expected', object({ a: data, b: text }), { a: null, b: null }, {}, []],
-    ['a count beside an absent field is kept', object({ a: count, b: text }), { a: 50_000, b: null }, { a: 50_000 }, []],
+    [
+      'null is absent even where JSON is expected',
+      object({ a: data, b: text }),
+      { a: null, b: null },
+      {},
+      [],
+    ],
+    [
+      'a count beside an absent field is kept',
+      object({ a: count, b: text }),
+      { a: 50_000, b: null },
+      { a: 50_000 },
+      [],
+    ],
     [
       'an object loses a wrong optional field, and keeps an unknown one',
       person,
@@ -116,11 +157,41 @@ describe('a value with parts', () => {
       { name: 'a', other: 1 },
       ['age: expected an integer, found a string'],
     ],
-    ['an object without a required field is left out', person, { age: 1 }, undefined, ['name: is required']],
-    ['null does not fill a required field', person, { name: null }, undefined, ['name: is required']],
-    ['a wrong required field is reported once', person, { name: 1 }, undefined, ['name: expected a string, found a number']],
-    ['a path leads through all levels', map(list(person)), { team: [{}] }, { team: [] }, ['team[0].name: is required']],
-    ['JSON loses a wrong named field', record, { name: 1, other: 2 }, { other: 2 }, ['name: expected a string, found a number']],
+    [
+      'an object without a required field is left out',
+      person,
+      { age: 1 },
+      undefined,
+      ['name: is required'],
+    ],
+    [
+      'null does not fill a required field',
+      person,
+      { name: null },
+      undefined,
+      ['name: is required'],
+    ],
+    [
+      'a wrong required field is reported once',
+      person,
+      { name: 1 },
+      undefined,
+      ['name: expected a string, found a number'],
+    ],
+    [
+      'a path leads through all levels',
+      map(list(person)),
+      { team: [{}] },
+      { team: [] },
+      ['team[0].name: is required'],
+    ],
+    [
+      'JSON loses a wrong named field',
+      record,
+      { name: 1, other: 2 },
+      { other: 2 },
+      ['name: expected a string, found a number'],
+    ],
     [
       'an object that is not JSON is left out',
       record,
@@ -129,7 +200,13 @@ describe('a value with parts', () => {
       [': expected JSON of a bounded size, found an object'],
     ],
     ['a Date becomes a string', map(text), { at: new Date(0) }, { at: '1970-01-01T00:00:00Z' }, []],
-    ['a copy that fits keeps its null', map(data), { at: new Date(0), b: null }, { at: '1970-01-01T00:00:00Z', b: null }, []],
+    [
+      'a copy that fits keeps its null',
+      map(data),
+      { at: new Date(0), b: null },
+      { at: '1970-01-01T00:00:00Z', b: null },
+      [],
+    ],
   ])('%s', (_, shape, given, kept, reasons) => {
     const { value, problems } = readAs(given, shape);
     expect(value).toStrictEqual(kept);
@@ -141,26 +218,42 @@ describe('a Node from outside', () => {
   const candidate: Node = { metadata: { labels: { [marks.candidate]: 'true' } } };
 
   it.each([undefined, null])('is reported and counts as Idle if it is %s', (nothing) => {
-    expect(internal.readingOf('Node', nodeShape, nothing).problems).toEqual([{ path: '', detail: 'expected an object, found nothing' }]);
+    expect(internal.readingOf('Node', nodeShape, nothing).problems).toEqual([
+      { path: '', detail: 'expected an object, found nothing' },
+    ]);
     expect(decodeNode(nothing as never).phase).toBe('Idle');
   });
 
   it('loses a condition without a type and a volume without a name', () => {
-    const status = { conditions: [{ status: 'True' }], volumesAttached: [{ devicePath: '/dev/sdb' }] };
-    expect(internal.readableNode({ status } as never)).toEqual({ status: { conditions: [], volumesAttached: [] } });
+    const status = {
+      conditions: [{ status: 'True' }],
+      volumesAttached: [{ devicePath: '/dev/sdb' }],
+    };
+    expect(internal.readableNode({ status } as never)).toEqual({
+      status: { conditions: [], volumesAttached: [] },
+    });
   });
 
   it('is not checked a second time', () => {
-    expect(decodeNode({ [checkedAs]: 'Node', value: candidate, problems: [], metadata: {} }).phase).toBe('Candidate');
+    expect(
+      decodeNode({ [checkedAs]: 'Node', value: candidate, problems: [], metadata: {} }).phase,
+    ).toBe('Candidate');
   });
 
   it('keeps its metadata if the rest was unreadable', () => {
-    expect(decodeNode({ [checkedAs]: 'Node', value: undefined, problems: [], metadata: candidate.metadata! }).phase).toBe('Candidate');
+    expect(
+      decodeNode({
+        [checkedAs]: 'Node',
+        value: undefined,
+        problems: [],
+        metadata: candidate.metadata!,
+      }).phase,
+    ).toBe('Candidate');
   });
 
   it('is refused if it was read as another kind', () => {
-    expect(() => decodeNode({ [checkedAs]: 'Pod', value: candidate, problems: [], metadata: {} })).toThrow(
-      new TypeError('Expected a Node, but the object was read as a Pod'),
-    );
+    expect(() =>
+      decodeNode({ [checkedAs]: 'Pod', value: candidate, problems: [], metadata: {} }),
+    ).toThrow(new TypeError('Expected a Node, but the object was read as a Pod'));
   });
 });

@@ -20,8 +20,13 @@ export function withIdleReads(live: NodeApi): IdleReads {
   const begin = (wasIdle: boolean): void => {
     const node = live.watchedNode?.();
     const secret = lastSecret && live.watchedSecret?.(lastSecret.name);
-    const isSameSecret = lastSecret === undefined || (secret !== undefined && secret.metadata?.resourceVersion === lastSecret.version);
-    spare = wasIdle && node !== undefined && relevantPart(node) === lastNode && isSameSecret ? { node, secret } : {};
+    const isSameSecret =
+      lastSecret === undefined ||
+      (secret !== undefined && secret.metadata?.resourceVersion === lastSecret.version);
+    spare =
+      wasIdle && node !== undefined && relevantPart(node) === lastNode && isSameSecret
+        ? { node, secret }
+        : {};
   };
   const api: NodeApi = {
     getNode: async () => {
@@ -31,7 +36,8 @@ export function withIdleReads(live: NodeApi): IdleReads {
       return node;
     },
     getSecret: async (name) => {
-      const secret = spare.secret?.metadata?.name === name ? spare.secret : await live.getSecret(name);
+      const secret =
+        spare.secret?.metadata?.name === name ? spare.secret : await live.getSecret(name);
       spare.secret = undefined;
       lastSecret = { name, version: secret?.metadata?.resourceVersion };
       return secret;
@@ -59,4 +65,6 @@ const relevantPart = ({ metadata, spec, status }: Node): string =>
   ]);
 
 const gardenersMarks = (marks: Readonly<Record<string, string>> = {}): readonly unknown[] =>
-  Object.entries(marks).filter(([key]) => /(?:gardener\.cloud|sapcloud\.io|^checksum)\//u.test(key));
+  Object.entries(marks).filter(([key]) =>
+    /(?:gardener\.cloud|sapcloud\.io|^checksum)\//u.test(key),
+  );

@@ -17,6 +17,18 @@ export { parsePoolJournal, type PoolJournal, type PoolRun } from './pools/journa
 export type { PoolList, PoolPorts } from './pools/observe.js';
 export { runPoolAgent } from './pools/pool-agent.js';
 export { errorDetail } from './problems/error-detail.js';
-export { createProblemList, type ListedProblem, type ProblemList } from './problems/problem-list.js';
-export { diskProblem, isApiUnavailable, isForbidden, messageOf, ProblemError, UnitBusy, unitProblem } from './problems/problem.js';
+export {
+  createProblemList,
+  type ListedProblem,
+  type ProblemList,
+} from './problems/problem-list.js';
+export {
+  diskProblem,
+  isApiUnavailable,
+  isForbidden,
+  messageOf,
+  ProblemError,
+  UnitBusy,
+  unitProblem,
+} from './problems/problem.js';
 export { defaultSettings, longestTimer } from './settings.js';

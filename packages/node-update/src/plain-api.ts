@@ -2,7 +2,10 @@ import { type Input, type Node, type Pod, type Secret, toPlain } from '@gardener
 import type { NodeApi } from './ports.js';
 
 /** A `NodeApi` that returns objects as its client provides them. */
-export interface ClientApi extends Pick<NodeApi, 'getLeaseRenewal' | 'deletePod' | 'watchNode' | 'watchSecret'> {
+export interface ClientApi extends Pick<
+  NodeApi,
+  'getLeaseRenewal' | 'deletePod' | 'watchNode' | 'watchSecret'
+> {
   getNode(): Promise<Input<Node> | undefined>;
   /** JSON merge patch. `undefined` when its resourceVersion was stale. */
   patchNode(body: object): Promise<Input<Node> | undefined>;
@@ -28,5 +31,7 @@ export const withPlainObjects = (api: ClientApi): NodeApi => ({
   watchSecret: (name, changed, signal) => api.watchSecret(name, changed, signal),
   ...(api.getLeaseRenewal && { getLeaseRenewal: async () => api.getLeaseRenewal?.() }),
   ...(api.watchedNode && { watchedNode: () => plainNode(api.watchedNode?.()) }),
-  ...(api.watchedSecret && { watchedSecret: (name: string) => plainSecret(api.watchedSecret?.(name)) }),
+  ...(api.watchedSecret && {
+    watchedSecret: (name: string) => plainSecret(api.watchedSecret?.(name)),
+  }),
 });

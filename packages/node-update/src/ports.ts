@@ -191,7 +191,11 @@ export interface KubeconfigAccess {
   /** Why it can't be used now; `undefined` when the server takes it. Rejects only with the signal's reason. */
   refusalOf(kubeconfig: string, signal: AbortSignal): Promise<string | undefined>;
   /** A client certificate, asked for with that kubeconfig. */
-  request(kubeconfig: string, subject: CertificateSubject, signal: AbortSignal): Promise<ClientCertificate>;
+  request(
+    kubeconfig: string,
+    subject: CertificateSubject,
+    signal: AbortSignal,
+  ): Promise<ClientCertificate>;
 }
 
 /** Copies tokens from Secrets to files, for example after a rotation of the service account key. */
@@ -231,7 +235,11 @@ export interface ContainerdProgram {
 /** Tests a registry mirror before containerd is pointed at it. */
 export interface RegistryProbe {
   /** Why the URL does not answer; `undefined` for any HTTP status. TLS is verified, against `authorities` (PEM) if there are any. */
-  probe(url: string, authorities: readonly Uint8Array[], signal: AbortSignal): Promise<string | undefined>;
+  probe(
+    url: string,
+    authorities: readonly Uint8Array[],
+    signal: AbortSignal,
+  ): Promise<string | undefined>;
 }
 
 /** Collects what is wrong on the node. A source, such as `reconcile` or `tokens`, names one activity of the agent. Never throws. */

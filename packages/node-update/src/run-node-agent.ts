@@ -40,7 +40,12 @@ export type NodeAgentEnd = 'stopped' | 'restart';
  * @source GEP-0031 "Gardener Node Agent"
  * @example await runNodeAgent({ ports, nodeName: 'node-1', signal: controller.signal });
  */
-export async function runNodeAgent({ ports, timeouts, signal, ...settings }: NodeAgentInput): Promise<NodeAgentEnd> {
+export async function runNodeAgent({
+  ports,
+  timeouts,
+  signal,
+  ...settings
+}: NodeAgentInput): Promise<NodeAgentEnd> {
   const own = linkedSignal(signal);
   const reads = withIdleReads(withPlainObjects(ports.api));
   const agent: Agent = {
@@ -78,11 +83,15 @@ export async function runNodeAgent({ ports, timeouts, signal, ...settings }: Nod
       if (outcome.then !== 'follow') failures = 0;
       if (outcome.then === 'restart') return 'restart';
       if (outcome.secretName !== undefined) secrets.follow(outcome.secretName);
-      if (outcome.waitsFor !== told && outcome.waitsFor !== undefined) ports.logger.info({ for: outcome.waitsFor }, 'waiting');
+      if (outcome.waitsFor !== told && outcome.waitsFor !== undefined)
+        ports.logger.info({ for: outcome.waitsFor }, 'waiting');
       told = outcome.waitsFor ?? told;
       if (isIdle && (await credentials.check(false))) return 'restart';
       // The longer a unit takes, the less often it is looked at.
-      const pause = outcome.then === 'wait' ? Math.min(outcome.requeueAfter ?? resync, resync) : poll * Math.min(1 + looks / 10, 10);
+      const pause =
+        outcome.then === 'wait'
+          ? Math.min(outcome.requeueAfter ?? resync, resync)
+          : poll * Math.min(1 + looks / 10, 10);
       if (outcome.then !== 'again') await notifier.wait(ports.clock, pause, agent.signal);
     }
   } catch (error) {
@@ -108,7 +117,11 @@ async function attempt(agent: Agent): Promise<Reconciliation | Trouble> {
     const { waitsFor, secretName } = outcome;
     if (outcome.then === 'wait') problems?.clear('jobs');
     if (waitsFor !== 'config' || secretName === undefined) problems?.clear('reconcile');
-    else problems?.report('reconcile', missingSecret(secretName, `Secret ${secretName} does not exist or has no osc.yaml`));
+    else
+      problems?.report(
+        'reconcile',
+        missingSecret(secretName, `Secret ${secretName} does not exist or has no osc.yaml`),
+      );
     return outcome;
   } catch (error) {
     agent.signal.throwIfAborted();
@@ -122,10 +135,14 @@ async function attempt(agent: Agent): Promise<Reconciliation | Trouble> {
 
 const longestPause = 60;
 
-const backoff = (failures: number, { poll }: Timeouts): number => poll * Math.min(2 ** (failures - 1), longestPause);
+const backoff = (failures: number, { poll }: Timeouts): number =>
+  poll * Math.min(2 ** (failures - 1), longestPause);
 
 /** The Node names its Secret, and may come to name another one. */
-function watchNamedSecret({ ports, signal }: Agent, changed: () => void): { follow(name: string): void; stop(): void } {
+function watchNamedSecret(
+  { ports, signal }: Agent,
+  changed: () => void,
+): { follow(name: string): void; stop(): void } {
   let watch: { readonly name: string; readonly controller: AbortController } | undefined;
   return {
     follow(name) {

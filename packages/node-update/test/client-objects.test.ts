@@ -32,13 +32,24 @@ it('an update succeeds on a node with Dates', async () => {
   const memory = await settledNode();
   const { api } = memory.ports;
   const withDates = (node: Node | undefined): unknown =>
-    JSON.parse(JSON.stringify(node), (key, value: string) => (key.endsWith('Time') ? new Date(value) : value));
+    JSON.parse(JSON.stringify(node), (key, value: string) =>
+      key.endsWith('Time') ? new Date(value) : value,
+    );
   const getNode = (async () => withDates(await api.getNode())) as NodeApi['getNode'];
   memory.setSecret(secretOf(config({ reserved: '2Gi' })));
   makeReady(memory);
   memory.setNode((node) => ({
     ...node,
-    status: { conditions: [{ type: 'InPlaceUpdate', status: 'True', reason: 'ReadyForUpdate', lastTransitionTime: time }] },
+    status: {
+      conditions: [
+        {
+          type: 'InPlaceUpdate',
+          status: 'True',
+          reason: 'ReadyForUpdate',
+          lastTransitionTime: time,
+        },
+      ],
+    },
   }));
   await runUntilIdle({ ...memory, ports: { ...memory.ports, api: { ...api, getNode } } });
   expect(labelsOf(memory)[marks.updateResult]).toBe('successful');
@@ -52,5 +63,7 @@ it('a node in memory keeps times as strings', () => {
 });
 
 it('a pod that terminates since a Date is not restarted', () => {
-  expect(podsToRestart([{ metadata: { name: 'a', deletionTimestamp: new Date(time) } }])).toEqual([]);
+  expect(podsToRestart([{ metadata: { name: 'a', deletionTimestamp: new Date(time) } }])).toEqual(
+    [],
+  );
 });

@@ -1,14 +1,28 @@
 import { describe, expect, it } from '@jest/globals';
 import { marks } from '@gardener-inplace/api';
 import { decideOsUpdate, type MemoryNode } from '../src/index.js';
-import { annotationsOf, config, labelsOf, makeReady, runUntilIdle, secretOf, settledNode } from './fixture.js';
+import {
+  annotationsOf,
+  config,
+  labelsOf,
+  makeReady,
+  runUntilIdle,
+  secretOf,
+  settledNode,
+} from './fixture.js';
 
 const hour = 3_600_000;
 
 /** The same node, whose time of day is corrected by so much at some moment of its own time. */
 function corrected(memory: MemoryNode, at: number, by: number): MemoryNode {
   const { clock } = memory.ports;
-  return { ...memory, ports: { ...memory.ports, clock: { ...clock, now: () => memory.now() + (memory.now() >= at ? by : 0) } } };
+  return {
+    ...memory,
+    ports: {
+      ...memory.ports,
+      clock: { ...clock, now: () => memory.now() + (memory.now() >= at ? by : 0) },
+    },
+  };
 }
 
 describe.each([
@@ -22,7 +36,10 @@ describe.each([
     ] as const) {
       let begin = Number.POSITIVE_INFINITY;
       const memory: MemoryNode = await settledNode(config(), {
-        kubelet: () => ({ healthy: memory.now() - begin >= comesAfter, detail: 'connection refused' }),
+        kubelet: () => ({
+          healthy: memory.now() - begin >= comesAfter,
+          detail: 'connection refused',
+        }),
       });
       begin = memory.now();
       memory.setSecret(secretOf(config({ reserved: '2Gi' })));
@@ -46,7 +63,10 @@ describe.each([
         await clock.sleep(...args);
         if (memory.now() - begin >= restart) stop.abort(new Error('restart'));
       };
-      await runUntilIdle({ ...node, ports: { ...node.ports, clock: { ...clock, sleep } } }, { signal: stop.signal });
+      await runUntilIdle(
+        { ...node, ports: { ...node.ports, clock: { ...clock, sleep } } },
+        { signal: stop.signal },
+      );
     }
     expect(labelsOf(memory)).not.toHaveProperty([marks.updateResult]);
     await runUntilIdle(node);
@@ -57,16 +77,45 @@ describe.each([
 });
 
 describe('the age of an OS update', () => {
-  const facts = { bootID: 'boot-1', version: '1.0.0', wanted: '1.1.0', isWanted: false, isCommandAlive: false };
-  const record = { state: 'installed', bootID: 'boot-1', runs: 1, firstRun: hour, since: hour } as const;
+  const facts = {
+    bootID: 'boot-1',
+    version: '1.0.0',
+    wanted: '1.1.0',
+    isWanted: false,
+    isCommandAlive: false,
+  };
+  const record = {
+    state: 'installed',
+    bootID: 'boot-1',
+    runs: 1,
+    firstRun: hour,
+    since: hour,
+  } as const;
   const timeouts = { osCommand: 1, osRetryPause: 1, osRetryWindow: 1, reboot: 60_000 };
 
   it.each([
-    ['is told by the clock that nobody corrects', { ...record, monotonic: { firstRun: 0, since: 0 } }, 10 * hour, 1000, 'wait'],
-    ['is told by it also when the time of day stands', { ...record, monotonic: { firstRun: 0, since: 0 } }, hour, 60_000, 'fail'],
+    [
+      'is told by the clock that nobody corrects',
+      { ...record, monotonic: { firstRun: 0, since: 0 } },
+      10 * hour,
+      1000,
+      'wait',
+    ],
+    [
+      'is told by it also when the time of day stands',
+      { ...record, monotonic: { firstRun: 0, since: 0 } },
+      hour,
+      60_000,
+      'fail',
+    ],
     ['is never negative', record, 0, undefined, 'wait'],
     ['is told by the time of day where there is nothing else', record, 2 * hour, undefined, 'fail'],
   ] as const)('%s', (_, update, now, monotonic, what) => {
-    expect(decideOsUpdate({ ...facts, record: update, now, ...(monotonic !== undefined && { monotonic }) }, timeouts).do).toBe(what);
+    expect(
+      decideOsUpdate(
+        { ...facts, record: update, now, ...(monotonic !== undefined && { monotonic }) },
+        timeouts,
+      ).do,
+    ).toBe(what);
   });
 });

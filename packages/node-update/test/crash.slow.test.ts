@@ -1,7 +1,17 @@
 import { describe, expect, it } from '@jest/globals';
 import { marks } from '@gardener-inplace/api';
 import { createMemoryNode, type MemoryNode } from '../src/index.js';
-import { annotationsOf, config, labelsOf, osRelease, plainNode, readied, runUntilIdle, secretOf, textFile } from './fixture.js';
+import {
+  annotationsOf,
+  config,
+  labelsOf,
+  osRelease,
+  plainNode,
+  readied,
+  runUntilIdle,
+  secretOf,
+  textFile,
+} from './fixture.js';
 
 class Killed extends Error {}
 
@@ -19,11 +29,18 @@ async function nodeBeforeUpdate(): Promise<{
     secrets: [secretOf(config({ files: [textFile('/etc/old', 'old')] }))],
     osRelease: osRelease('1.0.0'),
     files: {
-      '/var/lib/gardener-node-agent/credentials/kubeconfig': '{"clusters":[{"name":"c","cluster":{"server":"https://api"}}]}',
-      '/var/lib/kubelet/kubeconfig-real': '{"clusters":[{"name":"c","cluster":{"server":"https://api"}}]}',
+      '/var/lib/gardener-node-agent/credentials/kubeconfig':
+        '{"clusters":[{"name":"c","cluster":{"server":"https://api"}}]}',
+      '/var/lib/kubelet/kubeconfig-real':
+        '{"clusters":[{"name":"c","cluster":{"server":"https://api"}}]}',
       '/var/lib/kubelet/pki/kubelet-client-current.pem': 'certificate',
     },
-    pods: [{ metadata: { name: 'daemon', namespace: 'kube-system', uid: '1' }, spec: { nodeName: 'node-1' } }],
+    pods: [
+      {
+        metadata: { name: 'daemon', namespace: 'kube-system', uid: '1' },
+        spec: { nodeName: 'node-1' },
+      },
+    ],
     beforeEffect: () => {
       count += 1;
       if (count >= limit) throw new Killed('killed');
@@ -53,14 +70,20 @@ const desired = config({
   caRotation: '2026-01-01T00:00:00Z',
   files: [textFile('/etc/new', 'new')],
   units: [
-    { name: 'extra.service', content: '[Service]', enable: true, dropIns: [{ name: '10.conf', content: 'x' }] },
+    {
+      name: 'extra.service',
+      content: '[Service]',
+      enable: true,
+      dropIns: [{ name: '10.conf', content: 'x' }],
+    },
     { name: 'gardener-node-agent.service', content: '[Service]', enable: true },
   ],
 });
 
 /** Runs until idle, starting anew each time the agent asks for it, as its supervisor does. */
 async function supervise(memory: MemoryNode): Promise<void> {
-  for (let starts = 0; starts < 10; starts += 1) if ((await runUntilIdle(memory)) === 'idle') return;
+  for (let starts = 0; starts < 10; starts += 1)
+    if ((await runUntilIdle(memory)) === 'idle') return;
   throw new Error('the agent restarts for ever');
 }
 
@@ -77,7 +100,10 @@ const outcomeOf = (memory: MemoryNode): unknown => ({
 async function runUntilKilled(memory: MemoryNode): Promise<void> {
   const controller = new AbortController();
   const logger = { ...memory.ports.logger, error: () => controller.abort() };
-  await runUntilIdle({ ...memory, ports: { ...memory.ports, logger } }, { signal: controller.signal });
+  await runUntilIdle(
+    { ...memory, ports: { ...memory.ports, logger } },
+    { signal: controller.signal },
+  );
 }
 
 describe('an agent that is killed before its n-th effect', () => {
@@ -85,7 +111,11 @@ describe('an agent that is killed before its n-th effect', () => {
     const undisturbed = await nodeBeforeUpdate();
     await supervise(undisturbed.memory);
     const expected = outcomeOf(undisturbed.memory);
-    expect(expected).toMatchObject({ labels: { [marks.updateResult]: 'successful' }, failure: undefined, pods: [] });
+    expect(expected).toMatchObject({
+      labels: { [marks.updateResult]: 'successful' },
+      failure: undefined,
+      pods: [],
+    });
     const total = undisturbed.effects();
     expect(total).toBeGreaterThan(40);
 

@@ -3,8 +3,10 @@ import { type File, marks } from '@gardener-inplace/api';
 import { nodeAgentSecretOf } from '@gardener-inplace/worker-pool';
 import { annotationsOf, config, runUntilIdle, settledNode, textFile } from './fixture.js';
 
-const secretWith = (...files: readonly File[]) => nodeAgentSecretOf(config({ files }), { onWarning: () => undefined });
-const warningsIn = (log: readonly string[]) => log.filter((line) => line.startsWith('a file mode was probably meant as octal'));
+const secretWith = (...files: readonly File[]) =>
+  nodeAgentSecretOf(config({ files }), { onWarning: () => undefined });
+const warningsIn = (log: readonly string[]) =>
+  log.filter((line) => line.startsWith('a file mode was probably meant as octal'));
 
 describe('a file mode that was probably meant as octal', () => {
   it('is written as given, with a warning for each config', async () => {
@@ -26,7 +28,9 @@ describe('a file mode that was probably meant as octal', () => {
     const { files } = memory.ports;
     let failures = 2;
     const write: typeof files.write = (path, ...rest) =>
-      path === '/opt/a' && failures-- > 0 ? Promise.reject(new Error('disk full')) : files.write(path, ...rest);
+      path === '/opt/a' && failures-- > 0
+        ? Promise.reject(new Error('disk full'))
+        : files.write(path, ...rest);
     await runUntilIdle({ ...memory, ports: { ...memory.ports, files: { ...files, write } } });
     expect(memory.files.get('/opt/a')?.content).toBe('a');
     expect(warningsIn(memory.log)).toHaveLength(1);

@@ -1,5 +1,12 @@
 import { expect } from '@jest/globals';
-import { type File, marks, type Node, type OperatingSystemConfig, type Secret, type Unit } from '@gardener-inplace/api';
+import {
+  type File,
+  marks,
+  type Node,
+  type OperatingSystemConfig,
+  type Secret,
+  type Unit,
+} from '@gardener-inplace/api';
 import { nodeAgentSecretOf } from '@gardener-inplace/worker-pool';
 import {
   createMemoryNode,
@@ -70,7 +77,12 @@ export function config({
         ...files,
       ],
       units: [
-        { name: 'kubelet.service', enable: true, content: '[Service]', filePaths: ['/var/lib/kubelet/config/kubelet', '/opt/bin/kubelet'] },
+        {
+          name: 'kubelet.service',
+          enable: true,
+          content: '[Service]',
+          filePaths: ['/var/lib/kubelet/config/kubelet', '/opt/bin/kubelet'],
+        },
         ...units,
       ],
     },
@@ -80,17 +92,31 @@ export function config({
 
 export const secretOf = (osc: OperatingSystemConfig): Secret => nodeAgentSecretOf(osc);
 
-export const checksumOf = (osc: OperatingSystemConfig): string => secretOf(osc).metadata?.annotations?.[marks.secretChecksum] ?? '';
+export const checksumOf = (osc: OperatingSystemConfig): string =>
+  secretOf(osc).metadata?.annotations?.[marks.secretChecksum] ?? '';
 
-export const osRelease = (version: string): string => `NAME=Test\nPRETTY_NAME="Test Linux ${version}"\n`;
+export const osRelease = (version: string): string =>
+  `NAME=Test\nPRETTY_NAME="Test Linux ${version}"\n`;
 
-export const plainNode: Node = { metadata: { name: 'node-1', labels: { [marks.nodeAgentSecretName]: secretName } }, spec: {}, status: {} };
+export const plainNode: Node = {
+  metadata: { name: 'node-1', labels: { [marks.nodeAgentSecretName]: secretName } },
+  spec: {},
+  status: {},
+};
 
 export const readyNode = (since = '2026-01-01T00:00:00Z'): Node => ({
   metadata: {
     name: 'node-1',
-    labels: { [marks.nodeAgentSecretName]: secretName, [marks.candidate]: 'true', [marks.selected]: 'true' },
-    annotations: { [marks.target]: 'hash-2', [marks.selectedSince]: since, [marks.readyFor]: `hash-2@${since}` },
+    labels: {
+      [marks.nodeAgentSecretName]: secretName,
+      [marks.candidate]: 'true',
+      [marks.selected]: 'true',
+    },
+    annotations: {
+      [marks.target]: 'hash-2',
+      [marks.selectedSince]: since,
+      [marks.readyFor]: `hash-2@${since}`,
+    },
   },
   spec: { unschedulable: true },
   status: { conditions: [{ type: 'InPlaceUpdate', status: 'True', reason: 'ReadyForUpdate' }] },
@@ -102,12 +128,18 @@ export function readied(node: Node | undefined, since?: string): Node {
   return {
     ...node,
     ...ready,
-    metadata: { ...ready.metadata, annotations: { ...node?.metadata?.annotations, ...ready.metadata?.annotations } },
+    metadata: {
+      ...ready.metadata,
+      annotations: { ...node?.metadata?.annotations, ...ready.metadata?.annotations },
+    },
   };
 }
 
 /** Runs a fresh agent on what is there until it has nothing to do, or ends by itself. */
-export async function runUntilIdle(memory: MemoryNode, options: Partial<NodeAgentOptions> = {}): Promise<NodeAgentEnd | 'idle'> {
+export async function runUntilIdle(
+  memory: MemoryNode,
+  options: Partial<NodeAgentOptions> = {},
+): Promise<NodeAgentEnd | 'idle'> {
   const controller = new AbortController();
   const signal = AbortSignal.any([controller.signal, ...(options.signal ? [options.signal] : [])]);
   const sleep = memory.ports.clock.sleep;
@@ -132,13 +164,24 @@ export async function runUntilIdle(memory: MemoryNode, options: Partial<NodeAgen
 }
 
 /** A node that applied `before` in its normal life. */
-export async function settledNode(before: OperatingSystemConfig = config(), options: MemoryNodeOptions = {}): Promise<MemoryNode> {
-  const memory = createMemoryNode({ node: plainNode, secrets: [secretOf(before)], osRelease: osRelease('1.0.0'), ...options });
+export async function settledNode(
+  before: OperatingSystemConfig = config(),
+  options: MemoryNodeOptions = {},
+): Promise<MemoryNode> {
+  const memory = createMemoryNode({
+    node: plainNode,
+    secrets: [secretOf(before)],
+    osRelease: osRelease('1.0.0'),
+    ...options,
+  });
   expect(await runUntilIdle(memory)).toBe('idle');
   return memory;
 }
 
-export const makeReady = (memory: MemoryNode, since?: string): void => memory.setNode((node) => readied(node, since));
+export const makeReady = (memory: MemoryNode, since?: string): void =>
+  memory.setNode((node) => readied(node, since));
 
-export const labelsOf = (memory: MemoryNode): Readonly<Record<string, string>> => memory.node()?.metadata?.labels ?? {};
-export const annotationsOf = (memory: MemoryNode): Readonly<Record<string, string>> => memory.node()?.metadata?.annotations ?? {};
+export const labelsOf = (memory: MemoryNode): Readonly<Record<string, string>> =>
+  memory.node()?.metadata?.labels ?? {};
+export const annotationsOf = (memory: MemoryNode): Readonly<Record<string, string>> =>
+  memory.node()?.metadata?.annotations ?? {};

@@ -4,10 +4,21 @@ import { withIdleReads } from '../src/idle-reads.js';
 import { createMemoryNode } from '../src/index.js';
 import { plainNode, readyNode } from './fixture.js';
 
-const secret = (resourceVersion: string): Secret => ({ metadata: { name: 'pool', resourceVersion } });
-const heartbeat: Node = { ...plainNode, status: { conditions: [{ type: 'Ready', status: 'True' }] } };
+const secret = (resourceVersion: string): Secret => ({
+  metadata: { name: 'pool', resourceVersion },
+});
+const heartbeat: Node = {
+  ...plainNode,
+  status: { conditions: [{ type: 'Ready', status: 'True' }] },
+};
 
-it.each<[string, { node?: Node | undefined; secret?: Secret | undefined; isBusy?: true; patches?: true }, number]>([
+it.each<
+  [
+    string,
+    { node?: Node | undefined; secret?: Secret | undefined; isBusy?: true; patches?: true },
+    number,
+  ]
+>([
   ['nothing changed', {}, 0],
   ['the kubelet wrote its status', { node: heartbeat }, 0],
   ['an order came', { node: readyNode() }, 2],
@@ -48,7 +59,10 @@ it.each<[string, { node?: Node | undefined; secret?: Secret | undefined; isBusy?
 it('reads live when a second condition is appended', async () => {
   const failure = { type: 'InPlaceUpdate', status: 'True', reason: 'UpdateFailed' } as const;
   const failed: Node = { ...plainNode, status: { conditions: [failure] } };
-  const retried: Node = { ...plainNode, status: { conditions: [failure, { ...failure, reason: 'ReadyForUpdate' }] } };
+  const retried: Node = {
+    ...plainNode,
+    status: { conditions: [failure, { ...failure, reason: 'ReadyForUpdate' }] },
+  };
   const live = [failed, retried];
   const { api, begin } = withIdleReads({
     ...createMemoryNode({ node: plainNode }).ports.api,

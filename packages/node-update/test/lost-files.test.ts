@@ -14,14 +14,29 @@ import {
   textFile,
 } from './fixture.js';
 
-const fromImage = (path: string): File => ({ path, content: { imageRef: { image: 'tools:1', filePathInImage: 'tool' } } });
-const fromSecret = (path: string): File => ({ path, content: { secretRef: { name: 'extra', dataKey: 'key' } } });
-const secret = (data: NonNullable<Secret['data']>): Secret => ({ metadata: { name: 'extra' }, data });
-const files = [fromSecret('/etc/from-secret'), fromSecret('/opt/from-secret'), fromImage('/etc/tool'), fromImage('/opt/tool')];
+const fromImage = (path: string): File => ({
+  path,
+  content: { imageRef: { image: 'tools:1', filePathInImage: 'tool' } },
+});
+const fromSecret = (path: string): File => ({
+  path,
+  content: { secretRef: { name: 'extra', dataKey: 'key' } },
+});
+const secret = (data: NonNullable<Secret['data']>): Secret => ({
+  metadata: { name: 'extra' },
+  data,
+});
+const files = [
+  fromSecret('/etc/from-secret'),
+  fromSecret('/opt/from-secret'),
+  fromImage('/etc/tool'),
+  fromImage('/opt/tool'),
+];
 const osc = config({ files });
 
 async function bootAnew(memory: MemoryNode, version: string): Promise<void> {
-  for (const path of [...memory.files.keys()]) if (path.startsWith('/etc/')) await memory.ports.files.remove(path);
+  for (const path of [...memory.files.keys()])
+    if (path.startsWith('/etc/')) await memory.ports.files.remove(path);
   memory.setOsRelease(osRelease(version));
   memory.reboot('boot-2');
 }
@@ -39,7 +54,10 @@ function withRegistry(memory: MemoryNode, failures = 0) {
 }
 
 const start = (command?: Parameters<typeof settledNode>[1]): Promise<MemoryNode> =>
-  settledNode(osc, { secrets: [secretOf(osc), secret({ key: Buffer.from('old').toString('base64') })], ...command });
+  settledNode(osc, {
+    secrets: [secretOf(osc), secret({ key: Buffer.from('old').toString('base64') })],
+    ...command,
+  });
 
 describe('files that had to be fetched', () => {
   it('are fetched again after an update of the operating system only where they are gone', async () => {
@@ -83,7 +101,9 @@ describe('files that had to be fetched', () => {
     expect(memory.files.has(`${paths.units}/kubelet.service`)).toBe(true);
     expect(memory.files.get('/opt/from-secret')?.content).toBe('old');
     expect(memory.files.has('/etc/from-secret')).toBe(false);
-    expect(memory.log.filter((line) => line.startsWith('cannot restore a missing file'))).toHaveLength(1);
+    expect(
+      memory.log.filter((line) => line.startsWith('cannot restore a missing file')),
+    ).toHaveLength(1);
     const next = config({ files: [textFile('/etc/new', 'new')] });
     memory.setSecret(secretOf(next));
     await runUntilIdle(memory);
@@ -98,6 +118,8 @@ describe('files that had to be fetched', () => {
     expect(await runUntilIdle(node)).toBe('idle');
     expect(pulled).toEqual(['/etc/tool', '/etc/tool', '/etc/tool', '/etc/tool']);
     expect(memory.files.get('/etc/tool')?.content).toBe('tools:1:tool');
-    expect(memory.jobs.slice(jobs).filter((job) => job === 'restart kubelet.service')).toHaveLength(2);
+    expect(memory.jobs.slice(jobs).filter((job) => job === 'restart kubelet.service')).toHaveLength(
+      2,
+    );
   });
 });

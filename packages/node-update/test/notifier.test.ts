@@ -5,7 +5,10 @@ import { type Clock, createMemoryNode } from '../src/index.js';
 
 const { signal } = new AbortController();
 const never = 2 ** 30;
-const realClock: Clock = { now: Date.now, sleep: (milliseconds, signal) => sleep(milliseconds, undefined, { signal }) };
+const realClock: Clock = {
+  now: Date.now,
+  sleep: (milliseconds, signal) => sleep(milliseconds, undefined, { signal }),
+};
 
 describe('a notifier', () => {
   it('ends a running wait', async () => {

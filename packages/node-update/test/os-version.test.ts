@@ -1,12 +1,21 @@
 import { describe, expect, it } from '@jest/globals';
 import { marks } from '@gardener-inplace/api';
 import { runningOs } from '../src/plan/os-version.js';
-import { annotationsOf, config, labelsOf, makeReady, runUntilIdle, secretOf, settledNode } from './fixture.js';
+import {
+  annotationsOf,
+  config,
+  labelsOf,
+  makeReady,
+  runUntilIdle,
+  secretOf,
+  settledNode,
+} from './fixture.js';
 
 const release = (name: string, id: string): string => `PRETTY_NAME="${name}"\nVERSION_ID="${id}"\n`;
 
 function matches(osRelease: string, versions: string, osVersionField?: string): string {
-  const isWanted = (wanted: string): boolean => Reflect.get(runningOs(wanted, { osRelease, osVersionField }), 'isWanted') === true;
+  const isWanted = (wanted: string): boolean =>
+    Reflect.get(runningOs(wanted, { osRelease, osVersionField }), 'isWanted') === true;
   return versions.split(' ').filter(isWanted).join(' ');
 }
 
@@ -15,7 +24,12 @@ describe('the running system', () => {
     ['Garden Linux 1877.3', '', '1877.3 1877.3.0 1877.x 1877.3.0-dev', '1877.3.1 1877.30 latest'],
     ['Ubuntu 24.04.2 LTS', '24.04', '24.04 24.4.2 24.04.2 24.04.0', '24.04.1 24.04.3'],
     ['SUSE Linux Enterprise Server 15 SP6', '15.6', '15.6 15.6.0 15', '15.0 15.0.0 15.7'],
-    ['Fedora CoreOS 41.20250105.3.0', '41', '41.20250105.3.0 41', '41.20250105.3.1 41.20250201.3.0'],
+    [
+      'Fedora CoreOS 41.20250105.3.0',
+      '41',
+      '41.20250105.3.0 41',
+      '41.20250105.3.1 41.20250201.3.0',
+    ],
     ['Alpine Linux v3.21', '3.21.4', '3.21.4 3.21', '3.21.0 3.21.5'],
     ['Alpine Linux edge', '3.22.0_alpha1', '3.22.0_alpha1 3.22', '3.22.0 3.22.0_alpha2'],
     ['VMware Photon OS/Linux', '5.0', '5.0 5.0.0', '5.0.1 5.0-2'],
@@ -24,10 +38,12 @@ describe('the running system', () => {
     expect(matches(release(name, id), `${wanted} ${others}`)).toBe(wanted);
   });
 
-  it.each(['VERSION_ID=5.1', "VERSION_ID='5.1'", 'VERSION_ID="v5.1"\r\n', 'VERSION_ID=4\nVERSION_ID=5.1\n#VERSION_ID=4\nOLD_VERSION_ID=4'])(
-    '%j is 5.1',
-    (text) => expect(matches(text, '4 5.1')).toBe('5.1'),
-  );
+  it.each([
+    'VERSION_ID=5.1',
+    "VERSION_ID='5.1'",
+    'VERSION_ID="v5.1"\r\n',
+    'VERSION_ID=4\nVERSION_ID=5.1\n#VERSION_ID=4\nOLD_VERSION_ID=4',
+  ])('%j is 5.1', (text) => expect(matches(text, '4 5.1')).toBe('5.1'));
 
   it.each([
     ['IMAGE_VERSION', 'IMAGE_VERSION=7.1-2', '7.1-2 7'],
@@ -37,26 +53,53 @@ describe('the running system', () => {
     ['PRETTY_NAME', '', '1'],
     ['IMAGE_VERSION', '', ''],
   ])('is read only from the field %s in %j', (field, line, wanted) => {
-    expect(matches(`${release('Linux 1', '2')}${line}`, '1 2 7.1-2 7.1-3 7.1 7 7abc 7def abc', field)).toBe(wanted);
+    expect(
+      matches(`${release('Linux 1', '2')}${line}`, '1 2 7.1-2 7.1-3 7.1 7 7abc 7def abc', field),
+    ).toBe(wanted);
   });
 });
 
 describe('an update', () => {
   const sles = (pack: number): string => release(`SLES 15 SP${pack}`, `15.${pack}`);
   const coreOs = (version: string): string => release(`Fedora CoreOS ${version}`, '41');
-  const image = (version: string): string => `${release('Debian 12', '12')}IMAGE_VERSION=${version}\n`;
+  const image = (version: string): string =>
+    `${release('Debian 12', '12')}IMAGE_VERSION=${version}\n`;
   const updates: [string, string, string, string, { osVersionField?: string }][] = [
     ['15.5', '15.6', sles(5), sles(6), {}],
     ['15.6', '15.0', sles(6), release('SLES 15', '15'), {}],
-    ['24.04.2', '24.04.0', release('Ubuntu 24.04.2', '24.04'), release('Ubuntu 24.04', '24.04'), {}],
-    ['24.04.1', '24.04.0', release('Ubuntu 24.04.2', '24.04'), release('Ubuntu 24.04', '24.04'), {}],
-    ['22.04.0', '24.04.0', release('Ubuntu 22.04.5', '22.04'), release('Ubuntu 24.04.2', '24.04'), {}],
+    [
+      '24.04.2',
+      '24.04.0',
+      release('Ubuntu 24.04.2', '24.04'),
+      release('Ubuntu 24.04', '24.04'),
+      {},
+    ],
+    [
+      '24.04.1',
+      '24.04.0',
+      release('Ubuntu 24.04.2', '24.04'),
+      release('Ubuntu 24.04', '24.04'),
+      {},
+    ],
+    [
+      '22.04.0',
+      '24.04.0',
+      release('Ubuntu 22.04.5', '22.04'),
+      release('Ubuntu 24.04.2', '24.04'),
+      {},
+    ],
     ['41.1.3.0', '41.1.3.1', coreOs('41.1.3.0'), coreOs('41.1.3.1'), {}],
     ['2.0', '3.0', release('Appliance 2.0', '3.0'), release('Appliance 3.0', '3.0'), {}],
     ['1.0', '3.0', release('Appliance 2.1', '3.0'), release('Appliance 3.0', '3.0'), {}],
     ['1.1', '3.0', release('Appliance 2.1.5', '3.0'), release('Appliance 3.0.1', '3.0'), {}],
     ['4.15', '4.16', release('CoreOS 415.92.1', '4.15'), release('CoreOS 416.94.2', '4.16'), {}],
-    ['4.19', '5.0', release('CoreOS 419.96.1', '4.19'), release('CoreOS 500.98.2', '5.0'), { osVersionField: 'VERSION_ID' }],
+    [
+      '4.19',
+      '5.0',
+      release('CoreOS 419.96.1', '4.19'),
+      release('CoreOS 500.98.2', '5.0'),
+      { osVersionField: 'VERSION_ID' },
+    ],
     ['12.0-1', '12.0-2', image('12.0-1'), image('12.0-2'), { osVersionField: 'IMAGE_VERSION' }],
   ];
 
@@ -71,7 +114,10 @@ describe('an update', () => {
         command: (_request, node) => {
           node.setOsRelease(booted);
           node.reboot('boot-2');
-          node.setNode((old) => ({ ...old, status: { ...old?.status, nodeInfo: { osImage: booted.split('"')[1]! } } }));
+          node.setNode((old) => ({
+            ...old,
+            status: { ...old?.status, nodeInfo: { osImage: booted.split('"')[1]! } },
+          }));
           return { exitCode: 0, output: '' };
         },
       });
@@ -80,7 +126,10 @@ describe('an update', () => {
       expect(annotationsOf(memory)[marks.heldBack]).toMatch(/^operating system/u);
       makeReady(memory);
       await runUntilIdle(memory, settings);
-      expect([labelsOf(memory)[marks.updateResult], annotationsOf(memory)[marks.updateFailedReason]?.split(':')[0]]).toEqual(result);
+      expect([
+        labelsOf(memory)[marks.updateResult],
+        annotationsOf(memory)[marks.updateFailedReason]?.split(':')[0],
+      ]).toEqual(result);
       expect(memory.commands).toHaveLength(1);
     });
   });

@@ -1,11 +1,29 @@
 import { describe, expect, it } from '@jest/globals';
 import { marks } from '@gardener-inplace/api';
 import { type Journal, type MemoryNode, type MemoryNodeOptions, paths } from '../src/index.js';
-import { annotationsOf, config, labelsOf, makeReady, osRelease, runUntilIdle, secretOf, settledNode, textFile } from './fixture.js';
+import {
+  annotationsOf,
+  config,
+  labelsOf,
+  makeReady,
+  osRelease,
+  runUntilIdle,
+  secretOf,
+  settledNode,
+  textFile,
+} from './fixture.js';
 
 const kubeletService = `${paths.units}/kubelet.service`;
-const unit = { name: 'extra.service', content: '[Service]', enable: true, dropIns: [{ name: '10.conf', content: 'x' }] };
-const kept = { files: [textFile('/etc/sysctl.d/99-k8s.conf', 'vm.max_map_count=262144')], units: [unit] };
+const unit = {
+  name: 'extra.service',
+  content: '[Service]',
+  enable: true,
+  dropIns: [{ name: '10.conf', content: 'x' }],
+};
+const kept = {
+  files: [textFile('/etc/sysctl.d/99-k8s.conf', 'vm.max_map_count=262144')],
+  units: [unit],
+};
 const kubeconfig = '{"clusters":[{"name":"c","cluster":{"server":"https://api"}}]}';
 const credentials = {
   '/var/lib/gardener-node-agent/credentials/kubeconfig': kubeconfig,
@@ -15,7 +33,8 @@ const credentials = {
 
 /** Boots that version, with a fresh /etc. */
 async function bootAnew(memory: MemoryNode, version: string, bootID: string): Promise<void> {
-  for (const path of [...memory.files.keys()]) if (path.startsWith('/etc/')) await memory.ports.files.remove(path);
+  for (const path of [...memory.files.keys()])
+    if (path.startsWith('/etc/')) await memory.ports.files.remove(path);
   memory.setOsRelease(osRelease(version));
   memory.reboot(bootID);
 }
@@ -25,19 +44,30 @@ async function nodeWith(command: NonNullable<MemoryNodeOptions['command']>): Pro
   const memory: MemoryNode = await settledNode(config(kept), {
     files: credentials,
     kubelet: () =>
-      memory?.files.has(kubeletService) === false ? { healthy: false, detail: 'connection refused' } : { healthy: true, detail: 'ok' },
+      memory?.files.has(kubeletService) === false
+        ? { healthy: false, detail: 'connection refused' }
+        : { healthy: true, detail: 'ok' },
     command,
   });
   return memory;
 }
 
 const inEtc = ({ files }: MemoryNode): Readonly<Record<string, string>> =>
-  Object.fromEntries([...files].filter(([path]) => path.startsWith('/etc/')).map(([path, { content }]) => [path, content]));
+  Object.fromEntries(
+    [...files]
+      .filter(([path]) => path.startsWith('/etc/'))
+      .map(([path, { content }]) => [path, content]),
+  );
 
-const order = async (memory: MemoryNode, parts: Parameters<typeof config>[0], since?: string): Promise<void> => {
+const order = async (
+  memory: MemoryNode,
+  parts: Parameters<typeof config>[0],
+  since?: string,
+): Promise<void> => {
   memory.setSecret(secretOf(config({ ...kept, ...parts })));
   makeReady(memory, since);
-  for (let starts = 0; (await runUntilIdle(memory)) === 'restart'; starts += 1) expect(starts).toBeLessThan(3);
+  for (let starts = 0; (await runUntilIdle(memory)) === 'restart'; starts += 1)
+    expect(starts).toBeLessThan(3);
 };
 
 describe('an update that begins with a fresh /etc', () => {
@@ -64,7 +94,10 @@ describe('an update that begins with a fresh /etc', () => {
   it('has credentials rotated before it', async () => {
     const seen: string[] = [];
     const memory = await nodeWith(async (_, node) => {
-      for (const path of [paths.kubeletKubeconfig, '/var/lib/gardener-node-agent/credentials/kubeconfig'])
+      for (const path of [
+        paths.kubeletKubeconfig,
+        '/var/lib/gardener-node-agent/credentials/kubeconfig',
+      ])
         seen.push(node.files.get(path)?.content === kubeconfig ? 'old' : 'new');
       await bootAnew(node, '2.0.0', 'boot-2');
       return { exitCode: 0, output: '' };
@@ -95,8 +128,13 @@ describe('a rollback to a fresh /etc', () => {
     const { images, files } = memory.ports;
     let isAway = true;
     const write: typeof files.write = (path, ...rest) =>
-      isAway && memory.commands.length > 0 && path === kubeletService ? Promise.reject(new Error('disk full')) : files.write(path, ...rest);
-    const troubled = { ...memory, ports: { ...memory.ports, files: { ...files, write }, images } as MemoryNode['ports'] };
+      isAway && memory.commands.length > 0 && path === kubeletService
+        ? Promise.reject(new Error('disk full'))
+        : files.write(path, ...rest);
+    const troubled = {
+      ...memory,
+      ports: { ...memory.ports, files: { ...files, write }, images } as MemoryNode['ports'],
+    };
     await order(troubled, { os: '2.0.0' });
     expect(annotationsOf(memory)[marks.updateFailedReason]).toContain('OS_ROLLED_BACK');
     expect(memory.files.has(kubeletService)).toBe(false);
@@ -108,23 +146,29 @@ describe('a rollback to a fresh /etc', () => {
 });
 
 describe('a boot by hand after a reported failure', () => {
-  const failing = { 'no boot': { exitCode: 0, output: '' }, 'a bad command': { exitCode: 1, output: 'no' } };
+  const failing = {
+    'no boot': { exitCode: 0, output: '' },
+    'a bad command': { exitCode: 1, output: 'no' },
+  };
 
-  it.each(Object.entries(failing))('with a fresh /etc leaves a node that works, after %s', async (_, end) => {
-    const memory = await nodeWith(() => end);
-    const before = inEtc(memory);
-    await order(memory, { os: '2.0.0' });
-    expect(labelsOf(memory)[marks.updateResult]).toBe('failed');
-    const told = annotationsOf(memory)[marks.updateFailedReason];
-    await bootAnew(memory, '2.0.0', 'boot-2');
-    expect(await runUntilIdle(memory)).toBe('idle');
-    expect(inEtc(memory)).toEqual(before);
-    expect(memory.jobs.slice(-2)).toEqual(['restart kubelet.service', 'restart extra.service']);
-    expect(annotationsOf(memory)[marks.updateFailedReason]).toBe(told);
+  it.each(Object.entries(failing))(
+    'with a fresh /etc leaves a node that works, after %s',
+    async (_, end) => {
+      const memory = await nodeWith(() => end);
+      const before = inEtc(memory);
+      await order(memory, { os: '2.0.0' });
+      expect(labelsOf(memory)[marks.updateResult]).toBe('failed');
+      const told = annotationsOf(memory)[marks.updateFailedReason];
+      await bootAnew(memory, '2.0.0', 'boot-2');
+      expect(await runUntilIdle(memory)).toBe('idle');
+      expect(inEtc(memory)).toEqual(before);
+      expect(memory.jobs.slice(-2)).toEqual(['restart kubelet.service', 'restart extra.service']);
+      expect(annotationsOf(memory)[marks.updateFailedReason]).toBe(told);
 
-    await order(memory, { os: '2.0.0' }, '2026-01-02T00:00:00Z');
-    expect(labelsOf(memory)[marks.updateResult]).toBe('successful');
-  });
+      await order(memory, { os: '2.0.0' }, '2026-01-02T00:00:00Z');
+      expect(labelsOf(memory)[marks.updateResult]).toBe('successful');
+    },
+  );
 
   it('changes nothing where everything is still there', async () => {
     const memory = await nodeWith(() => failing['no boot']);
@@ -152,7 +196,9 @@ describe('a boot that nobody ordered', () => {
   it('with a fresh /etc has the applied config written again while another one waits for an order', async () => {
     const memory = await nodeWith(ends);
     const before = inEtc(memory);
-    memory.setSecret(secretOf(config({ ...kept, kubelet: '1.32.0', files: [textFile('/etc/new', 'new')] })));
+    memory.setSecret(
+      secretOf(config({ ...kept, kubelet: '1.32.0', files: [textFile('/etc/new', 'new')] })),
+    );
     await runUntilIdle(memory);
     await bootAnew(memory, '1.0.0', 'boot-2');
     await runUntilIdle(memory);
@@ -175,7 +221,9 @@ describe('a boot that nobody ordered', () => {
   it('is noticed too by an agent that comes after one that never looked', async () => {
     const memory = await nodeWith(ends);
     const before = inEtc(memory);
-    const { seenBoot: _, ...journal } = JSON.parse(memory.files.get(paths.journal)?.content ?? '') as Journal;
+    const { seenBoot: _, ...journal } = JSON.parse(
+      memory.files.get(paths.journal)?.content ?? '',
+    ) as Journal;
     await memory.ports.files.write(paths.journal, JSON.stringify(journal), 0o600);
     await bootAnew(memory, '1.0.0', 'boot-1');
     await order(memory, { reserved: '2Gi' });

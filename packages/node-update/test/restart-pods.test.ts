@@ -3,7 +3,10 @@ import { marks } from '@gardener-inplace/api';
 import type { MemoryNode, PodReference } from '../src/index.js';
 import { config, labelsOf, makeReady, runUntilIdle, secretOf, settledNode } from './fixture.js';
 
-const pods = ['proxy', 'dns'].map((name) => ({ metadata: { name, namespace: 'kube-system', uid: name }, spec: { nodeName: 'node-1' } }));
+const pods = ['proxy', 'dns'].map((name) => ({
+  metadata: { name, namespace: 'kube-system', uid: name },
+  spec: { nodeName: 'node-1' },
+}));
 
 interface Call extends PodReference {
   /** From 1, over all pods. */
@@ -11,7 +14,9 @@ interface Call extends PodReference {
 }
 
 /** Runs an update that restarts both pods, with an API server that may refuse to delete them; answers with the calls that it got. */
-async function restarted(refusal: (call: Call) => string | undefined): Promise<{ readonly memory: MemoryNode; readonly calls: string[] }> {
+async function restarted(
+  refusal: (call: Call) => string | undefined,
+): Promise<{ readonly memory: MemoryNode; readonly calls: string[] }> {
   const memory = await settledNode(config(), { pods });
   const calls: string[] = [];
   const { api } = memory.ports;
@@ -52,7 +57,8 @@ describe('pods that are restarted', () => {
     let calls = 0;
     const deletePod: typeof api.deletePod = async (pod) => {
       calls += 1;
-      for (const { metadata } of pods) await api.deletePod({ namespace: 'kube-system', name: metadata.name, uid: metadata.uid });
+      for (const { metadata } of pods)
+        await api.deletePod({ namespace: 'kube-system', name: metadata.name, uid: metadata.uid });
       throw new Error(`403 Forbidden: pods "${pod.name}"`);
     };
     memory.setSecret(secretOf(config({ reserved: '2Gi' })));

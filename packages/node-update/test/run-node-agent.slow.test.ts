@@ -16,9 +16,17 @@ import {
 } from './fixture.js';
 
 const pods = [
-  { metadata: { name: 'daemon', namespace: 'kube-system', uid: '1' }, spec: { nodeName: 'node-1' } },
   {
-    metadata: { name: 'mirror', namespace: 'kube-system', uid: '2', annotations: { 'kubernetes.io/config.mirror': 'x' } },
+    metadata: { name: 'daemon', namespace: 'kube-system', uid: '1' },
+    spec: { nodeName: 'node-1' },
+  },
+  {
+    metadata: {
+      name: 'mirror',
+      namespace: 'kube-system',
+      uid: '2',
+      annotations: { 'kubernetes.io/config.mirror': 'x' },
+    },
     spec: { nodeName: 'node-1' },
   },
   { metadata: { name: 'elsewhere', namespace: 'default', uid: '3' }, spec: { nodeName: 'node-2' } },
@@ -36,9 +44,18 @@ describe('a config that needs no empty node', () => {
   it('is applied on the first boot without any order', async () => {
     const memory = await settledNode(config({ files: [textFile('/etc/motd', 'hello')] }));
     expect(memory.files.get('/etc/motd')).toEqual({ content: 'hello', mode: 0o644 });
-    expect(memory.files.get('/opt/bin/kubelet')).toEqual({ content: 'kubelet:1.31.1:kubelet', mode: 0o755 });
-    expect(memory.jobs).toEqual(['enable kubelet.service', 'daemon-reload', 'restart kubelet.service']);
-    expect(annotationsOf(memory)[marks.appliedChecksum]).toBe(checksumOf(config({ files: [textFile('/etc/motd', 'hello')] })));
+    expect(memory.files.get('/opt/bin/kubelet')).toEqual({
+      content: 'kubelet:1.31.1:kubelet',
+      mode: 0o755,
+    });
+    expect(memory.jobs).toEqual([
+      'enable kubelet.service',
+      'daemon-reload',
+      'restart kubelet.service',
+    ]);
+    expect(annotationsOf(memory)[marks.appliedChecksum]).toBe(
+      checksumOf(config({ files: [textFile('/etc/motd', 'hello')] })),
+    );
     expect(labelsOf(memory)[marks.kubernetesVersion]).toBe('1.31.1');
   });
 
@@ -55,7 +72,9 @@ describe('a config that needs no empty node', () => {
 describe('a config that needs an empty node', () => {
   it('is held back as a whole until the node is ready', async () => {
     const memory = await settledNode();
-    memory.setSecret(secretOf(config({ kubelet: '1.32.0', files: [textFile('/etc/motd', 'hello')] })));
+    memory.setSecret(
+      secretOf(config({ kubelet: '1.32.0', files: [textFile('/etc/motd', 'hello')] })),
+    );
     expect(await runUntilIdle(memory)).toBe('idle');
     expect(memory.files.has('/etc/motd')).toBe(false);
     expect(annotationsOf(memory)[marks.appliedChecksum]).toBe(checksumOf(config()));
@@ -86,10 +105,15 @@ describe('a config that needs an empty node', () => {
     makeReady(memory);
     expect(await runUntilIdle(memory)).toBe('idle');
 
-    expect(memory.commands.map(({ command, args }) => [command, ...args])).toEqual([['/opt/update-os', '--to', '1.1.0']]);
+    expect(memory.commands.map(({ command, args }) => [command, ...args])).toEqual([
+      ['/opt/update-os', '--to', '1.1.0'],
+    ]);
     expect(memory.files.get('/opt/bin/kubelet')?.content).toBe('kubelet:1.32.0:kubelet');
     expect([...memory.pods.keys()]).toEqual(['mirror', 'elsewhere']);
-    expect(labelsOf(memory)).toMatchObject({ [marks.updateResult]: 'successful', [marks.kubernetesVersion]: '1.32.0' });
+    expect(labelsOf(memory)).toMatchObject({
+      [marks.updateResult]: 'successful',
+      [marks.kubernetesVersion]: '1.32.0',
+    });
     expect(annotationsOf(memory)[marks.appliedChecksum]).toBe(checksumOf(desired));
     expect(JSON.parse(annotationsOf(memory)[marks.attempt] ?? '')).toMatchObject({
       target: 'hash-2',
@@ -103,7 +127,10 @@ describe('a config that needs an empty node', () => {
     memory.setSecret(secretOf(config({ kubelet: '1.32.0' })));
     memory.setNode((node) => ({
       ...node,
-      metadata: { ...node?.metadata, labels: { ...node?.metadata?.labels, [marks.readyForUpdate]: '' } },
+      metadata: {
+        ...node?.metadata,
+        labels: { ...node?.metadata?.labels, [marks.readyForUpdate]: '' },
+      },
       spec: { unschedulable: true },
     }));
     await runUntilIdle(memory);
@@ -137,7 +164,11 @@ describe('an order', () => {
 
   it('updates the operating system although the agent lost its memory', async () => {
     const desired = config({ os: '1.1.0' });
-    const options = { node: readyNode(), secrets: [secretOf(desired)], osRelease: osRelease('1.0.0') };
+    const options = {
+      node: readyNode(),
+      secrets: [secretOf(desired)],
+      osRelease: osRelease('1.0.0'),
+    };
     const memory = createMemoryNode({ ...options, command: updatesTo('1.1.0') });
     expect(await runUntilIdle(memory)).toBe('idle');
     expect(memory.commands).toHaveLength(1);
@@ -153,7 +184,9 @@ describe('an order', () => {
 describe('an operating system that does not come up as ordered', () => {
   const desired = config({ os: '1.1.0' });
 
-  const failedNode = async (command: NonNullable<MemoryNodeOptions['command']>): Promise<MemoryNode> => {
+  const failedNode = async (
+    command: NonNullable<MemoryNodeOptions['command']>,
+  ): Promise<MemoryNode> => {
     const memory = await settledNode(config(), { command });
     memory.setSecret(secretOf(desired));
     makeReady(memory);
@@ -205,7 +238,9 @@ describe('an operating system that does not come up as ordered', () => {
 
   it('is tried again for another claim, and may succeed', async () => {
     let isMended = false;
-    const memory = await failedNode((request, node) => (isMended ? updatesTo('1.1.0')(request, node) : { exitCode: 3, output: '' }));
+    const memory = await failedNode((request, node) =>
+      isMended ? updatesTo('1.1.0')(request, node) : { exitCode: 3, output: '' },
+    );
     isMended = true;
     makeReady(memory, '2026-01-02T00:00:00Z');
     await runUntilIdle(memory);
@@ -217,17 +252,25 @@ describe('an operating system that does not come up as ordered', () => {
   it('is tried again when the gate was closed and opened, whatever the claim', async () => {
     const memory = await failedNode(() => ({ exitCode: 3, output: '' }));
     const before = memory.node();
-    memory.setNode((node) => ({ ...node, status: { conditions: [{ type: 'InPlaceUpdate', status: 'True', reason: 'UpdateFailed' }] } }));
+    memory.setNode((node) => ({
+      ...node,
+      status: { conditions: [{ type: 'InPlaceUpdate', status: 'True', reason: 'UpdateFailed' }] },
+    }));
     await runUntilIdle(memory);
     expect(memory.commands).toHaveLength(1);
-    memory.setNode((node) => ({ ...node, ...(before?.status === undefined ? {} : { status: before.status }) }));
+    memory.setNode((node) => ({
+      ...node,
+      ...(before?.status === undefined ? {} : { status: before.status }),
+    }));
     await runUntilIdle(memory);
     expect(memory.commands).toHaveLength(2);
   });
 
   it('gives way to the previous config without calling that a success for the order', async () => {
     const memory = await settledNode(config(), { command: () => ({ exitCode: 3, output: '' }) });
-    memory.setSecret(secretOf(config({ os: '1.1.0', files: [textFile('/etc/motd', 'half applied')] })));
+    memory.setSecret(
+      secretOf(config({ os: '1.1.0', files: [textFile('/etc/motd', 'half applied')] })),
+    );
     makeReady(memory);
     await runUntilIdle(memory);
     expect(memory.files.has('/etc/motd')).toBe(true);

@@ -2,7 +2,14 @@ import { describe, expect, it } from '@jest/globals';
 import { marks, type OperatingSystemConfig } from '@gardener-inplace/api';
 import { unitStatesFrom } from '../../node-agent/src/adapters/unit-properties.js';
 import { isBusy } from '../src/decide/unit-job.js';
-import { createMemoryNode, defaultTimeouts, type MemoryNodeOptions, paths, type Ports, runNodeAgent } from '../src/index.js';
+import {
+  createMemoryNode,
+  defaultTimeouts,
+  type MemoryNodeOptions,
+  paths,
+  type Ports,
+  runNodeAgent,
+} from '../src/index.js';
 import { readJournal } from '../src/journal/journal-file.js';
 import { createProblemList } from '../src/problems/problem-list.js';
 import { UnitBusy } from '../src/problems/problem.js';
@@ -22,12 +29,18 @@ import {
 } from './fixture.js';
 
 const driver = { name: 'driver.service', content: 'ExecStart=/opt/build' };
-const withDriver = (parts: ConfigParts = {}) => config({ units: [driver, { name: 'quick.service', content: '[Service]' }], ...parts });
+const withDriver = (parts: ConfigParts = {}) =>
+  config({ units: [driver, { name: 'quick.service', content: '[Service]' }], ...parts });
 
-const skipped = (at: number): string => `inactive ConditionResult=no ConditionTimestampMonotonic=${at}`;
+const skipped = (at: number): string =>
+  `inactive ConditionResult=no ConditionTimestampMonotonic=${at}`;
 
 /** A node on which every job of one unit is slow. The test says what `systemctl show` prints for it. */
-async function slowNode(before: OperatingSystemConfig | 'new' = config(), slow = driver.name, options: MemoryNodeOptions = {}) {
+async function slowNode(
+  before: OperatingSystemConfig | 'new' = config(),
+  slow = driver.name,
+  options: MemoryNodeOptions = {},
+) {
   const memory =
     before === 'new'
       ? createMemoryNode({ node: plainNode, osRelease: osRelease('1.0.0'), ...options })
@@ -36,7 +49,12 @@ async function slowNode(before: OperatingSystemConfig | 'new' = config(), slow =
   const unit = { shown: 'inactive', afterJob: 'activating', killsAgent: false };
   let stop = new AbortController();
   const states = async (names: readonly string[]) =>
-    unitStatesFrom(names, names.map((name) => `ActiveState=${name === slow ? unit.shown.replaceAll(' ', '\n') : 'active'}`).join('\n\n'));
+    unitStatesFrom(
+      names,
+      names
+        .map((name) => `ActiveState=${name === slow ? unit.shown.replaceAll(' ', '\n') : 'active'}`)
+        .join('\n\n'),
+    );
   const job = (verb: 'restart' | 'stop') => async (name: string) => {
     await memory.ports.services[verb](name);
     if (name !== slow) return;
@@ -54,7 +72,12 @@ async function slowNode(before: OperatingSystemConfig | 'new' = config(), slow =
       if (memory.now() >= end || milliseconds === defaultTimeouts.resync) stop.abort();
       await memory.ports.clock.sleep(milliseconds, signal);
     };
-    const services = { ...memory.ports.services, states, restart: job('restart'), stop: job('stop') };
+    const services = {
+      ...memory.ports.services,
+      states,
+      restart: job('restart'),
+      stop: job('stop'),
+    };
     const ports = { ...memory.ports, services, problems, clock: { ...memory.ports.clock, sleep } };
     await runNodeAgent({ ports, nodeName: 'node-1', signal: stop.signal });
   };
@@ -62,10 +85,15 @@ async function slowNode(before: OperatingSystemConfig | 'new' = config(), slow =
     memory,
     unit,
     run,
-    apply: (osc: OperatingSystemConfig, minutes?: number) => (memory.setSecret(secretOf(osc)), run(minutes)),
+    apply: (osc: OperatingSystemConfig, minutes?: number) => (
+      memory.setSecret(secretOf(osc)),
+      run(minutes)
+    ),
     runWith: (shown: string, minutes?: number) => ((unit.shown = shown), run(minutes)),
-    count: (text = `restart ${slow}`): number => memory.jobs.slice(settled).filter((each) => each === text).length,
-    has: (osc: OperatingSystemConfig): boolean => annotationsOf(memory)[marks.appliedChecksum] === checksumOf(osc),
+    count: (text = `restart ${slow}`): number =>
+      memory.jobs.slice(settled).filter((each) => each === text).length,
+    has: (osc: OperatingSystemConfig): boolean =>
+      annotationsOf(memory)[marks.appliedChecksum] === checksumOf(osc),
     codes: () => problems.current().map(({ code }) => code),
     details: () =>
       problems
@@ -76,10 +104,16 @@ async function slowNode(before: OperatingSystemConfig | 'new' = config(), slow =
     showOverTime: (shownAt: (minutes: number) => string): void => {
       const [{ sleep }, start] = [memory.ports.clock, memory.now()];
       Object.assign(memory.ports.clock, {
-        sleep: (...args: Parameters<typeof sleep>) => ((unit.shown = shownAt((memory.now() - start) / 60_000)), sleep(...args)),
+        sleep: (...args: Parameters<typeof sleep>) => (
+          (unit.shown = shownAt((memory.now() - start) / 60_000)),
+          sleep(...args)
+        ),
       });
     },
-    result: () => [labelsOf(memory)[marks.updateResult], annotationsOf(memory)[marks.updateFailedReason]],
+    result: () => [
+      labelsOf(memory)[marks.updateResult],
+      annotationsOf(memory)[marks.updateFailedReason],
+    ],
   };
 }
 
@@ -91,14 +125,23 @@ describe('a slow unit', () => {
     ['runs unseen after its dependency', 'inactive Job=7', 'inactive Type=oneshot InvocationID=b'],
     ['waits and is then skipped by a condition', 'inactive Job=7', skipped(5)],
     ['is slow to stop first', 'deactivating Job=7', 'active'],
-    ['runs and exits', 'activating', 'inactive Type=simple InactiveExitTimestampMonotonic=1 ActiveEnterTimestampMonotonic=2'],
+    [
+      'runs and exits',
+      'activating',
+      'inactive Type=simple InactiveExitTimestampMonotonic=1 ActiveEnterTimestampMonotonic=2',
+    ],
   ])('that %s is started once and followed', async (_, during, after) => {
     const node = await slowNode();
     node.unit.afterJob = during;
     await node.apply(withDriver(), 30);
     expect([node.has(withDriver()), node.codes()]).toEqual([false, ['UNIT_STARTING']]);
     await node.runWith(after);
-    expect([node.has(withDriver()), node.codes(), node.count(), node.count('restart quick.service')]).toEqual([true, [], 1, 1]);
+    expect([
+      node.has(withDriver()),
+      node.codes(),
+      node.count(),
+      node.count('restart quick.service'),
+    ]).toEqual([true, [], 1, 1]);
   });
 
   it.each([
@@ -112,7 +155,11 @@ describe('a slow unit', () => {
     node.unit.afterJob = during;
     await node.apply(withDriver());
     await node.runWith(after);
-    expect([node.has(withDriver()), node.codes(), node.count()]).toEqual([false, ['UNIT_FAILED', 'UNIT_STARTING'], 2]);
+    expect([node.has(withDriver()), node.codes(), node.count()]).toEqual([
+      false,
+      ['UNIT_FAILED', 'UNIT_STARTING'],
+      2,
+    ]);
   });
 
   it('that shows no new run after its job is reported as that', async () => {
@@ -120,14 +167,20 @@ describe('a slow unit', () => {
     Object.assign(node.unit, { shown: skipped(5), afterJob: `${skipped(5)} Job=7` });
     await node.apply(withDriver());
     await node.runWith(skipped(5));
-    expect([node.has(withDriver()), node.details()]).toEqual([false, expect.stringContaining('systemd shows no run of the unit')]);
+    expect([node.has(withDriver()), node.details()]).toEqual([
+      false,
+      expect.stringContaining('systemd shows no run of the unit'),
+    ]);
   });
 
   it('that systemd starts again after a crash is reported and left to finish', async () => {
     const node = await slowNode();
     await node.apply(withDriver());
     await node.runWith('activating NRestarts=1');
-    expect([node.has(withDriver()), node.codes()]).toEqual([false, ['UNIT_FAILED', 'UNIT_STARTING']]);
+    expect([node.has(withDriver()), node.codes()]).toEqual([
+      false,
+      ['UNIT_FAILED', 'UNIT_STARTING'],
+    ]);
     await node.runWith('active NRestarts=1');
     expect([node.has(withDriver()), node.codes(), node.count()]).toEqual([true, [], 1]);
   });
@@ -136,7 +189,11 @@ describe('a slow unit', () => {
     const node = await slowNode();
     await node.apply(withDriver());
     await node.runWith('active  Id=other');
-    expect([node.has(withDriver()), node.codes(), node.count()]).toEqual([false, ['UNIT_STARTING', 'UNIT_FAILED'], 1]);
+    expect([node.has(withDriver()), node.codes(), node.count()]).toEqual([
+      false,
+      ['UNIT_STARTING', 'UNIT_FAILED'],
+      1,
+    ]);
   });
 
   it.each([
@@ -168,7 +225,11 @@ describe('a slow unit', () => {
 
   it.each<[string, ConfigParts, number]>([
     ['another file', { files: [textFile('/etc/motd', '')] }, 1],
-    ['a path that only begins or ends like its script', { files: [textFile('/opt/bui', ''), textFile('/build', '')] }, 1],
+    [
+      'a path that only begins or ends like its script',
+      { files: [textFile('/opt/bui', ''), textFile('/build', '')] },
+      1,
+    ],
     ['its script', { files: [textFile('/opt/build', '')] }, 2],
     ['its unit file', { units: [{ ...driver, content: 'ExecStart=/bin/true' }] }, 2],
   ])('does not block a config that changes %s', async (_, parts, restarts) => {
@@ -184,43 +245,72 @@ describe('a slow unit', () => {
     const hasFile = (): boolean => node.memory.files.has(`${paths.units}/${driver.name}`);
     node.unit.afterJob = 'deactivating';
     await node.apply(config());
-    expect([hasFile(), node.codes(), node.count(`disable ${driver.name}`)]).toEqual([true, ['UNIT_STARTING'], 1]);
+    expect([hasFile(), node.codes(), node.count(`disable ${driver.name}`)]).toEqual([
+      true,
+      ['UNIT_STARTING'],
+      1,
+    ]);
     await node.runWith('inactive');
-    expect([hasFile(), node.has(config()), node.count(`stop ${driver.name}`)]).toEqual([false, true, 1]);
+    expect([hasFile(), node.has(config()), node.count(`stop ${driver.name}`)]).toEqual([
+      false,
+      true,
+      1,
+    ]);
   });
 });
 
 describe('a newer config behind a slow unit', () => {
   const motd = (text: string): ConfigParts => ({ files: [textFile('/etc/motd', text)] });
-  function withContainerd(parts: ConfigParts = {}, sandboxImage = 'pause:1'): OperatingSystemConfig {
+  function withContainerd(
+    parts: ConfigParts = {},
+    sandboxImage = 'pause:1',
+  ): OperatingSystemConfig {
     const osc = withDriver(parts);
-    return { ...osc, spec: { ...osc.spec, criConfig: { name: 'containerd', containerd: { sandboxImage } } } };
+    return {
+      ...osc,
+      spec: { ...osc.spec, criConfig: { name: 'containerd', containerd: { sandboxImage } } },
+    };
   }
-  const containerd = { name: 'containerd.service', dropIns: [{ name: 'limits.conf', content: '[Service]' }] };
+  const containerd = {
+    name: 'containerd.service',
+    dropIns: [{ name: 'limits.conf', content: '[Service]' }],
+  };
 
   it.each([
     ['another file', withContainerd(motd('')), 1, 1],
-    ['a quick unit', withContainerd({ units: [driver, { name: 'quick.service', content: 'other' }] }), 2, 1],
+    [
+      'a quick unit',
+      withContainerd({ units: [driver, { name: 'quick.service', content: 'other' }] }),
+      2,
+      1,
+    ],
     ['config.toml', withContainerd({}, 'pause:2'), 1, 2],
-    ['an import of containerd', withContainerd({ files: [textFile('/etc/containerd/conf.d/a.toml', '')] }), 1, 2],
+    [
+      'an import of containerd',
+      withContainerd({ files: [textFile('/etc/containerd/conf.d/a.toml', '')] }),
+      1,
+      2,
+    ],
     ['the unit of containerd', withContainerd({ units: [driver, containerd] }), 1, 2],
   ])('that changes %s restarts only what it changes', async (_, newer, quick, restarts) => {
     const node = await slowNode();
     await node.apply(withContainerd());
     await node.apply(newer);
     await node.runWith('active');
-    expect([node.has(newer), node.count('restart quick.service'), node.count('restart containerd.service')]).toEqual([
-      true,
-      quick,
-      restarts,
-    ]);
+    expect([
+      node.has(newer),
+      node.count('restart quick.service'),
+      node.count('restart containerd.service'),
+    ]).toEqual([true, quick, restarts]);
   });
 
   it('does not make the journal grow', async () => {
     const node = await slowNode();
     const sizes = new Set<number | undefined>();
     for (let round = 0; round < 6; round += 1) {
-      await node.apply(config({ units: [driver, { name: `quick-${round}.service`, content: '[Service]' }] }));
+      await node.apply(
+        config({ units: [driver, { name: `quick-${round}.service`, content: '[Service]' }] }),
+      );
       sizes.add((await readJournal(node.memory.ports.files)).run?.jobs?.length);
     }
     expect([...sizes]).toEqual([2]);
@@ -230,15 +320,19 @@ describe('a newer config behind a slow unit', () => {
 describe('after a first config with a slow unit', () => {
   it('a change of the kubelet and the OS waits for a drain', async () => {
     const node = await slowNode('new', driver.name, {
-      command: (_request, memory) => (memory.setOsRelease(osRelease('2.0.0')), memory.reboot('boot-2'), { exitCode: 0, output: '' }),
+      command: (_request, memory) => (
+        memory.setOsRelease(osRelease('2.0.0')),
+        memory.reboot('boot-2'),
+        { exitCode: 0, output: '' }
+      ),
     });
     await node.apply(withDriver());
     await node.apply(withDriver({ reserved: '2Gi', os: '2.0.0' }));
     await node.runWith('active');
-    expect([annotationsOf(node.memory)[marks.heldBack], node.count('restart kubelet.service')]).toEqual([
-      'operating system, kubelet configuration',
-      1,
-    ]);
+    expect([
+      annotationsOf(node.memory)[marks.heldBack],
+      node.count('restart kubelet.service'),
+    ]).toEqual(['operating system, kubelet configuration', 1]);
     makeReady(node.memory);
     await node.run();
     await node.runWith('active');
@@ -258,7 +352,10 @@ describe('after a first config with a slow unit', () => {
 });
 
 describe('an update', () => {
-  async function updating(osc = withDriver({ reserved: '2Gi' }), ...options: Parameters<typeof slowNode>) {
+  async function updating(
+    osc = withDriver({ reserved: '2Gi' }),
+    ...options: Parameters<typeof slowNode>
+  ) {
     const node = await slowNode(...options);
     makeReady(node.memory);
     await node.apply(osc, 30);
@@ -283,7 +380,11 @@ describe('an update', () => {
 
   it.each([
     ['each slow start fails', () => 'failed', 'the restart of driver.service did not succeed'],
-    ['a unit keeps crashing', (minutes: number) => `activating NRestarts=${Math.floor(minutes)}`, 'the unit crashed'],
+    [
+      'a unit keeps crashing',
+      (minutes: number) => `activating NRestarts=${Math.floor(minutes)}`,
+      'the unit crashed',
+    ],
     ['the state of a unit stays unknown', () => 'active  Id=other', 'systemd does not say'],
   ])('fails if %s', async (_, shownAt, reason) => {
     const node = await updating();

@@ -2,8 +2,24 @@ import { marks, type OperatingSystemConfig } from '@gardener-inplace/api';
 import { stagingOf } from '@gardener-inplace/node-state/agent';
 import { describe, expect, it } from '@jest/globals';
 import { stagingDelay } from '../src/decide/staging.js';
-import { type MemoryNode, type MemoryNodeOptions, type NodeAgentOptions, type Ports, runNodeAgent } from '../src/index.js';
-import { annotationsOf, checksumOf, config, labelsOf, makeReady, osRelease, runUntilIdle, secretOf, settledNode } from './fixture.js';
+import {
+  type MemoryNode,
+  type MemoryNodeOptions,
+  type NodeAgentOptions,
+  type Ports,
+  runNodeAgent,
+} from '../src/index.js';
+import {
+  annotationsOf,
+  checksumOf,
+  config,
+  labelsOf,
+  makeReady,
+  osRelease,
+  runUntilIdle,
+  secretOf,
+  settledNode,
+} from './fixture.js';
 
 const next = config({ kubelet: '1.32.0' });
 const nextOs = config({ os: '1.1.0' });
@@ -12,12 +28,18 @@ const osStageCommand = ['/opt/stage-os', '--quiet'];
 
 const withContainerd = (osc: OperatingSystemConfig, containerd: object): OperatingSystemConfig => ({
   ...osc,
-  spec: { ...osc.spec, criConfig: { name: 'containerd', containerd: { sandboxImage: 'pause:1', ...containerd } } },
+  spec: {
+    ...osc.spec,
+    criConfig: { name: 'containerd', containerd: { sandboxImage: 'pause:1', ...containerd } },
+  },
 });
 
 /** A node with a registry, containerd's images and a disk. */
 async function stagingNode(first = config(), options: MemoryNodeOptions = {}) {
-  const memory = await settledNode(first, { files: { '/etc/containerd/config.toml': 'version = 2\n' }, ...options });
+  const memory = await settledNode(first, {
+    files: { '/etc/containerd/config.toml': 'version = 2\n' },
+    ...options,
+  });
   const world = {
     downloads: [] as { image: string; at: number }[],
     images: new Set(['kubelet:1.31.1']),
@@ -31,10 +53,14 @@ async function stagingNode(first = config(), options: MemoryNodeOptions = {}) {
   };
   const ports: Ports = {
     ...memory.ports,
-    files: { ...memory.ports.files, space: async () => ({ free: world.free, total: 100 * gibibyte }) },
+    files: {
+      ...memory.ports.files,
+      space: async () => ({ free: world.free, total: 100 * gibibyte }),
+    },
     images: {
       pull,
-      extract: (file, signal) => pull(file.image, signal).then(() => memory.ports.images!.extract(file, signal)),
+      extract: (file, signal) =>
+        pull(file.image, signal).then(() => memory.ports.images!.extract(file, signal)),
       has: async (image) => world.images.has(image),
       remove: async (image) => void world.images.delete(image),
     },
@@ -47,8 +73,14 @@ async function stagingNode(first = config(), options: MemoryNodeOptions = {}) {
     /** Runs an agent until the condition holds at one of its pauses. */
     runUntil: (holds: () => boolean, more: Partial<NodeAgentOptions> = {}) => {
       const stop = new AbortController();
-      const sleep: Ports['clock']['sleep'] = async (...args) => (holds() ? stop.abort() : ports.clock.sleep(...args));
-      return runNodeAgent({ ...more, nodeName: 'node-1', ports: { ...ports, clock: { ...ports.clock, sleep } }, signal: stop.signal });
+      const sleep: Ports['clock']['sleep'] = async (...args) =>
+        holds() ? stop.abort() : ports.clock.sleep(...args);
+      return runNodeAgent({
+        ...more,
+        nodeName: 'node-1',
+        ports: { ...ports, clock: { ...ports.clock, sleep } },
+        signal: stop.signal,
+      });
     },
     report: () => stagingOf(memory.node()!).report,
     pulled: () => world.downloads.map(({ image }) => image),
@@ -66,7 +98,13 @@ async function stagingNode(first = config(), options: MemoryNodeOptions = {}) {
 }
 
 const requestFor = (osc: OperatingSystemConfig) => ({
-  annotations: { [marks.stagingRequest]: JSON.stringify({ owner: 'us', checksum: checksumOf(osc), since: '2026-01-01T00:00:00Z' }) },
+  annotations: {
+    [marks.stagingRequest]: JSON.stringify({
+      owner: 'us',
+      checksum: checksumOf(osc),
+      since: '2026-01-01T00:00:00Z',
+    }),
+  },
 });
 const selection = { labels: { [marks.candidate]: 'true', [marks.selected]: 'true' } };
 const refuse = (message: string) => (): never => {
@@ -75,7 +113,9 @@ const refuse = (message: string) => (): never => {
 
 describe('the images of a held-back config', () => {
   it('are fetched while the node serves, and no download begins after the drain', async () => {
-    const { memory, world, run, report, pulled, stagedFiles } = await stagingNode(withContainerd(config(), {}));
+    const { memory, world, run, report, pulled, stagedFiles } = await stagingNode(
+      withContainerd(config(), {}),
+    );
     const wanted = withContainerd(next, { sandboxImage: 'pause:2' });
     memory.setSecret(secretOf(wanted));
     await run();
@@ -85,8 +125,15 @@ describe('the images of a held-back config', () => {
     await run();
     expect(pulled()).toEqual(['kubelet:1.32.0', 'pause:2']);
     expect(labelsOf(memory)[marks.updateResult]).toBe('successful');
-    expect(memory.files.get('/opt/bin/kubelet')).toEqual({ content: 'kubelet:1.32.0:kubelet', mode: 0o755 });
-    expect([stagedFiles(), annotationsOf(memory)[marks.staging], world.images.size]).toEqual([[], undefined, 3]);
+    expect(memory.files.get('/opt/bin/kubelet')).toEqual({
+      content: 'kubelet:1.32.0:kubelet',
+      mode: 0o755,
+    });
+    expect([stagedFiles(), annotationsOf(memory)[marks.staging], world.images.size]).toEqual([
+      [],
+      undefined,
+      3,
+    ]);
   });
 
   it('are staged with ports that have none of the optional methods', async () => {
@@ -94,7 +141,10 @@ describe('the images of a held-back config', () => {
     memory.setSecret(secretOf(next));
     await runUntilIdle(memory);
     makeReady(memory);
-    await runUntilIdle({ ...memory, ports: { ...memory.ports, images: { extract: refuse('a download after the drain') } } });
+    await runUntilIdle({
+      ...memory,
+      ports: { ...memory.ports, images: { extract: refuse('a download after the drain') } },
+    });
     expect(memory.files.get('/opt/bin/kubelet')?.content).toBe('kubelet:1.32.0:kubelet');
   });
 
@@ -114,7 +164,9 @@ describe('the images of a held-back config', () => {
   });
 
   it('are spread over five minutes if Gardener gives no delay', () => {
-    const minutes = Array.from({ length: 100 }, (_, at) => Math.floor(stagingDelay({ metadata: { name: `node-${at}` } }) / 60_000));
+    const minutes = Array.from({ length: 100 }, (_, at) =>
+      Math.floor(stagingDelay({ metadata: { name: `node-${at}` } }) / 60_000),
+    );
     expect([...new Set(minutes)].sort()).toEqual([0, 1, 2, 3, 4]);
   });
 
@@ -123,7 +175,10 @@ describe('the images of a held-back config', () => {
     memory.setSecret(secretOf(next));
     makeReady(memory);
     await run();
-    expect([pulled(), labelsOf(memory)[marks.updateResult]]).toEqual([['kubelet:1.32.0'], 'successful']);
+    expect([pulled(), labelsOf(memory)[marks.updateResult]]).toEqual([
+      ['kubelet:1.32.0'],
+      'successful',
+    ]);
   });
 
   it('are skipped while the disk is short', async () => {
@@ -131,7 +186,11 @@ describe('the images of a held-back config', () => {
     world.free = 16 * gibibyte - 1;
     memory.setSecret(secretOf(next));
     await run();
-    expect([report()?.state, report()?.detail, pulled()]).toEqual(['skipped', expect.stringContaining('is too full'), []]);
+    expect([report()?.state, report()?.detail, pulled()]).toEqual([
+      'skipped',
+      expect.stringContaining('is too full'),
+      [],
+    ]);
     world.free += 1;
     await run();
     expect(report()?.state).toBe('staged');
@@ -148,7 +207,12 @@ describe('the images of a held-back config', () => {
   it.each([
     ['a revert', config(), ['kubelet:1.31.1'], 0],
     ['a newer config', config({ kubelet: '1.32.1' }), ['kubelet:1.31.1', 'kubelet:1.32.1'], 2],
-    ['a newer config that needs no drain', config({ kubelet: '1.31.2' }), ['kubelet:1.31.1', 'kubelet:1.31.2'], 0],
+    [
+      'a newer config that needs no drain',
+      config({ kubelet: '1.31.2' }),
+      ['kubelet:1.31.1', 'kubelet:1.31.2'],
+      0,
+    ],
   ])('are removed after %s, with the request', async (_, other, images, files) => {
     const { memory, world, run, stagedFiles, mark } = await stagingNode();
     mark(requestFor(next));
@@ -156,7 +220,11 @@ describe('the images of a held-back config', () => {
     await run();
     memory.setSecret(secretOf(other));
     await run();
-    expect([[...world.images], stagedFiles().length, annotationsOf(memory)[marks.stagingRequest]]).toEqual([images, files, undefined]);
+    expect([
+      [...world.images],
+      stagedFiles().length,
+      annotationsOf(memory)[marks.stagingRequest],
+    ]).toEqual([images, files, undefined]);
   });
 
   it('stay after a revert if the node had them before', async () => {
@@ -181,14 +249,20 @@ describe('the images of a held-back config', () => {
     isOrdered = true;
     makeReady(memory);
     await run();
-    expect([labelsOf(memory)[marks.updateResult], world.images.has('pause:2')]).toEqual(['successful', true]);
+    expect([labelsOf(memory)[marks.updateResult], world.images.has('pause:2')]).toEqual([
+      'successful',
+      true,
+    ]);
   });
 
   it('are not fetched again for a newer config that has the same', async () => {
     const { memory, run, report, pulled } = await stagingNode();
     const newer = config({ kubelet: '1.32.0', reserved: '2Gi' });
     for (const each of [next, newer]) await (memory.setSecret(secretOf(each)), run());
-    expect([pulled(), report()]).toMatchObject([['kubelet:1.32.0'], { state: 'staged', checksum: checksumOf(newer) }]);
+    expect([pulled(), report()]).toMatchObject([
+      ['kubelet:1.32.0'],
+      { state: 'staged', checksum: checksumOf(newer) },
+    ]);
   });
 
   it('do not keep a revert waiting when their download hangs', async () => {
@@ -205,7 +279,9 @@ describe('the images of a held-back config', () => {
 
   it('are fetched again for a retry if the kubelet from them did not start', async () => {
     let healthy = true;
-    const { memory, run, stagedFiles } = await stagingNode(config(), { kubelet: () => ({ healthy, detail: 'exits' }) });
+    const { memory, run, stagedFiles } = await stagingNode(config(), {
+      kubelet: () => ({ healthy, detail: 'exits' }),
+    });
     memory.setSecret(secretOf(next));
     await run();
     healthy = false;
@@ -239,7 +315,10 @@ describe('the images of a held-back config', () => {
       end(memory);
       await survive();
       wasKilled = left === Infinity;
-      expect([memory.files.get('/opt/bin/kubelet')?.content, stagedFiles()]).toEqual([`${image}:kubelet`, []]);
+      expect([memory.files.get('/opt/bin/kubelet')?.content, stagedFiles()]).toEqual([
+        `${image}:kubelet`,
+        [],
+      ]);
       expect([...world.images]).toEqual([...new Set(['kubelet:1.31.1', image])]);
     }
   });
@@ -251,9 +330,14 @@ describe('a download that fails', () => {
     world.beforePull = refuse('https://user:secret@example.com/kubelet?token=1: not found');
     memory.setSecret(secretOf(next));
     await runUntil(() => world.downloads.length === 8);
-    expect(report()).toMatchObject({ state: 'failed', detail: 'https://example.com/kubelet not found' });
+    expect(report()).toMatchObject({
+      state: 'failed',
+      detail: 'https://example.com/kubelet not found',
+    });
     const times = world.downloads.map(({ at }) => at / 1000);
-    expect(times.slice(1).map((at, index) => at - times[index]!)).toEqual([15, 30, 60, 120, 240, 480, 480]);
+    expect(times.slice(1).map((at, index) => at - times[index]!)).toEqual([
+      15, 30, 60, 120, 240, 480, 480,
+    ]);
     const during: (string | undefined)[] = [];
     world.beforePull = () => void during.push(report()?.state);
     await run();
@@ -262,7 +346,8 @@ describe('a download that fails', () => {
 
   it('is named, but not waited for, if it is that of the sandbox image', async () => {
     const { memory, world, run, report, pulled } = await stagingNode(withContainerd(config(), {}));
-    world.beforePull = (image) => (image === 'pause:2' ? refuse('pause:2: unauthorized')() : undefined);
+    world.beforePull = (image) =>
+      image === 'pause:2' ? refuse('pause:2: unauthorized')() : undefined;
     memory.setSecret(secretOf(withContainerd(next, { sandboxImage: 'pause:2' })));
     await run();
     await run();
@@ -274,7 +359,11 @@ describe('a download that fails', () => {
 
   it.each([
     ['the disk fills up', {}, 'write /var/lib/containerd/blob: no space left on device'],
-    ['the config brings other registries', { registries: [{ upstream: 'a.test', hosts: [{ url: 'https://b.test' }] }] }, 'not found'],
+    [
+      'the config brings other registries',
+      { registries: [{ upstream: 'a.test', hosts: [{ url: 'https://b.test' }] }] },
+      'not found',
+    ],
   ])('does not keep the node from its drain if %s', async (_, containerd, message) => {
     const { memory, world, runUntil, report } = await stagingNode(withContainerd(config(), {}));
     world.beforePull = refuse(message);
@@ -285,7 +374,8 @@ describe('a download that fails', () => {
 });
 
 describe('osStageCommand', () => {
-  const calls = ({ commands }: MemoryNode): readonly string[] => commands.map(({ command, args }) => [command, ...args].join(' '));
+  const calls = ({ commands }: MemoryNode): readonly string[] =>
+    commands.map(({ command, args }) => [command, ...args].join(' '));
 
   it.each([
     ['does not run without a request', {}, 'waiting'],
@@ -308,11 +398,18 @@ describe('osStageCommand', () => {
     const { memory, run, report } = await stagingNode();
     memory.setSecret(secretOf(nextOs));
     await run();
-    expect([report()?.state, report()?.detail, report()?.os]).toEqual(['skipped', 'the agent has no osStageCommand for the OS', undefined]);
+    expect([report()?.state, report()?.detail, report()?.os]).toEqual([
+      'skipped',
+      'the agent has no osStageCommand for the OS',
+      undefined,
+    ]);
   });
 
   it('is retried after a failure, even if the request is withdrawn', async () => {
-    const command: MemoryNodeOptions['command'] = (_, node) => ({ exitCode: node.commands.length < 2 ? 3 : 0, output: 'mirror is down' });
+    const command: MemoryNodeOptions['command'] = (_, node) => ({
+      exitCode: node.commands.length < 2 ? 3 : 0,
+      output: 'mirror is down',
+    });
     const { memory, runUntil, run, report, mark } = await stagingNode(config(), { command });
     mark(requestFor(nextOs));
     memory.setSecret(secretOf(nextOs));
@@ -325,8 +422,16 @@ describe('osStageCommand', () => {
 
   it.each([
     ['it runs again', () => undefined, ['run /opt/stage-os', 'stop', 'run /opt/stage-os']],
-    ['the update begins', (memory: MemoryNode) => makeReady(memory), ['run /opt/stage-os', 'stop', 'run /opt/update-os']],
-    ['a revert', (memory: MemoryNode) => memory.setSecret(secretOf(config())), ['run /opt/stage-os', 'stop']],
+    [
+      'the update begins',
+      (memory: MemoryNode) => makeReady(memory),
+      ['run /opt/stage-os', 'stop', 'run /opt/update-os'],
+    ],
+    [
+      'a revert',
+      (memory: MemoryNode) => memory.setSecret(secretOf(config())),
+      ['run /opt/stage-os', 'stop'],
+    ],
   ])('that has outlived its agent is stopped before %s', async (_, change, expected) => {
     const { memory, mark } = await stagingNode();
     const [events, alive, killed] = [[] as string[], new Set<string>(), new AbortController()];
@@ -335,7 +440,9 @@ describe('osStageCommand', () => {
       stop: async (attempt) => void (alive.delete(attempt) && events.push('stop')),
       run: async ({ command, attempt }) => {
         if (events.push(`run ${command}`) > 1)
-          return (memory.setOsRelease(osRelease('1.1.0')), memory.reboot('2'), { exitCode: 0, output: '' });
+          return (
+            memory.setOsRelease(osRelease('1.1.0')), memory.reboot('2'), { exitCode: 0, output: '' }
+          );
         alive.add(attempt);
         killed.abort();
         throw new Error('killed');

@@ -1,6 +1,12 @@
 import { describe, expect, it } from '@jest/globals';
 import { marks, type OperatingSystemConfig } from '@gardener-inplace/api';
-import { createMemoryNode, type MemoryNode, type MemoryNodeOptions, paths, type Ports } from '../src/index.js';
+import {
+  createMemoryNode,
+  type MemoryNode,
+  type MemoryNodeOptions,
+  paths,
+  type Ports,
+} from '../src/index.js';
 import {
   annotationsOf,
   checksumOf,
@@ -29,7 +35,8 @@ async function updated(
   return { memory, jobs: memory.jobs.slice(jobsBefore) };
 }
 
-const failureOf = (memory: MemoryNode): string | undefined => annotationsOf(memory)[marks.updateFailedReason];
+const failureOf = (memory: MemoryNode): string | undefined =>
+  annotationsOf(memory)[marks.updateFailedReason];
 
 /** The same node, with some ports replaced for one run of the agent. */
 const withPorts = (memory: MemoryNode, ports: (ports: Ports) => Partial<Ports>): MemoryNode => ({
@@ -38,25 +45,49 @@ const withPorts = (memory: MemoryNode, ports: (ports: Ports) => Partial<Ports>):
 });
 
 describe('units', () => {
-  const unit = { name: 'extra.service', content: '[Service]', enable: true, dropIns: [{ name: '10.conf', content: 'x' }] };
+  const unit = {
+    name: 'extra.service',
+    content: '[Service]',
+    enable: true,
+    dropIns: [{ name: '10.conf', content: 'x' }],
+  };
 
   it('come, are switched off, and go with their drop-ins; those of others stay', async () => {
-    const memory = await settledNode(config({ units: [unit] }), { files: { [`${paths.units}/extra.service.d/99-theirs.conf`]: 'theirs' } });
-    expect(memory.files.get(`${paths.units}/extra.service.d/10.conf`)).toEqual({ content: 'x', mode: 0o600 });
-    memory.setSecret(secretOf(config({ units: [{ name: 'extra.service', content: '[Service]', enable: false }] })));
+    const memory = await settledNode(config({ units: [unit] }), {
+      files: { [`${paths.units}/extra.service.d/99-theirs.conf`]: 'theirs' },
+    });
+    expect(memory.files.get(`${paths.units}/extra.service.d/10.conf`)).toEqual({
+      content: 'x',
+      mode: 0o600,
+    });
+    memory.setSecret(
+      secretOf(config({ units: [{ name: 'extra.service', content: '[Service]', enable: false }] })),
+    );
     let before = memory.jobs.length;
     await runUntilIdle(memory);
-    expect(memory.jobs.slice(before)).toEqual(['disable extra.service', 'daemon-reload', 'stop extra.service']);
+    expect(memory.jobs.slice(before)).toEqual([
+      'disable extra.service',
+      'daemon-reload',
+      'stop extra.service',
+    ]);
     memory.setSecret(secretOf(config()));
     before = memory.jobs.length;
     await runUntilIdle(memory);
-    expect(memory.jobs.slice(before)).toEqual(['disable extra.service', 'stop extra.service', 'daemon-reload']);
-    expect([...memory.files.keys()].filter((path) => path.includes('extra'))).toEqual([`${paths.units}/extra.service.d/99-theirs.conf`]);
+    expect(memory.jobs.slice(before)).toEqual([
+      'disable extra.service',
+      'stop extra.service',
+      'daemon-reload',
+    ]);
+    expect([...memory.files.keys()].filter((path) => path.includes('extra'))).toEqual([
+      `${paths.units}/extra.service.d/99-theirs.conf`,
+    ]);
   });
 
   it('of somebody else run on without our drop-ins once systemd has read them anew', async () => {
     const foreign = { name: 'theirs.service', dropIns: [{ name: '10.conf', content: 'x' }] };
-    const memory = await settledNode(config({ units: [foreign] }), { files: { [`${paths.units}/theirs.service`]: '[Service]' } });
+    const memory = await settledNode(config({ units: [foreign] }), {
+      files: { [`${paths.units}/theirs.service`]: '[Service]' },
+    });
     memory.setSecret(secretOf(config()));
     const before = memory.jobs.length;
     await runUntilIdle(memory);
@@ -74,7 +105,10 @@ describe('units', () => {
     });
     const stop = new AbortController();
     let errors = 0;
-    const logger = { ...memory.ports.logger, error: () => void ((errors += 1) === 3 && stop.abort()) };
+    const logger = {
+      ...memory.ports.logger,
+      error: () => void ((errors += 1) === 3 && stop.abort()),
+    };
     await runUntilIdle(
       withPorts(memory, () => ({ logger })),
       { signal: stop.signal },
@@ -91,10 +125,18 @@ describe('units', () => {
     const memory = createMemoryNode({
       node: plainNode,
       osRelease: osRelease('1.0.0'),
-      secrets: [secretOf(config({ units: [{ name: 'gardener-node-agent.service', content: '[Service]' }] }))],
+      secrets: [
+        secretOf(
+          config({ units: [{ name: 'gardener-node-agent.service', content: '[Service]' }] }),
+        ),
+      ],
     });
     expect(await runUntilIdle(memory)).toBe('restart');
-    expect(memory.jobs).toEqual(['enable kubelet.service', 'enable gardener-node-agent.service', 'daemon-reload']);
+    expect(memory.jobs).toEqual([
+      'enable kubelet.service',
+      'enable gardener-node-agent.service',
+      'daemon-reload',
+    ]);
     expect(await runUntilIdle(memory)).toBe('idle');
     expect(memory.jobs.slice(3)).toEqual(['restart kubelet.service']);
   });
@@ -109,7 +151,10 @@ describe('files', () => {
         { ...textFile('/etc/other', 'x'), hostName: 'another' },
       ],
     });
-    const secrets = [{ metadata: { name: 'content' }, data: { key: 'c2VjcmV0' } }, secretOf(desired)];
+    const secrets = [
+      { metadata: { name: 'content' }, data: { key: 'c2VjcmV0' } },
+      secretOf(desired),
+    ];
     const memory = await settledNode(desired, { secrets });
     expect(memory.files.get('/etc/secret')).toEqual({ content: 'secret', mode: 0o600 });
     expect(memory.files.get('/etc/encoded')?.content).toBe('hi');
@@ -122,7 +167,12 @@ describe('the kubelet', () => {
     const { memory, jobs } = await updated(config(), config({ policy: 'static' }), {
       files: { '/var/lib/kubelet/cpu_manager_state': '{}' },
     });
-    expect(jobs).toEqual(['enable kubelet.service', 'daemon-reload', 'stop kubelet.service', 'restart kubelet.service']);
+    expect(jobs).toEqual([
+      'enable kubelet.service',
+      'daemon-reload',
+      'stop kubelet.service',
+      'restart kubelet.service',
+    ]);
     expect(memory.files.has('/var/lib/kubelet/cpu_manager_state')).toBe(false);
     expect(labelsOf(memory)[marks.updateResult]).toBe('successful');
   });
@@ -131,7 +181,9 @@ describe('the kubelet', () => {
     const { memory } = await updated(config(), config({ reserved: '2Gi' }), {
       kubelet: () => ({ healthy: false, detail: 'connection refused' }),
     });
-    expect(failureOf(memory)).toBe('KUBELET_UNHEALTHY: the kubelet was not healthy within 300 s: connection refused');
+    expect(failureOf(memory)).toBe(
+      'KUBELET_UNHEALTHY: the kubelet was not healthy within 300 s: connection refused',
+    );
     expect(labelsOf(memory)[marks.updateResult]).toBe('failed');
   });
 
@@ -167,7 +219,9 @@ describe('trouble', () => {
       withPorts(memory, ({ images }) => ({
         images: {
           extract: (file, signal) =>
-            (calls += 1) < 4 ? Promise.reject(new Error('away')) : (images?.extract(file, signal) ?? Promise.resolve()),
+            (calls += 1) < 4
+              ? Promise.reject(new Error('away'))
+              : (images?.extract(file, signal) ?? Promise.resolve()),
         },
       })),
     );
@@ -192,7 +246,9 @@ describe('trouble', () => {
       })),
     );
     expect(labelsOf(memory)[marks.updateResult]).toBe('successful');
-    expect(annotationsOf(memory)[marks.appliedChecksum]).toBe(checksumOf(config({ kubelet: '1.32.0' })));
+    expect(annotationsOf(memory)[marks.appliedChecksum]).toBe(
+      checksumOf(config({ kubelet: '1.32.0' })),
+    );
   });
 
   it('with the API server, however long, never fails an attempt that was not begun', async () => {
@@ -202,7 +258,9 @@ describe('trouble', () => {
     const begin = memory.now();
     const api = {
       patchNode: (body: object) =>
-        memory.now() - begin < 3_600_000 ? Promise.reject(new Error('connection reset')) : memory.ports.api.patchNode(body),
+        memory.now() - begin < 3_600_000
+          ? Promise.reject(new Error('connection reset'))
+          : memory.ports.api.patchNode(body),
     };
     await runUntilIdle(withPorts(memory, (ports) => ({ api: { ...ports.api, ...api } })));
     expect(labelsOf(memory)[marks.updateResult]).toBe('successful');
@@ -280,7 +338,10 @@ describe('a config', () => {
     expect(memory.files.has('/etc/first')).toBe(true);
     memory.setSecret(secretOf(config({ files: [textFile('/etc/second', 'x')] })));
     await runUntilIdle(memory);
-    expect([memory.files.has('/etc/first'), memory.files.has('/etc/second')]).toEqual([false, true]);
+    expect([memory.files.has('/etc/first'), memory.files.has('/etc/second')]).toEqual([
+      false,
+      true,
+    ]);
   });
 
   it('that cannot be carried out is not begun, and said to be so', async () => {

@@ -1,23 +1,41 @@
 import { expect, it } from '@jest/globals';
 import { marks } from '@gardener-inplace/api';
 import { nodeAgentSecretOf } from '@gardener-inplace/worker-pool';
-import { annotationsOf, config, runUntilIdle, secretName, secretOf, settledNode, textFile } from './fixture.js';
+import {
+  annotationsOf,
+  config,
+  runUntilIdle,
+  secretName,
+  secretOf,
+  settledNode,
+  textFile,
+} from './fixture.js';
 
 const brokenSecret = (text: string) => nodeAgentSecretOf(config(), { name: secretName, text });
 
-it.each(['*TOPSECRET', '|TOPSECRET', '"TOPSECRET\\q"', '@TOPSECRET'])('the value %s does not reach the Node', async (value) => {
-  const memory = await settledNode();
-  memory.setSecret(brokenSecret(`spec:\n  password: ${value}\n`));
-  await runUntilIdle(memory);
-  expect(annotationsOf(memory)[marks.heldBack]).toMatch(/^PARSE: the text is not YAML: [a-z ,;*]+( at line 2, column \d+)?$/);
-});
+it.each(['*TOPSECRET', '|TOPSECRET', '"TOPSECRET\\q"', '@TOPSECRET'])(
+  'the value %s does not reach the Node',
+  async (value) => {
+    const memory = await settledNode();
+    memory.setSecret(brokenSecret(`spec:\n  password: ${value}\n`));
+    await runUntilIdle(memory);
+    expect(annotationsOf(memory)[marks.heldBack]).toMatch(
+      /^PARSE: the text is not YAML: [a-z ,;*]+( at line 2, column \d+)?$/,
+    );
+  },
+);
 
-it.each(['[', '- ', '{a: '])('a Secret that repeats "%s" is refused before the parser runs out of stack', async (level) => {
-  const memory = await settledNode();
-  memory.setSecret(brokenSecret(level.repeat(2000)));
-  await runUntilIdle(memory);
-  expect(annotationsOf(memory)[marks.heldBack]).toMatch(/^PARSE: the text is not YAML: the YAML is nested too deeply at line 1/);
-});
+it.each(['[', '- ', '{a: '])(
+  'a Secret that repeats "%s" is refused before the parser runs out of stack',
+  async (level) => {
+    const memory = await settledNode();
+    memory.setSecret(brokenSecret(level.repeat(2000)));
+    await runUntilIdle(memory);
+    expect(annotationsOf(memory)[marks.heldBack]).toMatch(
+      /^PARSE: the text is not YAML: the YAML is nested too deeply at line 1/,
+    );
+  },
+);
 
 it('the Node stops naming the error of a config once a newer one is being applied', async () => {
   const memory = await settledNode();
@@ -32,6 +50,9 @@ it('the Node stops naming the error of a config once a newer one is being applie
     down.signal.throwIfAborted();
     await files.write(path, ...rest);
   };
-  await runUntilIdle({ ...memory, ports: { ...memory.ports, files: { ...files, write } } }, { signal: down.signal });
+  await runUntilIdle(
+    { ...memory, ports: { ...memory.ports, files: { ...files, write } } },
+    { signal: down.signal },
+  );
   expect([down.signal.aborted, annotationsOf(memory)[marks.heldBack]]).toEqual([true, undefined]);
 });

@@ -1,7 +1,12 @@
 // The parts of one drain: which pods leave, what protects them, and when force is used.
 
 export type { DrainBlocker } from './drain/budgets.js';
-export { drainLimits, type DrainLimits, evictionIntervalMilliseconds, type ForceReason } from './drain/force.js';
+export {
+  drainLimits,
+  type DrainLimits,
+  evictionIntervalMilliseconds,
+  type ForceReason,
+} from './drain/force.js';
 export type { DrainInput, DrainPlan, WaitingPod } from './drain/plan.js';
 export {
   covers,

@@ -37,10 +37,19 @@ export { checkDrain, type DrainCheckOptions } from './drain/check.js';
 export type { NodeObjects } from './drain/cluster.js';
 export type { EvictionAnswer } from './drain/plan.js';
 export type { DrainRisk } from './drain/risks.js';
-export { explainNodePool, type ExplainNodePoolOptions, type NodePoolReport } from './drivers/conductor/explain.js';
+export {
+  explainNodePool,
+  type ExplainNodePoolOptions,
+  type NodePoolReport,
+} from './drivers/conductor/explain.js';
 export { type NodePool, nodePools } from './drivers/conductor/node-pools.js';
 export { planConductor } from './drivers/conductor/plan.js';
-export type { ConductorNode, ConductorPlan, ConductorSnapshot, ConductorWrite } from './drivers/conductor/types.js';
+export type {
+  ConductorNode,
+  ConductorPlan,
+  ConductorSnapshot,
+  ConductorWrite,
+} from './drivers/conductor/types.js';
 export { explain, type PoolReport } from './drivers/machines/explain.js';
 export { planPool, requeueAfter } from './drivers/machines/plan.js';
 export type { PoolSnapshot } from './drivers/machines/snapshot.js';
@@ -56,7 +65,11 @@ export type { Unreadable } from './objects/read.js';
 export type { Decision, DecisionKind, Write } from './objects/write.js';
 export { checkPolicy, type PolicyError } from './policy/check.js';
 export type { CandidateView, CanonicalPolicy, PoolPolicy, TimeWindow } from './policy/policy.js';
-export { forecastPool, type ForecastPoolOptions, type PoolForecast } from './public/forecast-pool.js';
+export {
+  forecastPool,
+  type ForecastPoolOptions,
+  type PoolForecast,
+} from './public/forecast-pool.js';
 export { rolloutHistory } from './public/history.js';
 export { type NamedPool, type PoolObjects, poolSnapshots } from './public/pool-snapshots.js';
 export { setAsideWrite } from './public/rollouts.js';

@@ -1,7 +1,12 @@
 // The defaults, the schema and the windows of a policy.
 
 export type { Interval } from './objects/time.js';
-export { policyWarnings, type ResolvedPolicy, resolvePolicy, type RolloutSchedule } from './policy/policy.js';
+export {
+  policyWarnings,
+  type ResolvedPolicy,
+  resolvePolicy,
+  type RolloutSchedule,
+} from './policy/policy.js';
 export { policySchema } from './policy/schema.js';
 export { timeText } from './policy/time-zones.js';
 export { windowIntervals } from './policy/windows.js';

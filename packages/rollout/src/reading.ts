@@ -3,5 +3,15 @@
 export { createPodReader, type PodReaderOptions } from './drain/pod-reader.js';
 export { trimPod } from './drain/trim-pod.js';
 export { readObject } from './objects/read.js';
-export { awaitedNamespaces, awaitedWorkloads, evictedWorkloads, nodesInRecord } from './public/rollouts.js';
-export { type PodQuery, type PodQuestion, type PodSource, readNeededPods } from './reading/needed-pods.js';
+export {
+  awaitedNamespaces,
+  awaitedWorkloads,
+  evictedWorkloads,
+  nodesInRecord,
+} from './public/rollouts.js';
+export {
+  type PodQuery,
+  type PodQuestion,
+  type PodSource,
+  readNeededPods,
+} from './reading/needed-pods.js';

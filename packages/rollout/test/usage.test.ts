@@ -10,20 +10,29 @@ const console = { log: (line: unknown) => void said.push(line) };
 
 const policy: PoolPolicy = { vocabulary: 'shipped', stopAfterFailures: 2 };
 
-async function reconcile(snapshot: PoolSnapshot, apply: (write: object) => Promise<boolean>): Promise<void> {
+async function reconcile(
+  snapshot: PoolSnapshot,
+  apply: (write: object) => Promise<boolean>,
+): Promise<void> {
   const now = new Date().toISOString();
   for (const { why, writes } of planPool(snapshot, policy, now)) {
     console.log(why);
     for (const write of writes) if (!(await apply(write))) break;
   }
-  console.log(explain(snapshot, policy, now).nodes.map(({ node, phase, detail }) => `${node} ${phase}: ${detail}`));
+  console.log(
+    explain(snapshot, policy, now).nodes.map(
+      ({ node, phase, detail }) => `${node} ${phase}: ${detail}`,
+    ),
+  );
 }
 
 describe('typical use', () => {
   it('embeds the decider', async () => {
     const world = rehearse(poolBeforeUpdate({ nodes: 2 }));
     for (let round = 0; round < 4; round += 1)
-      await reconcile(world.snapshot(), async (write) => world.perform(write as Write, '2026-11-30T12:00:00Z'));
+      await reconcile(world.snapshot(), async (write) =>
+        world.perform(write as Write, '2026-11-30T12:00:00Z'),
+      );
     expect(said[0]).toBe('the template changed');
     expect(said.at(-1)).toEqual([
       'node-01 Draining: drained, and the update starts next; no action needed',
@@ -33,7 +42,10 @@ describe('typical use', () => {
 
   it('foresees a rollout', () => {
     const snapshot = poolBeforeUpdate({ nodes: 2 });
-    const { waves } = planRollout(snapshot, policy, { now: '2026-11-30T12:00:00Z', minutesPerNode: 15 });
+    const { waves } = planRollout(snapshot, policy, {
+      now: '2026-11-30T12:00:00Z',
+      minutesPerNode: 15,
+    });
     expect(waves).toEqual([
       { afterMinutes: 0, nodes: ['node-01'] },
       { afterMinutes: 15, nodes: ['node-02'] },
@@ -56,7 +68,8 @@ describe('typical use', () => {
       const candidates = planPool(world.snapshot(), {}, '2026-11-30T12:00:00Z').filter(
         ({ kind }) => kind === 'start' || kind === 'candidate',
       );
-      for (const { writes } of candidates) writes.every((write) => world.perform(write, '2026-11-30T12:00:00Z'));
+      for (const { writes } of candidates)
+        writes.every((write) => world.perform(write, '2026-11-30T12:00:00Z'));
     }
     const snapshot = world.snapshot();
     const gated = { ...snapshot, blockers: { 'node-01': 'its backup is not finished' } };
@@ -66,14 +79,18 @@ describe('typical use', () => {
 
   it('prints the table', () => {
     console.log(mermaidDiagram());
-    console.log(possibleTransitions('Ready').map(({ on, by, to, why }) => `${on} (${by}) -> ${to}: ${why}`));
+    console.log(
+      possibleTransitions('Ready').map(({ on, by, to, why }) => `${on} (${by}) -> ${to}: ${why}`),
+    );
     expect(mermaidDiagram()).toContain('Ready --> Updating: attempt-started (agent)');
     expect(
       svgDiagram()
         .split('\n')
         .filter((line) => line.endsWith('>attempt-started (agent)</text>')),
     ).toHaveLength(1);
-    expect(possibleTransitions('Updating').map(({ on, by, to }) => `${on} (${by}) -> ${to}`)).toEqual([
+    expect(
+      possibleTransitions('Updating').map(({ on, by, to }) => `${on} (${by}) -> ${to}`),
+    ).toEqual([
       'update-succeeded (agent) -> Succeeded',
       'update-failed (agent) -> Failed',
       'deadline-passed (orchestrator) -> Failed',

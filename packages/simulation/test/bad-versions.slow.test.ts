@@ -29,19 +29,43 @@ async function wait(milliseconds: number): Promise<void> {
 }
 
 /** One node with one pod, ten seconds after a reboot. */
-async function rebootInto(reboot: Pick<Reboot, 'facts' | 'later'>, kind: 'DaemonSet' | 'Deployment' = 'DaemonSet'): Promise<void> {
+async function rebootInto(
+  reboot: Pick<Reboot, 'facts' | 'later'>,
+  kind: 'DaemonSet' | 'Deployment' = 'DaemonSet',
+): Promise<void> {
   world = await startVirtualWorld();
   const { surroundings, signal, time } = world;
   const kubelets = startKubelets({ ...surroundings, leases: 'none' }, signal);
   const scheduler = startScheduler({ ...surroundings, features: { version: '1.36.2' } }, signal);
-  actors = [kubelets, scheduler, startWorkloads(surroundings, signal), startNodeLifecycle(surroundings, signal)];
-  host = memoryHost({ osImage: 'Garden Linux 1443.8.0', kubeletVersion: '1.36.2', conditions: { KernelDeadlock: false } });
-  const spec = { taints: [{ key: 'dedicated', effect: 'PreferNoSchedule' as const }] };
-  kubelets.join({ ...nodeNamed('n1'), spec, status: { allocatable: { memory: '64Gi', 'nvidia.com/gpu': '8' } } }, host);
-  await surroundings.client.create(kind === 'DaemonSet' ? resources.daemonSets : resources.deployments, {
-    metadata: { name: 'app', namespace: 'default' },
-    spec: { template: { spec: { containers: [{ name: 'main', image: 'registry.example/app:1' }] } } },
+  actors = [
+    kubelets,
+    scheduler,
+    startWorkloads(surroundings, signal),
+    startNodeLifecycle(surroundings, signal),
+  ];
+  host = memoryHost({
+    osImage: 'Garden Linux 1443.8.0',
+    kubeletVersion: '1.36.2',
+    conditions: { KernelDeadlock: false },
   });
+  const spec = { taints: [{ key: 'dedicated', effect: 'PreferNoSchedule' as const }] };
+  kubelets.join(
+    {
+      ...nodeNamed('n1'),
+      spec,
+      status: { allocatable: { memory: '64Gi', 'nvidia.com/gpu': '8' } },
+    },
+    host,
+  );
+  await surroundings.client.create(
+    kind === 'DaemonSet' ? resources.daemonSets : resources.deployments,
+    {
+      metadata: { name: 'app', namespace: 'default' },
+      spec: {
+        template: { spec: { containers: [{ name: 'main', image: 'registry.example/app:1' }] } },
+      },
+    },
+  );
   await time.runUntil(() => conditionsOf(pods()[0])['Ready'] === 'True');
   void host.reboot({ ...reboot, clock: time.clock, signal });
   await wait(minute + 10_000);
@@ -68,7 +92,9 @@ describe('a host that comes back worse', () => {
   });
 
   it('shows a late fault only when it is due', async () => {
-    await rebootInto({ later: { milliseconds: 5 * minute, facts: { allocatable: { 'nvidia.com/gpu': '7' } } } });
+    await rebootInto({
+      later: { milliseconds: 5 * minute, facts: { allocatable: { 'nvidia.com/gpu': '7' } } },
+    });
     await wait(4 * minute);
     expect(node()?.status?.allocatable?.['nvidia.com/gpu']).toBe('8');
     await wait(minute);
@@ -89,28 +115,46 @@ describe('a pod on such a host', () => {
     [
       'crash-looping',
       'False',
-      { restartCount: 5, state: { waiting: { reason: 'CrashLoopBackOff' } }, lastState: { terminated: { exitCode: 1 } } },
+      {
+        restartCount: 5,
+        state: { waiting: { reason: 'CrashLoopBackOff' } },
+        lastState: { terminated: { exitCode: 1 } },
+      },
     ],
-    ['completing', 'True', { restartCount: 3, state: { running: {} }, lastState: { terminated: { exitCode: 0 } } }],
-  ] as const)('that is %s has Ready=%s after 21 minutes, and recovers with the host', async (behavior, ready, container) => {
-    await rebootInto({ facts: { podBehavior: () => behavior } });
-    await wait(21 * minute);
-    expect(conditionsOf(pods()[0])['Ready']).toBe(ready);
-    expect(pods()[0]?.status).toMatchObject({ phase: 'Running', containerStatuses: [container] });
-    host.change({ podBehavior: () => 'healthy' });
-    await wait(1000);
-    expect(conditionsOf(pods()[0])['Ready']).toBe('True');
-    expect(pods()[0]?.status?.containerStatuses?.[0]?.state).toEqual({ running: { startedAt: expect.any(String) } });
-  });
+    [
+      'completing',
+      'True',
+      { restartCount: 3, state: { running: {} }, lastState: { terminated: { exitCode: 0 } } },
+    ],
+  ] as const)(
+    'that is %s has Ready=%s after 21 minutes, and recovers with the host',
+    async (behavior, ready, container) => {
+      await rebootInto({ facts: { podBehavior: () => behavior } });
+      await wait(21 * minute);
+      expect(conditionsOf(pods()[0])['Ready']).toBe(ready);
+      expect(pods()[0]?.status).toMatchObject({ phase: 'Running', containerStatuses: [container] });
+      host.change({ podBehavior: () => 'healthy' });
+      await wait(1000);
+      expect(conditionsOf(pods()[0])['Ready']).toBe('True');
+      expect(pods()[0]?.status?.containerStatuses?.[0]?.state).toEqual({
+        running: { startedAt: expect.any(String) },
+      });
+    },
+  );
 
   it.each([
     ['DaemonSet', 1],
     ['Deployment', 12],
-  ] as const)('is rejected again and again, ever more slowly; after half an hour a %s has %i failed pods', async (kind, count) => {
-    await rebootInto({ facts: { podBehavior: () => 'rejected' } }, kind);
-    await wait(30 * minute);
-    expect(pods().map(({ status }) => `${status?.phase} ${status?.reason}`)).toEqual(Array(count).fill('Failed UnexpectedAdmissionError'));
-  });
+  ] as const)(
+    'is rejected again and again, ever more slowly; after half an hour a %s has %i failed pods',
+    async (kind, count) => {
+      await rebootInto({ facts: { podBehavior: () => 'rejected' } }, kind);
+      await wait(30 * minute);
+      expect(pods().map(({ status }) => `${status?.phase} ${status?.reason}`)).toEqual(
+        Array(count).fill('Failed UnexpectedAdmissionError'),
+      );
+    },
+  );
 });
 
 describe('a host that dies', () => {
@@ -127,11 +171,17 @@ describe('a host that dies', () => {
   });
 
   it('registers a new Node when it comes back', async () => {
-    await rebootInto({ facts: { isUp: false }, later: { milliseconds: 5 * minute, facts: { isUp: true } } });
+    await rebootInto({
+      facts: { isUp: false },
+      later: { milliseconds: 5 * minute, facts: { isUp: true } },
+    });
     const uid = node()?.metadata?.uid;
     await world.surroundings.client.delete(resources.nodes, { name: 'n1' });
     await wait(6 * minute);
     expect(node()?.metadata?.uid).not.toBe(uid);
-    expect([conditionsOf(node())['Ready'], conditionsOf(pods()[0])['Ready']]).toEqual(['True', 'True']);
+    expect([conditionsOf(node())['Ready'], conditionsOf(pods()[0])['Ready']]).toEqual([
+      'True',
+      'True',
+    ]);
   });
 });

@@ -2,9 +2,22 @@ import { X509Certificate } from 'node:crypto';
 import 'reflect-metadata';
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { type Node, resources } from '@gardener-inplace/api';
-import { type ClosableKubeClient, createKubeClient, type KubeObject, silentLogger } from '@gardener-inplace/kube-runtime';
-import { type JsonGeneralName, Pkcs10CertificateRequestGenerator, SubjectAlternativeNameExtension } from '@peculiar/x509';
-import { createCertificateAuthority, judgeSigningRequest, startCertificateApprover } from '../src/index.js';
+import {
+  type ClosableKubeClient,
+  createKubeClient,
+  type KubeObject,
+  silentLogger,
+} from '@gardener-inplace/kube-runtime';
+import {
+  type JsonGeneralName,
+  Pkcs10CertificateRequestGenerator,
+  SubjectAlternativeNameExtension,
+} from '@peculiar/x509';
+import {
+  createCertificateAuthority,
+  judgeSigningRequest,
+  startCertificateApprover,
+} from '../src/index.js';
 import { type SimulatedWorld, startWorld } from './world.js';
 
 const kubelet = {
@@ -12,7 +25,13 @@ const kubelet = {
   username: 'system:node:n1',
   groups: ['system:nodes', 'system:authenticated'],
   usages: ['digital signature', 'client auth'],
-  facts: { commonName: 'system:node:n1', organizations: ['system:nodes'], dnsNames: [], ipAddresses: [], otherNames: [] },
+  facts: {
+    commonName: 'system:node:n1',
+    organizations: ['system:nodes'],
+    dnsNames: [],
+    ipAddresses: [],
+    otherNames: [],
+  },
   node: () => undefined,
 };
 const node: Node = {
@@ -37,7 +56,10 @@ const agent = {
   username: agentName,
   facts: { ...kubelet.facts, commonName: agentName, organizations: ['gardener.cloud:node-agents'] },
 };
-const bootstrapper = { username: 'system:bootstrap:abcdef', groups: ['system:bootstrappers', 'system:authenticated'] };
+const bootstrapper = {
+  username: 'system:bootstrap:abcdef',
+  groups: ['system:bootstrappers', 'system:authenticated'],
+};
 const verdict = (question: Parameters<typeof judgeSigningRequest>[0]): string => {
   const { type, message } = judgeSigningRequest(question) ?? { type: 'Pending', message: '' };
   return `${type} ${message}`.trim();
@@ -45,8 +67,16 @@ const verdict = (question: Parameters<typeof judgeSigningRequest>[0]): string =>
 
 describe('the client certificate of a kubelet', () => {
   it.each([
-    ['a kubelet that renews its own', {}, 'Approved Auto approving self kubelet client certificate'],
-    ['the first of a new machine', bootstrapper, 'Approved Auto approving kubelet client certificate'],
+    [
+      'a kubelet that renews its own',
+      {},
+      'Approved Auto approving self kubelet client certificate',
+    ],
+    [
+      'the first of a new machine',
+      bootstrapper,
+      'Approved Auto approving kubelet client certificate',
+    ],
     [
       'with key encipherment, for RSA',
       { usages: [...kubelet.usages, 'key encipherment'] },
@@ -55,8 +85,16 @@ describe('the client certificate of a kubelet', () => {
     ['of another node', { username: 'system:node:n2' }, 'Pending'],
     ['for serving', { usages: ['digital signature', 'server auth'] }, 'Pending'],
     ['for more than authentication', { usages: [...kubelet.usages, 'cert sign'] }, 'Pending'],
-    ['of another organization', { facts: { ...kubelet.facts, organizations: ['system:masters'] } }, 'Pending'],
-    ['of two organizations', { facts: { ...kubelet.facts, organizations: ['system:nodes', 'system:masters'] } }, 'Pending'],
+    [
+      'of another organization',
+      { facts: { ...kubelet.facts, organizations: ['system:masters'] } },
+      'Pending',
+    ],
+    [
+      'of two organizations',
+      { facts: { ...kubelet.facts, organizations: ['system:nodes', 'system:masters'] } },
+      'Pending',
+    ],
     ['with alternative names', { facts: { ...kubelet.facts, dnsNames: ['n1'] } }, 'Pending'],
     ['of nobody', { facts: { ...kubelet.facts, commonName: 'system:node:' } }, 'Pending'],
     ['of another signer', { signerName: 'example.org/own' }, 'Pending'],
@@ -67,13 +105,37 @@ describe('the client certificate of a kubelet', () => {
 
 describe('the serving certificate of a kubelet', () => {
   it.each([
-    ['with exactly the addresses of its node', {}, 'Approved Auto approving kubelet server certificate'],
+    [
+      'with exactly the addresses of its node',
+      {},
+      'Approved Auto approving kubelet server certificate',
+    ],
     ['asked for by a person', { username: 'jane' }, 'Denied username jane is not that of a node'],
-    ['of another node', { username: 'system:node:n2' }, 'Denied common name system:node:n1 is not the requester system:node:n2'],
-    ['for a client', { usages: kubelet.usages }, 'Denied usages are not those of a serving certificate'],
-    ['without a name', { facts: kubelet.facts }, 'Denied at least one DNS name or IP address is required'],
-    ['with a name of another', { facts: { ...serving.facts, dnsNames: ['n1', 'api'] } }, 'Denied DNS names are not those of the node'],
-    ['with another address', { facts: { ...serving.facts, ipAddresses: ['10.0.0.2'] } }, 'Denied IP addresses are not those of the node'],
+    [
+      'of another node',
+      { username: 'system:node:n2' },
+      'Denied common name system:node:n1 is not the requester system:node:n2',
+    ],
+    [
+      'for a client',
+      { usages: kubelet.usages },
+      'Denied usages are not those of a serving certificate',
+    ],
+    [
+      'without a name',
+      { facts: kubelet.facts },
+      'Denied at least one DNS name or IP address is required',
+    ],
+    [
+      'with a name of another',
+      { facts: { ...serving.facts, dnsNames: ['n1', 'api'] } },
+      'Denied DNS names are not those of the node',
+    ],
+    [
+      'with another address',
+      { facts: { ...serving.facts, ipAddresses: ['10.0.0.2'] } },
+      'Denied IP addresses are not those of the node',
+    ],
     [
       'with an e-mail address',
       { facts: { ...serving.facts, otherNames: ['a@b'] } },
@@ -88,9 +150,21 @@ describe('the serving certificate of a kubelet', () => {
 describe('the client certificate of a node agent', () => {
   it.each([
     ['that renews its own', {}, 'Approved Auto approving gardener-node-agent client certificate'],
-    ['of a new machine', bootstrapper, 'Approved Auto approving gardener-node-agent client certificate'],
-    ['of another machine', { username: `${agentName}2` }, `Denied username ${agentName}2 may not ask for ${agentName}`],
-    ['of masters', { facts: { ...agent.facts, organizations: ['system:masters'] } }, 'Denied organization is not that of node agents'],
+    [
+      'of a new machine',
+      bootstrapper,
+      'Approved Auto approving gardener-node-agent client certificate',
+    ],
+    [
+      'of another machine',
+      { username: `${agentName}2` },
+      `Denied username ${agentName}2 may not ask for ${agentName}`,
+    ],
+    [
+      'of masters',
+      { facts: { ...agent.facts, organizations: ['system:masters'] } },
+      'Denied organization is not that of node agents',
+    ],
     ['of a person', { facts: { ...agent.facts, commonName: 'jane' } }, 'Pending'],
   ])('%s', (_, change, expected) => {
     expect(verdict({ ...agent, ...change })).toBe(expected);
@@ -106,7 +180,9 @@ describe('a certificate authority', () => {
     ['a', 8.64e15, 'now is not a valid time: 8640000000000000'],
     ['a', null, 'now is not a valid time: null'],
   ])('of the name %j at %j is none', async (name, now, message) => {
-    await expect(createCertificateAuthority(name as string, now as number)).rejects.toThrow(new TypeError(message));
+    await expect(createCertificateAuthority(name as string, now as number)).rejects.toThrow(
+      new TypeError(message),
+    );
   });
 });
 
@@ -134,14 +210,28 @@ describe('the certificate approver in a cluster', () => {
     signerName: string,
     usages: readonly string[],
     names: JsonGeneralName[] = [],
-    { name: csr = 'csr-1', isApproved = false, isPut = isApproved, conditions = isApproved ? [approval] : [], ...change }: Asked = {},
+    {
+      name: csr = 'csr-1',
+      isApproved = false,
+      isPut = isApproved,
+      conditions = isApproved ? [approval] : [],
+      ...change
+    }: Asked = {},
   ): Promise<void> => {
     const keys = await crypto.subtle.generateKey(algorithm, true, ['sign', 'verify']);
     const extensions = names.length === 0 ? [] : [new SubjectAlternativeNameExtension(names)];
     const name = [{ O: ['system:nodes'] }, { CN: ['system:node:n1'] }];
-    const request = await Pkcs10CertificateRequestGenerator.create({ name, keys, signingAlgorithm: algorithm, extensions });
+    const request = await Pkcs10CertificateRequestGenerator.create({
+      name,
+      keys,
+      signingAlgorithm: algorithm,
+      extensions,
+    });
     const impersonate = { user: 'system:node:n1', groups: ['system:nodes'] };
-    const client = await createKubeClient({ server: { url: world.cluster.url, impersonate }, userAgent: 'kubelet' });
+    const client = await createKubeClient({
+      server: { url: world.cluster.url, impersonate },
+      userAgent: 'kubelet',
+    });
     clients.push(client);
     const spec = {
       request: Buffer.from(request.toString('pem')).toString('base64'),
@@ -152,30 +242,54 @@ describe('the certificate approver in a cluster', () => {
     };
     // Past the server, which would refuse it: another one may not.
     const status = { conditions };
-    if (isPut) world.cluster.store.put(resources.certificateSigningRequests, { metadata: { name: csr }, spec, status } as never);
-    else await client.create(resources.certificateSigningRequests, { metadata: { name: csr }, spec } as KubeObject);
+    if (isPut)
+      world.cluster.store.put(resources.certificateSigningRequests, {
+        metadata: { name: csr },
+        spec,
+        status,
+      } as never);
+    else
+      await client.create(resources.certificateSigningRequests, {
+        metadata: { name: csr },
+        spec,
+      } as KubeObject);
   };
   const approve = async (name: string): Promise<void> => {
     const body = { status: { conditions: [approval] } };
-    await world.client.patch(resources.certificateSigningRequests, { name }, { type: 'merge', body }, { subresource: 'approval' });
+    await world.client.patch(
+      resources.certificateSigningRequests,
+      { name },
+      { type: 'merge', body },
+      { subresource: 'approval' },
+    );
   };
   const signingRequests = () =>
-    world.list<KubeObject & { status: { certificate?: string; conditions?: { type: string; message: string }[] } }>(
-      resources.certificateSigningRequests,
-    );
+    world.list<
+      KubeObject & {
+        status: { certificate?: string; conditions?: { type: string; message: string }[] };
+      }
+    >(resources.certificateSigningRequests);
   const stored = () => signingRequests()[0];
 
   it('approves what a kubelet may have, and signs it for as long as was asked', async () => {
     world = await startWorld();
     const authority = await createCertificateAuthority('simulated');
-    approver = startCertificateApprover({ client: world.client, log: silentLogger, authority }, world.signal);
-    world.cluster.store.put(resources.nodes, { metadata: { name: 'n1' }, status: node.status } as Node);
+    approver = startCertificateApprover(
+      { client: world.client, log: silentLogger, authority },
+      world.signal,
+    );
+    world.cluster.store.put(resources.nodes, {
+      metadata: { name: 'n1' },
+      status: node.status,
+    } as Node);
     await ask(serving.signerName, serving.usages, [
       { type: 'dns', value: 'n1' },
       { type: 'ip', value: '10.0.0.1' },
     ]);
     await world.until(() => stored()?.status.certificate !== undefined);
-    const certificate = new X509Certificate(Buffer.from(stored()?.status.certificate ?? '', 'base64'));
+    const certificate = new X509Certificate(
+      Buffer.from(stored()?.status.certificate ?? '', 'base64'),
+    );
     expect([certificate.subject, certificate.subjectAltName, certificate.keyUsage]).toEqual([
       'O=system:nodes\nCN=system:node:n1',
       'DNS:n1, IP Address:10.0.0.1',
@@ -189,13 +303,26 @@ describe('the certificate approver in a cluster', () => {
     world = await startWorld();
     const warnings: unknown[] = [];
     const log = { ...silentLogger, warn: (facts: object) => void warnings.push(facts) };
-    approver = startCertificateApprover({ client: world.client, log, authority: await createCertificateAuthority('a') }, world.signal);
+    approver = startCertificateApprover(
+      { client: world.client, log, authority: await createCertificateAuthority('a') },
+      world.signal,
+    );
     await ask('example.org/own', agent.usages, [], { name: 'foreign' });
-    await ask(agent.signerName, agent.usages, [], { name: 'garbage', request: Buffer.from('nothing').toString('base64') });
-    await ask(agent.signerName, agent.usages, [], { name: 'endless', expirationSeconds: 'soon', isApproved: true });
+    await ask(agent.signerName, agent.usages, [], {
+      name: 'garbage',
+      request: Buffer.from('nothing').toString('base64'),
+    });
+    await ask(agent.signerName, agent.usages, [], {
+      name: 'endless',
+      expirationSeconds: 'soon',
+      isApproved: true,
+    });
     await ask(agent.signerName, agent.usages, [], { name: 'readable' });
     for (const name of ['foreign', 'garbage', 'readable']) await approve(name);
-    const signed = () => signingRequests().flatMap(({ metadata, status }) => (status.certificate === undefined ? [] : metadata?.name));
+    const signed = () =>
+      signingRequests().flatMap(({ metadata, status }) =>
+        status.certificate === undefined ? [] : metadata?.name,
+      );
     await world.until(() => signed().includes('readable'));
     expect({ signed: signed(), warnings }).toEqual({ signed: ['readable'], warnings: [] });
   });
@@ -204,7 +331,10 @@ describe('the certificate approver in a cluster', () => {
     world = await startWorld();
     const warnings: unknown[] = [];
     const log = { ...silentLogger, warn: (facts: object) => void warnings.push(facts) };
-    approver = startCertificateApprover({ client: world.client, log, authority: await createCertificateAuthority('a') }, world.signal);
+    approver = startCertificateApprover(
+      { client: world.client, log, authority: await createCertificateAuthority('a') },
+      world.signal,
+    );
     const odd = [
       { usages: 'client auth' },
       { usages: null },
@@ -216,13 +346,30 @@ describe('the certificate approver in a cluster', () => {
     ];
     for (const [index, change] of odd.entries())
       for (const isApproved of [true, false])
-        await ask(agent.signerName, agent.usages, [], { name: `odd-${index}-${isApproved}`, isApproved, isPut: true, ...change });
-    await ask(agent.signerName, agent.usages, [], { name: 'listed', isPut: true, conditions: [null] });
-    await ask(agent.signerName, agent.usages, [], { name: 'lasting', isApproved: true, expirationSeconds: null });
-    const certificate = () => signingRequests().find(({ metadata }) => metadata?.name === 'lasting')?.status.certificate;
+        await ask(agent.signerName, agent.usages, [], {
+          name: `odd-${index}-${isApproved}`,
+          isApproved,
+          isPut: true,
+          ...change,
+        });
+    await ask(agent.signerName, agent.usages, [], {
+      name: 'listed',
+      isPut: true,
+      conditions: [null],
+    });
+    await ask(agent.signerName, agent.usages, [], {
+      name: 'lasting',
+      isApproved: true,
+      expirationSeconds: null,
+    });
+    const certificate = () =>
+      signingRequests().find(({ metadata }) => metadata?.name === 'lasting')?.status.certificate;
     await world.until(() => certificate() !== undefined);
     const { validFrom, validTo } = new X509Certificate(Buffer.from(certificate() ?? '', 'base64'));
-    expect([(Date.parse(validTo) - Date.parse(validFrom)) / 1000, warnings]).toEqual([31_536_300, []]);
+    expect([(Date.parse(validTo) - Date.parse(validFrom)) / 1000, warnings]).toEqual([
+      31_536_300,
+      [],
+    ]);
   });
 
   it.each([
@@ -231,11 +378,16 @@ describe('the certificate approver in a cluster', () => {
   ])('signs what asks for %d s for %d s', async (expirationSeconds, seconds) => {
     world = await startWorld();
     const authority = await createCertificateAuthority('a');
-    approver = startCertificateApprover({ client: world.client, log: silentLogger, authority }, world.signal);
+    approver = startCertificateApprover(
+      { client: world.client, log: silentLogger, authority },
+      world.signal,
+    );
     await ask(agent.signerName, agent.usages, [], { expirationSeconds });
     await approve('csr-1');
     await world.until(() => stored()?.status.certificate !== undefined);
-    const { validFrom, validTo } = new X509Certificate(Buffer.from(stored()?.status.certificate ?? '', 'base64'));
+    const { validFrom, validTo } = new X509Certificate(
+      Buffer.from(stored()?.status.certificate ?? '', 'base64'),
+    );
     expect((Date.parse(validTo) - Date.parse(validFrom)) / 1000).toBe(seconds + 300);
   });
 

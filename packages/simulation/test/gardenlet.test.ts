@@ -49,8 +49,21 @@ afterEach(() => world.stop(...actors));
 
 const start = async (now = () => new Date()): Promise<void> => {
   world = await startWorld({ now });
-  const operatingSystem = () => ({ inPlaceUpdates: { osUpdate: { command: '/opt/update', args: ['1'] } } });
-  actors = [startGardenlet({ control: world.client, target: world.client, technicalID, operatingSystem, log: silentLogger }, world.signal)];
+  const operatingSystem = () => ({
+    inPlaceUpdates: { osUpdate: { command: '/opt/update', args: ['1'] } },
+  });
+  actors = [
+    startGardenlet(
+      {
+        control: world.client,
+        target: world.client,
+        technicalID,
+        operatingSystem,
+        log: silentLogger,
+      },
+      world.signal,
+    ),
+  ];
 };
 const stored = (): Shoot => world.list<Shoot>(resources.shoots)[0]!;
 
@@ -108,22 +121,30 @@ describe('the stand-in for gardenlet', () => {
       ['shoot--dev--demo-pool-z1', 1, 'InPlaceUpdate'],
       ['shoot--dev--demo-pool-z2', 1, 'InPlaceUpdate'],
     ]);
-    expect(world.list<Worker>(resources.workers).map(({ spec }) => spec.pools.map(({ kubernetesVersion }) => kubernetesVersion))).toEqual([
-      ['1.35.4'],
-    ]);
-    expect(world.list<OperatingSystemConfig>(resources.operatingSystemConfigs).map(({ status }) => status?.inPlaceUpdates)).toEqual([
-      { osUpdate: { command: '/opt/update', args: ['1'] } },
-    ]);
-    expect(world.list<Secret>(resources.secrets).map(({ metadata }) => [metadata?.namespace, metadata?.name])).toEqual([
-      ['kube-system', 'gardener-node-agent-pool'],
-    ]);
+    expect(
+      world
+        .list<Worker>(resources.workers)
+        .map(({ spec }) => spec.pools.map(({ kubernetesVersion }) => kubernetesVersion)),
+    ).toEqual([['1.35.4']]);
+    expect(
+      world
+        .list<OperatingSystemConfig>(resources.operatingSystemConfigs)
+        .map(({ status }) => status?.inPlaceUpdates),
+    ).toEqual([{ osUpdate: { command: '/opt/update', args: ['1'] } }]);
+    expect(
+      world
+        .list<Secret>(resources.secrets)
+        .map(({ metadata }) => [metadata?.namespace, metadata?.name]),
+    ).toEqual([['kube-system', 'gardener-node-agent-pool']]);
   });
 
   it('tells that a pool is pending before its Worker is touched, and closes the operation when the deployments are there', async () => {
     await start();
     await world.client.create(resources.shoots, shoot('1.35.4'));
     await world.until(() => world.list(resources.machineDeployments).length === 2);
-    expect(stored().status?.inPlaceUpdates).toEqual({ pendingWorkerUpdates: { autoInPlaceUpdate: ['pool'] } });
+    expect(stored().status?.inPlaceUpdates).toEqual({
+      pendingWorkerUpdates: { autoInPlaceUpdate: ['pool'] },
+    });
     await reportUpdated();
     await world.until(() => stored().status?.lastOperation?.state === 'Succeeded');
     expect(stored().status?.inPlaceUpdates).toBeUndefined();
@@ -134,8 +155,12 @@ describe('the stand-in for gardenlet', () => {
       { namespace: 'garden-dev', name: 'demo' },
       { type: 'merge', body: { spec: { kubernetes: { version: '1.36.2' } } } },
     );
-    await world.until(() => world.list<Worker>(resources.workers)[0]?.spec.pools[0]?.kubernetesVersion === '1.36.2');
-    expect(stored().status?.inPlaceUpdates).toEqual({ pendingWorkerUpdates: { autoInPlaceUpdate: ['pool'] } });
+    await world.until(
+      () => world.list<Worker>(resources.workers)[0]?.spec.pools[0]?.kubernetesVersion === '1.36.2',
+    );
+    expect(stored().status?.inPlaceUpdates).toEqual({
+      pendingWorkerUpdates: { autoInPlaceUpdate: ['pool'] },
+    });
   });
 
   it('§6.3 is done with a generation once its deployments are where they should be, and says so no earlier', async () => {
@@ -155,7 +180,11 @@ describe('the stand-in for gardenlet', () => {
     await reportUpdated();
     await tells('1: Processing', '1: Succeeded');
     const body = { spec: { kubernetes: { version: '1.36.2' } } };
-    await world.client.patch(resources.shoots, { namespace: 'garden-dev', name: 'demo' }, { type: 'merge', body });
+    await world.client.patch(
+      resources.shoots,
+      { namespace: 'garden-dev', name: 'demo' },
+      { type: 'merge', body },
+    );
     await tells('1: Processing', '1: Succeeded', '2: Processing');
     await reportUpdated();
     await tells('1: Processing', '1: Succeeded', '2: Processing', '2: Succeeded');
@@ -172,9 +201,14 @@ describe('the stand-in for gardenlet', () => {
     ['does not wait for an agent that reports no checksum', undefined, [], 'Succeeded'],
   ] as const)('%s', async (_, checksum, taints, state) => {
     await start();
-    const { metadata } = nodeNamed('n1', { [marks.nodeAgentSecretName]: 'gardener-node-agent-pool' });
+    const { metadata } = nodeNamed('n1', {
+      [marks.nodeAgentSecretName]: 'gardener-node-agent-pool',
+    });
     const annotations = checksum === undefined ? {} : { [marks.appliedChecksum]: checksum };
-    await world.client.create<Node>(resources.nodes, { metadata: { ...metadata, annotations }, spec: { taints } });
+    await world.client.create<Node>(resources.nodes, {
+      metadata: { ...metadata, annotations },
+      spec: { taints },
+    });
     await world.client.create(resources.shoots, shoot('1.35.4'));
     await world.until(() => world.list(resources.machineDeployments).length === 2);
     await reportUpdated();
@@ -192,7 +226,11 @@ describe('the stand-in for gardenlet', () => {
     await world.until(() => world.list(resources.machineDeployments).length === 2);
     minutesAgo = classAgeMinutes;
     const body = { spec: { kubernetes: { version: '1.36.2' } } };
-    await world.client.patch(resources.shoots, { namespace: 'garden-dev', name: 'demo' }, { type: 'merge', body });
+    await world.client.patch(
+      resources.shoots,
+      { namespace: 'garden-dev', name: 'demo' },
+      { type: 'merge', body },
+    );
     await world.until(() => stored().status?.observedGeneration === 2);
     await reportUpdated();
     // The stand-in has judged the deployments' status once it has written the next generation's.
@@ -212,10 +250,18 @@ describe('the stand-in for gardenlet', () => {
       metadata: { name: 'm1', namespace: technicalID },
       spec: { class: { name: 'class' } },
     });
-    await world.client.create(resources.shoots, { ...awake, spec: { ...awake.spec, hibernation: { enabled: true } } });
+    await world.client.create(resources.shoots, {
+      ...awake,
+      spec: { ...awake.spec, hibernation: { enabled: true } },
+    });
     await world.until(() => stored().status?.lastOperation !== undefined);
-    expect([stored().status?.lastOperation?.state, stored().status?.hibernated]).toEqual(['Failed', undefined]);
-    expect(world.list<MachineDeployment>(resources.machineDeployments).map(({ spec }) => spec.replicas)).toEqual([0, 0]);
+    expect([stored().status?.lastOperation?.state, stored().status?.hibernated]).toEqual([
+      'Failed',
+      undefined,
+    ]);
+    expect(
+      world.list<MachineDeployment>(resources.machineDeployments).map(({ spec }) => spec.replicas),
+    ).toEqual([0, 0]);
   });
 
   it('takes the deployments of a pool away that the Shoot has no more', async () => {
@@ -229,12 +275,17 @@ describe('the stand-in for gardenlet', () => {
     });
     await world.until(() => world.list(resources.machineDeployments).length === 4);
     const body = { spec: { provider: { workers: [pool!] } } };
-    await world.client.patch(resources.shoots, { namespace: 'garden-dev', name: 'demo' }, { type: 'merge', body });
+    await world.client.patch(
+      resources.shoots,
+      { namespace: 'garden-dev', name: 'demo' },
+      { type: 'merge', body },
+    );
     await world.until(() => world.list(resources.machineDeployments).length === 2);
-    expect(world.list<MachineDeployment>(resources.machineDeployments).map(({ metadata }) => metadata?.name)).toEqual([
-      'shoot--dev--demo-pool-z1',
-      'shoot--dev--demo-pool-z2',
-    ]);
+    expect(
+      world
+        .list<MachineDeployment>(resources.machineDeployments)
+        .map(({ metadata }) => metadata?.name),
+    ).toEqual(['shoot--dev--demo-pool-z1', 'shoot--dev--demo-pool-z2']);
   });
 });
 
@@ -243,27 +294,49 @@ describe('the simulated machine provider', () => {
     world = await startWorld();
     const said: string[] = [];
     const server = (name: string, zone: string) => ({
-      node: nodeNamed(name, { 'worker.gardener.cloud/pool': 'pool', 'topology.kubernetes.io/zone': zone }),
+      node: nodeNamed(name, {
+        'worker.gardener.cloud/pool': 'pool',
+        'topology.kubernetes.io/zone': zone,
+      }),
       boot: async ({ metadata }: Node) =>
-        void said.push(`boot ${metadata?.name} ${metadata?.labels?.['node.gardener.cloud/machine-name']}`),
+        void said.push(
+          `boot ${metadata?.name} ${metadata?.labels?.['node.gardener.cloud/machine-name']}`,
+        ),
       release: async () => void said.push(`release ${name}`),
     });
-    const machineClass: MachineClass = { metadata: { name: 'class', namespace: technicalID }, nodeTemplate: { zone: 'rack-b' } };
+    const machineClass: MachineClass = {
+      metadata: { name: 'class', namespace: technicalID },
+      nodeTemplate: { zone: 'rack-b' },
+    };
     await world.client.create(resources.machineClasses, machineClass);
     const machine: Machine = {
-      metadata: { name: 'm1', namespace: technicalID, labels: { 'worker.gardener.cloud/pool': 'pool' } },
+      metadata: {
+        name: 'm1',
+        namespace: technicalID,
+        labels: { 'worker.gardener.cloud/pool': 'pool' },
+      },
       spec: { class: { name: 'class' } },
     };
     await world.client.create(resources.machines, machine);
     const inventory = [server('n1', 'rack-a'), server('n2', 'rack-b')];
     actors = [
       startMachineProvider(
-        { control: world.client, target: world.client, namespace: technicalID, inventory, log: silentLogger },
+        {
+          control: world.client,
+          target: world.client,
+          namespace: technicalID,
+          inventory,
+          log: silentLogger,
+        },
         world.signal,
       ),
     ];
-    await world.until(() => world.list<Machine>(resources.machines)[0]?.metadata?.labels?.['node'] !== undefined);
-    expect(world.list<Machine>(resources.machines).map(({ metadata }) => metadata?.labels?.['node'])).toEqual(['n2']);
+    await world.until(
+      () => world.list<Machine>(resources.machines)[0]?.metadata?.labels?.['node'] !== undefined,
+    );
+    expect(
+      world.list<Machine>(resources.machines).map(({ metadata }) => metadata?.labels?.['node']),
+    ).toEqual(['n2']);
     await world.client.delete(resources.machines, { namespace: technicalID, name: 'm1' });
     await world.until(() => said.length === 2);
     expect(said).toEqual(['boot n2 m1', 'release n2']);

@@ -12,52 +12,89 @@ afterEach(() => world.stop(kubelets));
 
 const start = async (): Promise<void> => {
   world = await startWorld();
-  kubelets = startKubelets({ client: world.client, log: silentLogger, podStartMilliseconds: 1, podStopMilliseconds: 1 }, world.signal);
+  kubelets = startKubelets(
+    { client: world.client, log: silentLogger, podStartMilliseconds: 1, podStopMilliseconds: 1 },
+    world.signal,
+  );
 };
 
-const node = (name = 'n1'): Node | undefined => world.list<Node>(resources.nodes).find(({ metadata }) => metadata?.name === name);
-const isReady = (): boolean => node()?.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') === true;
+const node = (name = 'n1'): Node | undefined =>
+  world.list<Node>(resources.nodes).find(({ metadata }) => metadata?.name === name);
+const isReady = (): boolean =>
+  node()?.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') ===
+  true;
 const pod = (): Pod | undefined => world.list<Pod>(resources.pods)[0];
 
 const podOnNode = (action?: string): Pod => ({
   metadata: { name: 'p', namespace: 'default' },
   spec: {
     nodeName: 'n1',
-    containers: [{ name: 'main', image: 'registry.example/app:1', ...(action === undefined ? {} : { restartPolicyRules: [{ action }] }) }],
+    containers: [
+      {
+        name: 'main',
+        image: 'registry.example/app:1',
+        ...(action === undefined ? {} : { restartPolicyRules: [{ action }] }),
+      },
+    ],
   },
 });
 
 describe('a simulated kubelet', () => {
   it('registers its node, declares its features and becomes ready', async () => {
     await start();
-    kubelets.join(nodeNamed('n1'), memoryHost({ osImage: 'Garden Linux 1443.8.0', kubeletVersion: '1.36.2' }));
+    kubelets.join(
+      nodeNamed('n1'),
+      memoryHost({ osImage: 'Garden Linux 1443.8.0', kubeletVersion: '1.36.2' }),
+    );
     await world.until(() => isReady() && (node()?.spec?.taints ?? []).length === 0);
-    expect(node()?.status?.nodeInfo).toMatchObject({ bootID: 'boot-1', osImage: 'Garden Linux 1443.8.0', kubeletVersion: 'v1.36.2' });
+    expect(node()?.status?.nodeInfo).toMatchObject({
+      bootID: 'boot-1',
+      osImage: 'Garden Linux 1443.8.0',
+      kubeletVersion: 'v1.36.2',
+    });
     expect(node()?.status?.declaredFeatures).toContain('RestartAllContainersOnContainerExits');
   });
 
   it('is not ready while its machine reboots, and reports what came up', async () => {
     await start();
-    const host = memoryHost({ osImage: 'Garden Linux 1443.8.0', kubeletVersion: '1.35.4', featureGates: { NodeDeclaredFeatures: true } });
+    const host = memoryHost({
+      osImage: 'Garden Linux 1443.8.0',
+      kubeletVersion: '1.35.4',
+      featureGates: { NodeDeclaredFeatures: true },
+    });
     kubelets.join(nodeNamed('n1'), host);
     await world.until(isReady);
     expect(node()?.status?.declaredFeatures ?? []).toEqual([]);
     host.change({ isUp: false });
     kubelets.restart('n1');
     await world.until(() => !isReady());
-    host.change({ isUp: true, bootID: 'boot-2', osImage: 'Garden Linux 1592.4.0', kubeletVersion: '1.36.2' });
+    host.change({
+      isUp: true,
+      bootID: 'boot-2',
+      osImage: 'Garden Linux 1592.4.0',
+      kubeletVersion: '1.36.2',
+    });
     kubelets.restart('n1');
     await world.until(isReady);
-    expect(node()?.status?.nodeInfo).toMatchObject({ bootID: 'boot-2', osImage: 'Garden Linux 1592.4.0', kubeletVersion: 'v1.36.2' });
+    expect(node()?.status?.nodeInfo).toMatchObject({
+      bootID: 'boot-2',
+      osImage: 'Garden Linux 1592.4.0',
+      kubeletVersion: 'v1.36.2',
+    });
     expect(node()?.status?.declaredFeatures).toContain('RestartAllContainersOnContainerExits');
   });
 
   it('starts pods and lets them end', async () => {
     await start();
-    kubelets.join(nodeNamed('n1'), memoryHost({ osImage: 'Garden Linux 1443.8.0', kubeletVersion: '1.36.2' }));
+    kubelets.join(
+      nodeNamed('n1'),
+      memoryHost({ osImage: 'Garden Linux 1443.8.0', kubeletVersion: '1.36.2' }),
+    );
     await world.client.create(resources.pods, podOnNode());
     await world.until(() => pod()?.status?.phase === 'Running');
-    expect(pod()?.status).toMatchObject({ containerStatuses: [{ name: 'main', ready: true, restartCount: 0, state: { running: {} } }] });
+    expect(pod()?.status).toMatchObject({
+      containerStatuses: [{ name: 'main', ready: true, restartCount: 0, state: { running: {} } }],
+    });
     expect(
       pod()
         ?.status?.conditions?.filter(({ status }) => status === 'True')
@@ -69,7 +106,11 @@ describe('a simulated kubelet', () => {
 
   it('refuses a pod that needs what it does not declare', async () => {
     await start();
-    const host = memoryHost({ osImage: 'Garden Linux 1443.8.0', kubeletVersion: '1.35.4', featureGates: { NodeDeclaredFeatures: true } });
+    const host = memoryHost({
+      osImage: 'Garden Linux 1443.8.0',
+      kubeletVersion: '1.35.4',
+      featureGates: { NodeDeclaredFeatures: true },
+    });
     kubelets.join(nodeNamed('n1'), host);
     await world.client.create(resources.pods, podOnNode('RestartAllContainers'));
     await world.until(() => pod()?.status?.phase === 'Failed');
@@ -77,13 +118,21 @@ describe('a simulated kubelet', () => {
   });
 
   it('says since when it is ready, and moves that time with the status alone', () => {
-    const facts = { isUp: true, bootID: 'b', osImage: 'Garden Linux 1443.8.0', kubeletVersion: '1.36.2' };
+    const facts = {
+      isUp: true,
+      bootID: 'b',
+      osImage: 'Garden Linux 1443.8.0',
+      kubeletVersion: '1.36.2',
+    };
     const ready = (status: string, lastTransitionTime: string): Node => ({
       status: { conditions: [{ type: 'Ready', status: status as 'True', lastTransitionTime }] },
     });
     const timeOf = (before: Node): unknown =>
-      nodeStatus(before, {}, facts, { now: '12:00', tellsDown: true })?.conditions?.[0]?.lastTransitionTime;
-    expect([timeOf({}), timeOf(ready('Unknown', '11:00')), timeOf(ready('True', '11:00'))]).toEqual(['12:00', '12:00', '11:00']);
+      nodeStatus(before, {}, facts, { now: '12:00', tellsDown: true })?.conditions?.[0]
+        ?.lastTransitionTime;
+    expect([timeOf({}), timeOf(ready('Unknown', '11:00')), timeOf(ready('True', '11:00'))]).toEqual(
+      ['12:00', '12:00', '11:00'],
+    );
   });
 
   it('that finds nothing to declare leaves an old list as it is, as a real one does', async () => {
@@ -94,9 +143,9 @@ describe('a simulated kubelet', () => {
       featureGates: { NodeDeclaredFeatures: true },
     }).facts();
     const stale: Node = { status: { declaredFeatures: ['RestartAllContainersOnContainerExits'] } };
-    expect(nodeStatus(stale, {}, facts, { now: '12:00', tellsDown: true })?.declaredFeatures).toEqual([
-      'RestartAllContainersOnContainerExits',
-    ]);
+    expect(
+      nodeStatus(stale, {}, facts, { now: '12:00', tellsDown: true })?.declaredFeatures,
+    ).toEqual(['RestartAllContainersOnContainerExits']);
   });
 
   it('leaves no Node behind where its machine left while it registered', async () => {
@@ -104,7 +153,9 @@ describe('a simulated kubelet', () => {
     const host = memoryHost({ osImage: 'Garden Linux 1443.8.0', kubeletVersion: '1.36.2' });
     let answer = (): void => undefined;
     const asked = new Promise<void>((resolve) => {
-      kubelets.join(nodeNamed('n1'), { facts: () => new Promise((give) => ((answer = () => give(host.facts())), resolve())) });
+      kubelets.join(nodeNamed('n1'), {
+        facts: () => new Promise((give) => ((answer = () => give(host.facts())), resolve())),
+      });
     });
     await asked;
     kubelets.leave('n1');
@@ -133,14 +184,23 @@ it('a server that drops declared features holds up nothing, and is not asked aga
   const patch: typeof world.client.patch = (resource, object, { type, body }, options) => {
     const { status } = body as Node;
     if (resource === resources.nodes && status !== undefined) sent.push(status.declaredFeatures);
-    const kept = status === undefined ? body : { ...(body as Node), status: { ...status, declaredFeatures: undefined } };
+    const kept =
+      status === undefined
+        ? body
+        : { ...(body as Node), status: { ...status, declaredFeatures: undefined } };
     return world.client.patch(resource, object, { type, body: kept } as never, options);
   };
   const log = { ...silentLogger, warn: (...said: unknown[]) => void warnings.push(said[1]) };
-  kubelets = startKubelets({ client: { ...world.client, patch }, log, podStartMilliseconds: 1 }, world.signal);
+  kubelets = startKubelets(
+    { client: { ...world.client, patch }, log, podStartMilliseconds: 1 },
+    world.signal,
+  );
   kubelets.join(nodeNamed('n1'), memoryHost({ osImage: 'Linux', kubeletVersion: '1.36.2' }));
   await world.client.create(resources.pods, podOnNode());
   await world.until(() => pod()?.status?.phase === 'Running' && !node()?.spec?.taints?.length);
-  expect([sent[0], warnings]).toEqual([expect.any(Array), [expect.stringContaining('does not store declared features')]]);
+  expect([sent[0], warnings]).toEqual([
+    expect.any(Array),
+    [expect.stringContaining('does not store declared features')],
+  ]);
   expect(sent.length).toBeLessThan(4);
 });

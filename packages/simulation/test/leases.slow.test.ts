@@ -1,6 +1,12 @@
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { type Node, type Pod, resources } from '@gardener-inplace/api';
-import { type Kubelets, type MemoryHost, memoryHost, startKubelets, startNodeLifecycle } from '../src/index.js';
+import {
+  type Kubelets,
+  type MemoryHost,
+  memoryHost,
+  startKubelets,
+  startNodeLifecycle,
+} from '../src/index.js';
 import { nodeNamed, startVirtualWorld } from './world.js';
 
 type World = Awaited<ReturnType<typeof startVirtualWorld>>;
@@ -20,20 +26,30 @@ const start = async (): Promise<void> => {
 };
 
 const node = (): Node | undefined => world.list<Node>(resources.nodes)[0];
-const readiness = (): string | undefined => node()?.status?.conditions?.find(({ type }) => type === 'Ready')?.status;
+const readiness = (): string | undefined =>
+  node()?.status?.conditions?.find(({ type }) => type === 'Ready')?.status;
 const taints = (): readonly string[] => (node()?.spec?.taints ?? []).map(({ key }) => key);
-const lease = () => world.cluster.store.get(resources.leases, { namespace: 'kube-node-lease', name: 'n1' });
-const renewTime = (): string => String((lease()?.['spec'] as { renewTime?: string } | undefined)?.renewTime);
+const lease = () =>
+  world.cluster.store.get(resources.leases, { namespace: 'kube-node-lease', name: 'n1' });
+const renewTime = (): string =>
+  String((lease()?.['spec'] as { renewTime?: string } | undefined)?.renewTime);
 const seconds = (from: string, to: string): number => (Date.parse(to) - Date.parse(from)) / 1000;
 const isPodReady = (): boolean =>
-  world.list<Pod>(resources.pods)[0]?.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') === true;
+  world
+    .list<Pod>(resources.pods)[0]
+    ?.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') ===
+  true;
 
 describe('the lease of a node', () => {
   it('belongs to its Node, is good for 40 s and is renewed every 10 s', async () => {
     await start();
     expect(lease()).toMatchObject({
       metadata: { ownerReferences: [{ kind: 'Node', name: 'n1', uid: node()?.metadata?.uid }] },
-      spec: { holderIdentity: 'n1', leaseDurationSeconds: 40, renewTime: expect.stringMatching(/\.\d{6}Z$/) },
+      spec: {
+        holderIdentity: 'n1',
+        leaseDurationSeconds: 40,
+        renewTime: expect.stringMatching(/\.\d{6}Z$/),
+      },
     });
     const first = renewTime();
     await world.time.runUntil(() => seconds(first, renewTime()) >= 30);
@@ -63,8 +79,12 @@ describe('a machine that goes silent', () => {
     await world.time.runUntil(() => readiness() === 'Unknown');
     const silence = (world.time.clock.now() - before) / 1000;
     expect([silence > 40, silence < 60]).toEqual([true, true]);
-    await world.time.runUntil(() => taints().includes('node.kubernetes.io/unreachable') && !isPodReady());
-    await world.time.runUntil(() => readiness() === 'True' && taints().length === 0 && isPodReady());
+    await world.time.runUntil(
+      () => taints().includes('node.kubernetes.io/unreachable') && !isPodReady(),
+    );
+    await world.time.runUntil(
+      () => readiness() === 'True' && taints().length === 0 && isPodReady(),
+    );
     await back;
     expect(Math.round((world.time.clock.now() - before) / 60_000)).toBe(5);
     expect(node()?.status?.nodeInfo?.bootID).toBe('boot-2');

@@ -13,13 +13,19 @@ let provider: { readonly stopped: Promise<void> };
 let said: string[];
 beforeEach(async () => {
   [world, said] = [await startWorld(), []];
-  await world.client.create(resources.machineClasses, { metadata: { name: 'class', namespace }, nodeTemplate: {} } as MachineClass);
+  await world.client.create(resources.machineClasses, {
+    metadata: { name: 'class', namespace },
+    nodeTemplate: {},
+  } as MachineClass);
 });
 afterEach(() => world.stop(provider));
 
 const server = (name: string) => ({
   node: nodeNamed(name, { ...pool, [zone]: 'rack-a' }),
-  boot: async (node: Node) => void said.push(`boot ${name} for ${node.metadata?.labels?.['node.gardener.cloud/machine-name']}`),
+  boot: async (node: Node) =>
+    void said.push(
+      `boot ${name} for ${node.metadata?.labels?.['node.gardener.cloud/machine-name']}`,
+    ),
   release: async () => void said.push(`release ${name}`),
 });
 const machine = (name: string, node?: string): Machine => ({
@@ -28,18 +34,31 @@ const machine = (name: string, node?: string): Machine => ({
 });
 const start = (log = silentLogger): void => {
   const inventory = [server('n1'), server('n2')];
-  provider = startMachineProvider({ control: world.client, target: world.client, namespace, inventory, log }, world.signal);
+  provider = startMachineProvider(
+    { control: world.client, target: world.client, namespace, inventory, log },
+    world.signal,
+  );
 };
 const nodeOf = (name: string): string | undefined =>
-  world.list<Machine>(resources.machines).find(({ metadata }) => metadata?.name === name)?.metadata?.labels?.['node'];
+  world.list<Machine>(resources.machines).find(({ metadata }) => metadata?.name === name)?.metadata
+    ?.labels?.['node'];
 
 describe('a machine provider that starts from nothing', () => {
   it('boots a server with strings as times, although its node has Dates', async () => {
     const times: unknown[] = [];
     const node = { metadata: { name: 'n1', labels: pool, creationTimestamp: new Date(0) } };
-    const inventory = [{ ...server('n1'), node, boot: async ({ metadata }: Node) => void times.push(metadata?.creationTimestamp) }];
+    const inventory = [
+      {
+        ...server('n1'),
+        node,
+        boot: async ({ metadata }: Node) => void times.push(metadata?.creationTimestamp),
+      },
+    ];
     await world.client.create(resources.machines, machine('a'));
-    provider = startMachineProvider({ control: world.client, target: world.client, namespace, inventory, log: silentLogger }, world.signal);
+    provider = startMachineProvider(
+      { control: world.client, target: world.client, namespace, inventory, log: silentLogger },
+      world.signal,
+    );
     await world.until(() => nodeOf('a') !== undefined);
     expect(times).toEqual(['1970-01-01T00:00:00Z']);
   });
@@ -53,7 +72,10 @@ describe('a machine provider that starts from nothing', () => {
   });
 
   it('gives a Machine the server that was booted for it already', async () => {
-    await world.client.create(resources.nodes, nodeNamed('n2', { ...pool, 'node.gardener.cloud/machine-name': 'b' }));
+    await world.client.create(
+      resources.nodes,
+      nodeNamed('n2', { ...pool, 'node.gardener.cloud/machine-name': 'b' }),
+    );
     await world.client.create(resources.machines, machine('b'));
     start();
     await world.until(() => nodeOf('b') !== undefined);
@@ -61,7 +83,10 @@ describe('a machine provider that starts from nothing', () => {
   });
 
   it('takes back the server of a Machine that went while nobody looked', async () => {
-    await world.client.create(resources.nodes, nodeNamed('n1', { ...pool, 'node.gardener.cloud/machine-name': 'gone' }));
+    await world.client.create(
+      resources.nodes,
+      nodeNamed('n1', { ...pool, 'node.gardener.cloud/machine-name': 'gone' }),
+    );
     start();
     await world.until(() => world.list(resources.nodes).length === 0);
     expect(said).toEqual(['release n1']);
@@ -82,20 +107,33 @@ describe('a Machine that cannot get a server', () => {
   it.each([
     ['MachineClass shoot--dev--demo/other not found; create it', 'other', pool],
     ['no label worker.gardener.cloud/pool; add it to spec.template.metadata.labels', 'class', {}],
-    ['whose node is labelled worker.gardener.cloud/pool=gpu', 'class', { 'worker.gardener.cloud/pool': 'gpu' }],
+    [
+      'whose node is labelled worker.gardener.cloud/pool=gpu',
+      'class',
+      { 'worker.gardener.cloud/pool': 'gpu' },
+    ],
   ])('is reported once, and provisioned when corrected: %s', async (warning, className, labels) => {
     const warnings: unknown[] = [];
     let attempts = 0;
-    world.cluster.onRequest(({ resource }) => void (attempts += Number(resource === 'machineclasses')));
+    world.cluster.onRequest(
+      ({ resource }) => void (attempts += Number(resource === 'machineclasses')),
+    );
     await world.client.create<Machine>(resources.machines, {
       metadata: { name: 'a', namespace, labels },
       spec: { class: { name: className } },
     });
-    start({ ...silentLogger, warn: (...words: readonly unknown[]) => void warnings.push(words.at(-1)) });
+    start({
+      ...silentLogger,
+      warn: (...words: readonly unknown[]) => void warnings.push(words.at(-1)),
+    });
     await world.until(() => attempts >= 3);
     expect(warnings).toEqual([expect.stringContaining(warning)]);
 
-    await world.client.patch(resources.machines, { namespace, name: 'a' }, { type: 'merge', body: machine('a') });
+    await world.client.patch(
+      resources.machines,
+      { namespace, name: 'a' },
+      { type: 'merge', body: machine('a') },
+    );
     await world.until(() => nodeOf('a') === 'n1');
   });
 });

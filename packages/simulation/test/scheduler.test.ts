@@ -10,7 +10,10 @@ afterEach(() => world.stop(scheduler));
 
 const start = async (): Promise<void> => {
   world = await startWorld();
-  scheduler = startScheduler({ client: world.client, log: silentLogger, features: { version: '1.36.2' } }, world.signal);
+  scheduler = startScheduler(
+    { client: world.client, log: silentLogger, features: { version: '1.36.2' } },
+    world.signal,
+  );
 };
 
 const addNode = (name: string, more: Partial<Node> = {}): void => {
@@ -27,7 +30,11 @@ const add = (name: string, spec: object = {}): Promise<unknown> =>
     spec: { containers: [{ name: 'main', image: 'registry.example/app:1' }], ...spec },
   } as Pod);
 const placed = (): Readonly<Record<string, string | undefined>> =>
-  Object.fromEntries(world.list<Pod>(resources.pods).map(({ metadata, spec }) => [metadata?.name ?? '', spec?.nodeName]));
+  Object.fromEntries(
+    world
+      .list<Pod>(resources.pods)
+      .map(({ metadata, spec }) => [metadata?.name ?? '', spec?.nodeName]),
+  );
 
 describe('the simulated scheduler', () => {
   it('spreads pods over nodes', async () => {
@@ -43,7 +50,10 @@ describe('the simulated scheduler', () => {
   it.each([
     ['is cordoned', { spec: { unschedulable: true } }],
     ['is not ready', { status: { conditions: [{ type: 'Ready', status: 'Unknown' }] } }],
-    ['has a taint that the pod does not tolerate', { spec: { taints: [{ key: 'gpu', effect: 'NoSchedule' }] } }],
+    [
+      'has a taint that the pod does not tolerate',
+      { spec: { taints: [{ key: 'gpu', effect: 'NoSchedule' }] } },
+    ],
   ] as const)('leaves out a node that %s', async (_, more) => {
     await start();
     addNode('n1', more as Partial<Node>);
@@ -73,7 +83,13 @@ describe('the simulated scheduler', () => {
     await start();
     addNode('n1');
     await add('a', {
-      containers: [{ name: 'main', image: 'registry.example/app:1', restartPolicyRules: [{ action: 'RestartAllContainers' }] }],
+      containers: [
+        {
+          name: 'main',
+          image: 'registry.example/app:1',
+          restartPolicyRules: [{ action: 'RestartAllContainers' }],
+        },
+      ],
     });
     await add('b');
     await world.until(() => placed()['b'] !== undefined);
@@ -81,7 +97,10 @@ describe('the simulated scheduler', () => {
     await world.client.patch(
       resources.nodes,
       { name: 'n1' },
-      { type: 'merge', body: { status: { declaredFeatures: ['RestartAllContainersOnContainerExits'] } } },
+      {
+        type: 'merge',
+        body: { status: { declaredFeatures: ['RestartAllContainersOnContainerExits'] } },
+      },
       { subresource: 'status' },
     );
     await world.until(() => placed()['a'] !== undefined);

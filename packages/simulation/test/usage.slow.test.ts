@@ -15,20 +15,28 @@ import {
 describe('typical use', () => {
   it('brings a node to life, and lets hours pass in seconds', async () => {
     const cluster = await startTestCluster();
-    const client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'simulation' });
+    const client = await createKubeClient({
+      server: { url: cluster.url },
+      userAgent: 'simulation',
+    });
     const log = createLogger({ level: 'silent' });
     const stopping = new AbortController();
 
     const host = memoryHost({ osImage: 'Garden Linux 1443.8.0', kubeletVersion: '1.36.2' });
     const kubelets = startKubelets({ client, log }, stopping.signal);
     kubelets.join({ metadata: { name: 'worker-1' } }, host);
-    const scheduler = startScheduler({ client, log, features: { version: '1.36.2' } }, stopping.signal);
+    const scheduler = startScheduler(
+      { client, log, features: { version: '1.36.2' } },
+      stopping.signal,
+    );
 
     host.change({ bootID: 'boot-2', osImage: 'Garden Linux 1592.4.0' });
 
-    const statusOf = (name: string) => (cluster.store.get(resources.nodes, { name }) as Node | undefined)?.status;
+    const statusOf = (name: string) =>
+      (cluster.store.get(resources.nodes, { name }) as Node | undefined)?.status;
     const image = (): string | undefined => statusOf('worker-1')?.nodeInfo?.osImage;
-    while (image() !== 'Garden Linux 1592.4.0') await new Promise((resolve) => setTimeout(resolve, 5));
+    while (image() !== 'Garden Linux 1592.4.0')
+      await new Promise((resolve) => setTimeout(resolve, 5));
     expect(image()).toBe('Garden Linux 1592.4.0');
 
     const time = createVirtualTime({ now: Date.parse('2026-12-01T08:00:00Z') });
@@ -54,16 +62,27 @@ describe('typical use', () => {
   it('judges a controller', async () => {
     const time = createVirtualTime({ now: Date.parse('2026-12-01T08:00:00Z') });
     const cluster = await startTestCluster({ now: () => new Date(time.clock.now()) });
-    const observer = createObserver([{ name: 'workers', isManual: false, budget: 1 }], { controller: 'hasty' });
+    const observer = createObserver([{ name: 'workers', isManual: false, budget: 1 }], {
+      controller: 'hasty',
+    });
     cluster.onWrite((write) => observer.see(write));
 
-    const client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'simulation' });
-    const surroundings = { client: time.observe(client), log: createLogger({ level: 'silent' }), clock: time.clock };
+    const client = await createKubeClient({
+      server: { url: cluster.url },
+      userAgent: 'simulation',
+    });
+    const surroundings = {
+      client: time.observe(client),
+      log: createLogger({ level: 'silent' }),
+      clock: time.clock,
+    };
     const stopping = new AbortController();
-    const machine = () => memoryHost({ osImage: 'Garden Linux 1443.8.0', kubeletVersion: '1.35.4' });
+    const machine = () =>
+      memoryHost({ osImage: 'Garden Linux 1443.8.0', kubeletVersion: '1.35.4' });
     const machines = new Map(['worker-1', 'worker-2'].map((name) => [name, machine()]));
     const kubelets = startKubelets(surroundings, stopping.signal);
-    for (const [name, host] of machines) kubelets.join({ metadata: { name, labels: { [marks.pool]: 'workers' } } }, host);
+    for (const [name, host] of machines)
+      kubelets.join({ metadata: { name, labels: { [marks.pool]: 'workers' } } }, host);
     const update = () => ({ osImage: 'Garden Linux 1592.4.0', kubeletVersion: '1.36.2' });
     const agents = startAgents(
       { ...surroundings, hosts: (name) => machines.get(name), update, rebootMilliseconds: 600_000 },
@@ -72,13 +91,27 @@ describe('typical use', () => {
     await time.runUntil(() => time.clock.monotonic() > 60_000);
 
     // In the place of your controller: one that takes both nodes at once, where the pool can spare one.
-    const hasty = await createKubeClient({ server: { url: cluster.url }, userAgent: 'hasty/1.0.0' });
-    const claim = { target: 'v2', 'selected-since': '2026-12-01T08:01:00Z', 'ready-for': 'v2@2026-12-01T08:01:00Z' };
-    const annotations = Object.fromEntries(Object.entries(claim).map(([name, value]) => ['inplace.gardener.cloud/' + name, value]));
+    const hasty = await createKubeClient({
+      server: { url: cluster.url },
+      userAgent: 'hasty/1.0.0',
+    });
+    const claim = {
+      target: 'v2',
+      'selected-since': '2026-12-01T08:01:00Z',
+      'ready-for': 'v2@2026-12-01T08:01:00Z',
+    };
+    const annotations = Object.fromEntries(
+      Object.entries(claim).map(([name, value]) => ['inplace.gardener.cloud/' + name, value]),
+    );
     const conditions = [{ type: 'InPlaceUpdate', status: 'True', reason: 'ReadyForUpdate' }];
     const body = { metadata: { annotations }, status: { conditions } };
     for (const name of machines.keys())
-      await hasty.patch(resources.nodes, { name }, { type: 'strategic', body }, { subresource: 'status' });
+      await hasty.patch(
+        resources.nodes,
+        { name },
+        { type: 'strategic', body },
+        { subresource: 'status' },
+      );
     await time.runUntil(() => time.clock.monotonic() > 3_600_000);
 
     const nodes = cluster.store.list(resources.nodes) as unknown as readonly Node[];
@@ -89,7 +122,10 @@ describe('typical use', () => {
     await Promise.all([client.close(), hasty.close()]);
     await cluster.stop();
 
-    expect(nodes.map(({ status }) => status?.nodeInfo?.kubeletVersion)).toEqual(['v1.36.2', 'v1.36.2']);
+    expect(nodes.map(({ status }) => status?.nodeInfo?.kubeletVersion)).toEqual([
+      'v1.36.2',
+      'v1.36.2',
+    ]);
     expect(violations.map(({ invariant, object }) => `${invariant} ${object}`)).toEqual([
       '1 nodes/worker-2',
       '9 nodes/worker-1',

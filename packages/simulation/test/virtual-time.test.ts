@@ -18,25 +18,37 @@ describe('virtual time', () => {
     expect(told).toEqual(['5 h: 5', '20 h: 20']);
   });
 
-  it.each([0, 1100])('stands still while a call is under way, also if the process is paused for %i ms', async (pause) => {
-    const cluster = await startTestCluster();
-    const connection = await createKubeClient({ server: { url: cluster.url }, userAgent: 'spec/1' });
-    const time = createVirtualTime({ now: 0 });
-    const client = time.observe(connection);
-    cluster.faults.add({ match: { verb: 'list' }, effect: { type: 'latency', milliseconds: 100 } });
-    let answeredAt: number | undefined;
-    void client.list(resources.nodes).then(() => (answeredAt = time.clock.now()));
-    void sleep(time.clock, 1000);
-    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, pause);
-    await time.runUntil(() => answeredAt !== undefined);
-    expect(answeredAt).toBe(0);
-    await connection.close();
-    await cluster.stop();
-  });
+  it.each([0, 1100])(
+    'stands still while a call is under way, also if the process is paused for %i ms',
+    async (pause) => {
+      const cluster = await startTestCluster();
+      const connection = await createKubeClient({
+        server: { url: cluster.url },
+        userAgent: 'spec/1',
+      });
+      const time = createVirtualTime({ now: 0 });
+      const client = time.observe(connection);
+      cluster.faults.add({
+        match: { verb: 'list' },
+        effect: { type: 'latency', milliseconds: 100 },
+      });
+      let answeredAt: number | undefined;
+      void client.list(resources.nodes).then(() => (answeredAt = time.clock.now()));
+      void sleep(time.clock, 1000);
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, pause);
+      await time.runUntil(() => answeredAt !== undefined);
+      expect(answeredAt).toBe(0);
+      await connection.close();
+      await cluster.stop();
+    },
+  );
 
   it('goes on beside a call that hangs', async () => {
     const cluster = await startTestCluster();
-    const connection = await createKubeClient({ server: { url: cluster.url }, userAgent: 'spec/1' });
+    const connection = await createKubeClient({
+      server: { url: cluster.url },
+      userAgent: 'spec/1',
+    });
     const time = createVirtualTime({ now: 0, stallMilliseconds: 20 });
     cluster.faults.add({ effect: { type: 'hang' } });
     const hanging = time
@@ -54,9 +66,13 @@ describe('virtual time', () => {
 
   it('says when what was waited for does not come', async () => {
     const time = createVirtualTime({ stallMilliseconds: 1 });
-    await expect(time.runUntil(() => false)).rejects.toThrow('the condition is still false, and no timers or requests are pending');
+    await expect(time.runUntil(() => false)).rejects.toThrow(
+      'the condition is still false, and no timers or requests are pending',
+    );
     const again = (): void => void time.clock.startTimer(60_000, again);
     again();
-    await expect(time.runUntil(() => false, { limitMilliseconds: 600_000 })).rejects.toThrow('did not become true within 600 s');
+    await expect(time.runUntil(() => false, { limitMilliseconds: 600_000 })).rejects.toThrow(
+      'did not become true within 600 s',
+    );
   });
 });

@@ -20,7 +20,10 @@ const workload = (kind: string, replicas?: number): Workload => ({
   spec: {
     ...(replicas === undefined ? {} : { replicas }),
     selector: { matchLabels: { app: 'web' } },
-    template: { metadata: { labels: { app: 'web' } }, spec: { containers: [{ name: 'main', image: 'registry.example/app:1' }] } },
+    template: {
+      metadata: { labels: { app: 'web' } },
+      spec: { containers: [{ name: 'main', image: 'registry.example/app:1' }] },
+    },
   },
 });
 const pods = (): readonly Pod[] => world.list<Pod>(resources.pods);
@@ -31,9 +34,18 @@ describe('simulated workloads', () => {
     await world.client.create(resources.deployments, workload('Deployment', 3));
     await world.until(() => pods().length === 3);
     const [first] = pods();
-    await world.client.delete(resources.pods, { namespace: 'default', name: first?.metadata?.name ?? '' });
-    await world.until(() => pods().length === 3 && !pods().some(({ metadata }) => metadata?.uid === first?.metadata?.uid));
-    expect(new Set(pods().map(({ metadata }) => metadata?.ownerReferences?.[0]?.kind))).toEqual(new Set(['Deployment']));
+    await world.client.delete(resources.pods, {
+      namespace: 'default',
+      name: first?.metadata?.name ?? '',
+    });
+    await world.until(
+      () =>
+        pods().length === 3 &&
+        !pods().some(({ metadata }) => metadata?.uid === first?.metadata?.uid),
+    );
+    expect(new Set(pods().map(({ metadata }) => metadata?.ownerReferences?.[0]?.kind))).toEqual(
+      new Set(['Deployment']),
+    );
     await world.client.patch(
       resources.deployments,
       { namespace: 'default', name: 'web' },
@@ -78,8 +90,13 @@ describe('simulated workloads', () => {
     await unseen.track('owner', made);
     expect(await unseen.hasAny('owner', world.signal)).toBe(true);
     expect(await unseen.hasAny('another', world.signal)).toBe(false);
-    await world.client.delete(resources.pods, { namespace: 'default', name: 'p' }, { gracePeriodSeconds: 0 });
-    while (await unseen.hasAny('owner', world.signal)) await new Promise((resolve) => setTimeout(resolve, 20));
+    await world.client.delete(
+      resources.pods,
+      { namespace: 'default', name: 'p' },
+      { gracePeriodSeconds: 0 },
+    );
+    while (await unseen.hasAny('owner', world.signal))
+      await new Promise((resolve) => setTimeout(resolve, 20));
     expect(pods()).toEqual([]);
   });
 });

@@ -1,6 +1,15 @@
 import type { Node, ResourceType } from '@gardener-inplace/api';
-import { type ClosableKubeClient, createKubeClient, type KubeClient, silentLogger } from '@gardener-inplace/kube-runtime';
-import { startTestCluster, type TestCluster, type TestClusterOptions } from '@gardener-inplace/test-cluster';
+import {
+  type ClosableKubeClient,
+  createKubeClient,
+  type KubeClient,
+  silentLogger,
+} from '@gardener-inplace/kube-runtime';
+import {
+  startTestCluster,
+  type TestCluster,
+  type TestClusterOptions,
+} from '@gardener-inplace/test-cluster';
 import { createVirtualTime, type SimulationOptions, type VirtualTime } from '../src/index.js';
 
 /** An empty cluster, a client, and a way to wait for what the simulation does to it. */
@@ -51,9 +60,16 @@ export const nodeNamed = (name: string, labels: Readonly<Record<string, string>>
 
 /** The same with a time of its own: an hour is over as soon as its work is done. */
 export async function startVirtualWorld(): Promise<
-  SimulatedWorld & { readonly time: VirtualTime; readonly surroundings: SimulationOptions & { readonly client: KubeClient } }
+  SimulatedWorld & {
+    readonly time: VirtualTime;
+    readonly surroundings: SimulationOptions & { readonly client: KubeClient };
+  }
 > {
   const time = createVirtualTime({ now: Date.parse('2026-12-01T08:00:00Z') });
   const world = await startWorld({ now: () => new Date(time.clock.now()) });
-  return { ...world, time, surroundings: { client: time.observe(world.client), log: silentLogger, clock: time.clock } };
+  return {
+    ...world,
+    time,
+    surroundings: { client: time.observe(world.client), log: silentLogger, clock: time.clock },
+  };
 }

@@ -1,4 +1,9 @@
-import { type Blocker, type ConductorPlan, hasRelevantChange, requeueAfter } from '@gardener-inplace/rollout';
+import {
+  type Blocker,
+  type ConductorPlan,
+  hasRelevantChange,
+  requeueAfter,
+} from '@gardener-inplace/rollout';
 
 /** @deprecated Use {@link hasRelevantChange}. */
 export const isNews: typeof hasRelevantChange = hasRelevantChange;
@@ -39,4 +44,7 @@ type SkipCode =
   | 'GARDENLET';
 
 /** @deprecated Use `Blocker`, which also has the cause and the help. */
-export interface PassedOver extends Pick<Blocker<SkipCode | BlockerOfPolicy['code']>, 'code' | 'detail'> {}
+export interface PassedOver extends Pick<
+  Blocker<SkipCode | BlockerOfPolicy['code']>,
+  'code' | 'detail'
+> {}

@@ -257,4 +257,10 @@ export {
   readObject,
   trimPod,
 } from '@gardener-inplace/rollout/reading';
-export { type ConductorBlocker, isNews, nextLook, type PassedOver, type PolicyBlocker } from './deprecated.js';
+export {
+  type ConductorBlocker,
+  isNews,
+  nextLook,
+  type PassedOver,
+  type PolicyBlocker,
+} from './deprecated.js';

@@ -6,8 +6,26 @@ jest.spyOn(console, 'warn').mockImplementation(() => undefined);
 
 const now = '2026-11-30T12:00:00Z';
 const cycle: Record<string, unknown> = { kind: 'Node' };
-for (const key of ['metadata', 'spec', 'status', 'labels', 'annotations', 'template', 'class', 'selector']) cycle[key] = cycle;
-for (const key of ['conditions', 'taints', 'volumes', 'ownerReferences', 'volumesAttached', 'matchExpressions']) cycle[key] = [cycle];
+for (const key of [
+  'metadata',
+  'spec',
+  'status',
+  'labels',
+  'annotations',
+  'template',
+  'class',
+  'selector',
+])
+  cycle[key] = cycle;
+for (const key of [
+  'conditions',
+  'taints',
+  'volumes',
+  'ownerReferences',
+  'volumesAttached',
+  'matchExpressions',
+])
+  cycle[key] = [cycle];
 
 /** One value in every place where an object or a list may stand. */
 const around = (value: unknown): readonly unknown[] => [
@@ -15,11 +33,49 @@ const around = (value: unknown): readonly unknown[] => [
   { metadata: value },
   { spec: value },
   { status: value },
-  { metadata: { labels: value, annotations: value, ownerReferences: value, name: value, deletionTimestamp: value } },
-  { spec: { template: value, taints: value, volumes: value, selector: value, unschedulable: value, class: value, drainTimeout: value } },
-  { spec: { template: { metadata: value, spec: value }, selector: { matchLabels: value, matchExpressions: value }, volumes: [value] } },
-  { status: { conditions: value, volumesAttached: value, disruptedPods: value, currentStatus: value, phase: value } },
-  { status: { conditions: [value], volumesAttached: [value], currentStatus: { preserveExpiryTime: value, lastUpdateTime: value } } },
+  {
+    metadata: {
+      labels: value,
+      annotations: value,
+      ownerReferences: value,
+      name: value,
+      deletionTimestamp: value,
+    },
+  },
+  {
+    spec: {
+      template: value,
+      taints: value,
+      volumes: value,
+      selector: value,
+      unschedulable: value,
+      class: value,
+      drainTimeout: value,
+    },
+  },
+  {
+    spec: {
+      template: { metadata: value, spec: value },
+      selector: { matchLabels: value, matchExpressions: value },
+      volumes: [value],
+    },
+  },
+  {
+    status: {
+      conditions: value,
+      volumesAttached: value,
+      disruptedPods: value,
+      currentStatus: value,
+      phase: value,
+    },
+  },
+  {
+    status: {
+      conditions: [value],
+      volumesAttached: [value],
+      currentStatus: { preserveExpiryTime: value, lastUpdateTime: value },
+    },
+  },
 ];
 
 const values: readonly (readonly [string, unknown])[] = [
@@ -52,23 +108,53 @@ const questions: Readonly<Record<string, (odd: never) => unknown>> = {
   lint: (odd) => machine.lint(odd),
   readiness: (odd) => machine.readiness(odd),
   conditionOf: (odd) => machine.conditionOf(odd),
-  hasRelevantChange: (odd) => [machine.hasRelevantChange(odd, {}), machine.hasRelevantChange({}, odd)],
+  hasRelevantChange: (odd) => [
+    machine.hasRelevantChange(odd, {}),
+    machine.hasRelevantChange({}, odd),
+  ],
   encodeEffects: (odd) => effects.map((effect) => machine.encodeEffects(odd, [effect], context)),
   attemptPatch: (odd) => machine.attemptPatch(odd, attempt),
   resultPatch: (odd) => machine.resultPatch(odd, 'gep', { result: 'successful', attempt }),
   parseAttempt: (odd) => machine.parseAttempt(odd),
   covers: (odd) => [machine.covers(odd, {}), machine.covers(selectsAll as never, odd)],
-  drainBlockers: (odd) => [machine.drainBlockers([odd], [selectsAll as never, odd]), machine.drainBlockers([{}], [odd])],
+  drainBlockers: (odd) => [
+    machine.drainBlockers([odd], [selectsAll as never, odd]),
+    machine.drainBlockers([{}], [odd]),
+  ],
   isImpossible: (odd) => machine.isImpossible(odd),
-  forceReason: (odd) => machine.forceReason({ machine: odd, node: odd, since: now, now, timeoutMilliseconds: 1, isMeltdown: false }),
-  planDrain: (odd) => machine.planDrain({ pods: [odd], evictions: {}, force: undefined, limits, now, maximumParallel: 1 }),
+  forceReason: (odd) =>
+    machine.forceReason({
+      machine: odd,
+      node: odd,
+      since: now,
+      now,
+      timeoutMilliseconds: 1,
+      isMeltdown: false,
+    }),
+  planDrain: (odd) =>
+    machine.planDrain({
+      pods: [odd],
+      evictions: {},
+      force: undefined,
+      limits,
+      now,
+      maximumParallel: 1,
+    }),
   podsToDrain: (odd) => machine.podsToDrain([odd, odd]),
   staysBecause: (odd) => machine.staysBecause(odd),
   exclusiveClaims: (odd) => machine.exclusiveClaims([odd, odd]),
   leftAttached: (odd) => machine.leftAttached(odd, [odd], {}),
   isHealthy: (odd) => machine.isHealthy(odd, odd),
   judgeHealth: (odd) =>
-    machine.judgeHealth({ machine: odd, node: odd, now, healthTimeoutMilliseconds: 1, machines: [odd], missing: 0, isMeltdown: false }),
+    machine.judgeHealth({
+      machine: odd,
+      node: odd,
+      now,
+      healthTimeoutMilliseconds: 1,
+      machines: [odd],
+      missing: 0,
+      isMeltdown: false,
+    }),
   isPreserved: (odd) => machine.isPreserved(odd, now),
   deletionOrder: (odd) => machine.deletionOrder([odd, odd], now),
   poolNameOf: (odd) => machine.poolNameOf(odd),
@@ -97,6 +183,13 @@ describe.each(Object.entries(questions))('%s', (_, ask) => {
 it('poolSnapshots does not throw whatever its objects are', () => {
   const odd = values.flatMap(([, value]) => around(value)) as never;
   expect(() =>
-    machine.poolSnapshots({ deployments: odd, machineSets: odd, machines: odd, nodes: odd, pods: odd, budgets: odd }),
+    machine.poolSnapshots({
+      deployments: odd,
+      machineSets: odd,
+      machines: odd,
+      nodes: odd,
+      pods: odd,
+      budgets: odd,
+    }),
   ).not.toThrow();
 });

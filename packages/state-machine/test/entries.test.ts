@@ -12,7 +12,19 @@ import * as policy from '@gardener-inplace/rollout/policy';
 import * as reading from '@gardener-inplace/rollout/reading';
 import * as stateMachine from '../src/index.js';
 
-const entries = [nodeState, agent, diagrams, marks, rollout, conductor, drain, machines, nodes, policy, reading];
+const entries = [
+  nodeState,
+  agent,
+  diagrams,
+  marks,
+  rollout,
+  conductor,
+  drain,
+  machines,
+  nodes,
+  policy,
+  reading,
+];
 const values = entries.flatMap((entry) => Object.entries<unknown>(entry));
 
 it('has the values of both packages, and two deprecated names', () => {

@@ -21,4 +21,7 @@ export interface Reference {
   readonly name: string;
 }
 
-export const referenceOf = ({ metadata }: KubeObject): Reference => ({ namespace: metadata.namespace, name: metadata.name });
+export const referenceOf = ({ metadata }: KubeObject): Reference => ({
+  namespace: metadata.namespace,
+  name: metadata.name,
+});

@@ -32,7 +32,10 @@ export async function startTestCluster(options: TestClusterOptions = {}): Promis
   const writes = listeners<WriteRecord>();
   const requests = listeners<RequestFacts>();
   const stopping = new AbortController();
-  const namespaces = runNamespaceController(served, store, { policy: options.namespaces ?? 'created', now });
+  const namespaces = runNamespaceController(served, store, {
+    policy: options.namespaces ?? 'created',
+    now,
+  });
   const context: ServerContext = {
     served,
     store,
@@ -53,7 +56,11 @@ export async function startTestCluster(options: TestClusterOptions = {}): Promis
   ];
 
   const { tls } = options;
-  const server = await serve({ port: options.port ?? 0, tls, onRequest: (message, response) => void handle(parts, message, response) });
+  const server = await serve({
+    port: options.port ?? 0,
+    tls,
+    onRequest: (message, response) => void handle(parts, message, response),
+  });
 
   return {
     url: server.url,

@@ -2,18 +2,32 @@ import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { describe, expect, it, jest } from '@jest/globals';
 import { startTestCluster, type RequestFacts, type WriteRecord } from '../src/index.js';
-import { cluster, configMap, configMaps, node, nodes, patch, pod, pods, send, watch } from './cluster.js';
+import {
+  cluster,
+  configMap,
+  configMaps,
+  node,
+  nodes,
+  patch,
+  pod,
+  pods,
+  send,
+  watch,
+} from './cluster.js';
 
 const run = promisify(execFile);
 const packageFolder = new URL('..', import.meta.url);
 
 describe('the Date header', () => {
-  it.each([nodes, `${nodes}/missing`, `${nodes}?watch=true`])('follows the option now in the response to %s', async (path) => {
-    const server = await cluster({ now: () => new Date('2026-03-01T10:00:00.900Z') });
-    const response = await fetch(`${server.url}${path}`);
-    await response.body?.cancel();
-    expect(response.headers.get('date')).toBe('Sun, 01 Mar 2026 10:00:00 GMT');
-  });
+  it.each([nodes, `${nodes}/missing`, `${nodes}?watch=true`])(
+    'follows the option now in the response to %s',
+    async (path) => {
+      const server = await cluster({ now: () => new Date('2026-03-01T10:00:00.900Z') });
+      const response = await fetch(`${server.url}${path}`);
+      await response.body?.cancel();
+      expect(response.headers.get('date')).toBe('Sun, 01 Mar 2026 10:00:00 GMT');
+    },
+  );
 });
 
 describe('the audit hook', () => {
@@ -21,8 +35,12 @@ describe('the audit hook', () => {
     const server = await cluster({ now: () => new Date('2026-03-01T10:00:00Z') });
     const writes: WriteRecord[] = [];
     server.onWrite((write) => writes.push(write));
-    const { body: created } = await send(server, 'POST', nodes, node('a'), { 'user-agent': 'agent/1.0' });
-    const { body: patched } = await patch(server, 'merge', `${nodes}/a/status?fieldManager=me`, { metadata: { labels: { x: 'y' } } });
+    const { body: created } = await send(server, 'POST', nodes, node('a'), {
+      'user-agent': 'agent/1.0',
+    });
+    const { body: patched } = await patch(server, 'merge', `${nodes}/a/status?fieldManager=me`, {
+      metadata: { labels: { x: 'y' } },
+    });
     await send(server, 'DELETE', `${nodes}/a`);
     expect(writes[0]).toEqual({
       verb: 'create',
@@ -32,8 +50,18 @@ describe('the audit hook', () => {
       after: created,
       at: '2026-03-01T10:00:00.000Z',
     });
-    expect(writes[1]).toMatchObject({ verb: 'patch', subresource: 'status', fieldManager: 'me', before: created, after: patched });
-    expect([writes[2]?.verb, writes[2]?.before, writes[2]?.after]).toEqual(['delete', patched, undefined]);
+    expect(writes[1]).toMatchObject({
+      verb: 'patch',
+      subresource: 'status',
+      fieldManager: 'me',
+      before: created,
+      after: patched,
+    });
+    expect([writes[2]?.verb, writes[2]?.before, writes[2]?.after]).toEqual([
+      'delete',
+      patched,
+      undefined,
+    ]);
   });
 
   it('says nothing of dry runs, refusals and writes that change nothing', async () => {
@@ -71,7 +99,9 @@ describe('the audit hook', () => {
     const writes: WriteRecord[] = [];
     server.onWrite((write) => writes.push(write));
     await send(server, 'POST', `${pods}/a/eviction`, { metadata: { name: 'a' } });
-    expect(writes.map(({ verb, subresource, name }) => [verb, subresource, name])).toEqual([['create', 'eviction', 'a']]);
+    expect(writes.map(({ verb, subresource, name }) => [verb, subresource, name])).toEqual([
+      ['create', 'eviction', 'a'],
+    ]);
   });
 });
 
@@ -93,13 +123,25 @@ describe('stop', () => {
   it('ends watches and hanging requests and frees the port', async () => {
     const server = await cluster();
     server.faults.add({ match: { resource: 'nodes' }, effect: { type: 'hang' } });
-    server.faults.add({ match: { resource: 'secrets' }, effect: { type: 'latency', milliseconds: 60_000 } });
+    server.faults.add({
+      match: { resource: 'secrets' },
+      effect: { type: 'latency', milliseconds: 60_000 },
+    });
     const stream = await watch(server, configMaps);
-    const arrived = new Promise<void>((resolve) => server.onRequest(({ resource }) => resource === 'secrets' && resolve()));
-    const hanging = Promise.allSettled([fetch(server.url + nodes), fetch(`${server.url}/api/v1/secrets`), stream.next()]);
+    const arrived = new Promise<void>((resolve) =>
+      server.onRequest(({ resource }) => resource === 'secrets' && resolve()),
+    );
+    const hanging = Promise.allSettled([
+      fetch(server.url + nodes),
+      fetch(`${server.url}/api/v1/secrets`),
+      stream.next(),
+    ]);
     await arrived;
     await server.stop();
-    expect((await hanging).map(({ status }) => status).slice(0, 2)).toEqual(['rejected', 'rejected']);
+    expect((await hanging).map(({ status }) => status).slice(0, 2)).toEqual([
+      'rejected',
+      'rejected',
+    ]);
     expect([server.connections, server.watches.count]).toEqual([0, 0]);
     const next = await cluster({ port: Number(new URL(server.url).port) });
     expect(next.url).toBe(server.url);
@@ -122,25 +164,33 @@ describe('stop', () => {
       await server.stop();
       console.log(JSON.stringify([before, await secrets, server.connections]));
     `;
-    const { stdout } = await run(process.execPath, ['--input-type=module', '--eval', program], { cwd: packageFolder });
+    const { stdout } = await run(process.execPath, ['--input-type=module', '--eval', program], {
+      cwd: packageFolder,
+    });
     expect(JSON.parse(stdout)).toEqual([[200, 1], 'cut', 0]);
   });
 });
 
 it('says why it cannot listen', async () => {
   const server = await cluster();
-  await expect(startTestCluster({ port: Number(new URL(server.url).port) })).rejects.toThrow('EADDRINUSE');
+  await expect(startTestCluster({ port: Number(new URL(server.url).port) })).rejects.toThrow(
+    'EADDRINUSE',
+  );
 });
 
 it('carries 5,000 nodes and 100 watches', async () => {
   const server = await cluster();
   const resource = { group: '', version: 'v1', plural: 'nodes', kind: 'Node', namespaced: false };
-  for (let index = 0; index < 5000; index++) server.store.put(resource, { metadata: { name: `n${index}` }, status: { conditions: [] } });
+  for (let index = 0; index < 5000; index++)
+    server.store.put(resource, { metadata: { name: `n${index}` }, status: { conditions: [] } });
   const streams = await Promise.all(
-    Array.from({ length: 100 }, () => watch(server, nodes, `resourceVersion=${server.store.resourceVersion}`)),
+    Array.from({ length: 100 }, () =>
+      watch(server, nodes, `resourceVersion=${server.store.resourceVersion}`),
+    ),
   );
   expect((await send(server, 'GET', nodes)).body.items.length).toBe(5000);
-  for (let index = 0; index < 50; index++) server.store.put(resource, { metadata: { name: `n${index}`, labels: { x: 'y' } } });
+  for (let index = 0; index < 50; index++)
+    server.store.put(resource, { metadata: { name: `n${index}`, labels: { x: 'y' } } });
   const seen = await Promise.all(streams.map((stream) => stream.take(50)));
   expect(new Set(seen.flat()).size).toBe(50);
   streams.forEach((stream) => stream.close());

@@ -35,11 +35,22 @@ export async function send(
     ...(body !== undefined && { body: typeof body === 'string' ? body : JSON.stringify(body) }),
   });
   const text = await response.text();
-  return { status: response.status, headers: response.headers, body: text.startsWith('{') ? JSON.parse(text) : text };
+  return {
+    status: response.status,
+    headers: response.headers,
+    body: text.startsWith('{') ? JSON.parse(text) : text,
+  };
 }
 
-export const patch = (to: TestCluster, type: 'merge' | 'strategic-merge' | 'json', path: string, body: unknown): Promise<Reply> =>
-  send(to, 'PATCH', path, body, { 'content-type': `application/${type === 'json' ? 'json-patch' : `${type}-patch`}+json` });
+export const patch = (
+  to: TestCluster,
+  type: 'merge' | 'strategic-merge' | 'json',
+  path: string,
+  body: unknown,
+): Promise<Reply> =>
+  send(to, 'PATCH', path, body, {
+    'content-type': `application/${type === 'json' ? 'json-patch' : `${type}-patch`}+json`,
+  });
 
 export const nodes = '/api/v1/nodes';
 export const pods = '/api/v1/namespaces/default/pods';
@@ -48,8 +59,17 @@ export const machines = '/apis/machine.sapcloud.io/v1alpha1/namespaces/default/m
 export const budgets = '/apis/policy/v1/namespaces/default/poddisruptionbudgets';
 export const leases = '/apis/coordination.k8s.io/v1/namespaces/default/leases';
 
-export const node = (name: string, rest: object = {}) => ({ apiVersion: 'v1', kind: 'Node', metadata: { name }, ...rest });
-export const configMap = (name: string, data: Record<string, string> = {}, metadata: object = {}) => ({
+export const node = (name: string, rest: object = {}) => ({
+  apiVersion: 'v1',
+  kind: 'Node',
+  metadata: { name },
+  ...rest,
+});
+export const configMap = (
+  name: string,
+  data: Record<string, string> = {},
+  metadata: object = {},
+) => ({
   metadata: { name, ...metadata },
   data,
 });
@@ -70,7 +90,9 @@ export const machine = (name: string, rest: object = {}) => ({
 export async function watch({ url }: TestCluster, path: string, query = '') {
   const aborter = new AbortController();
   const response = await fetch(`${url}${path}?watch=1&${query}`, { signal: aborter.signal });
-  const reader = (response.body as ReadableStream<Uint8Array>).pipeThrough(new TextDecoderStream()).getReader();
+  const reader = (response.body as ReadableStream<Uint8Array>)
+    .pipeThrough(new TextDecoderStream())
+    .getReader();
   let buffered = '';
   const nextLine = async (): Promise<string | undefined> => {
     while (!buffered.includes('\n')) {

@@ -17,17 +17,47 @@ export { defaultPool, defaultShoot } from './defaulting/default-shoot.js';
 export { asUpdateOf } from './defaulting/edits.js';
 export { defaultMachineImages, type DefaultedImages } from './defaulting/machine-images.js';
 export type { ChoiceReason, ChoiceReasonCode } from './form/reasons.js';
-export { updateProgress, type PoolProgress, type Progress, type UpdateProgress } from './form/update-progress.js';
-export { versionChoices, type ImageVersionChoice, type VersionChoice, type VersionChoices } from './form/version-choices.js';
+export {
+  updateProgress,
+  type PoolProgress,
+  type Progress,
+  type UpdateProgress,
+} from './form/update-progress.js';
+export {
+  versionChoices,
+  type ImageVersionChoice,
+  type VersionChoice,
+  type VersionChoices,
+} from './form/version-choices.js';
 export type { ValidationOptions } from './model/input.js';
 export { mergeCloudProfile } from './model/profile-overrides.js';
 export { semanticallyEqual } from './model/semantic-equality.js';
-export { shootState, shootUpdate, type PoolPair, type ShootState, type ShootUpdate } from './model/shoot-update.js';
+export {
+  shootState,
+  shootUpdate,
+  type PoolPair,
+  type ShootState,
+  type ShootUpdate,
+} from './model/shoot-update.js';
 export type { Pool, ShootView } from './model/shoot.js';
-export { nextMaintenance, type MaintainedVersion, type MaintenanceUpdate } from './planning/maintenance.js';
-export type { PathReason, PoolVersions, UpdatePath, UpdatePathRequest, UpdateStep } from './planning/path-rules.js';
+export {
+  nextMaintenance,
+  type MaintainedVersion,
+  type MaintenanceUpdate,
+} from './planning/maintenance.js';
+export type {
+  PathReason,
+  PoolVersions,
+  UpdatePath,
+  UpdatePathRequest,
+  UpdateStep,
+} from './planning/path-rules.js';
 export { planUpdatePath } from './planning/update-path.js';
-export { reviewInPlacePool, type InPlacePoolReview, type InPlacePoolSurroundings } from './review-in-place-pool.js';
+export {
+  reviewInPlacePool,
+  type InPlacePoolReview,
+  type InPlacePoolSurroundings,
+} from './review-in-place-pool.js';
 export {
   duplicate,
   fieldPath,
@@ -59,4 +89,10 @@ export {
   validateWorkerResource,
   type ShootAdmissionRequest,
 } from './validate.js';
-export { judgeShoot, shootVerdict, type JudgeShootOptions, type ShootJudgement, type ShootRequest } from './verdict.js';
+export {
+  judgeShoot,
+  shootVerdict,
+  type JudgeShootOptions,
+  type ShootJudgement,
+  type ShootRequest,
+} from './verdict.js';

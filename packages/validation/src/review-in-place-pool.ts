@@ -9,7 +9,12 @@ import {
 } from '@gardener-inplace/api';
 import { isControlPlaneNode, selectsNode, warnOfKind } from '@gardener-inplace/api/helpers';
 import { type FieldError, runRules } from './rule.js';
-import { nodeVersionRules, noNodeDowngrade, noNodeMinorSkip, notAheadOfApiServer } from './rules/in-place-pool/node-versions.js';
+import {
+  nodeVersionRules,
+  noNodeDowngrade,
+  noNodeMinorSkip,
+  notAheadOfApiServer,
+} from './rules/in-place-pool/node-versions.js';
 import { inPlacePoolRules } from './rules/in-place-pool/pool.js';
 import { forgottenLabels, poolWarnings, someNodes } from './rules/in-place-pool/warnings.js';
 import { checkStructure } from './rules/structure.js';
@@ -64,8 +69,15 @@ const noRefusals: Refusals = { refusals: {}, versionErrors: [] };
  * ```
  * @throws TypeError if an option is misspelt
  */
-export function reviewInPlacePool(given: Input<InPlacePool>, surroundings: InPlacePoolSurroundings = {}): InPlacePoolReview {
-  const [misspelt] = nearMisses(surroundings, ['pools', 'nodes', 'serverVersion', 'namespace'], 'option');
+export function reviewInPlacePool(
+  given: Input<InPlacePool>,
+  surroundings: InPlacePoolSurroundings = {},
+): InPlacePoolReview {
+  const [misspelt] = nearMisses(
+    surroundings,
+    ['pools', 'nodes', 'serverVersion', 'namespace'],
+    'option',
+  );
   if (misspelt !== undefined) throw new TypeError(`reviewInPlacePool: ${misspelt}`);
   const malformed = checkStructure('InPlacePool', given).filter(
     ({ field, params }) => params['problem'] !== 'unknown' || /^spec\b/.test(field),
@@ -74,17 +86,29 @@ export function reviewInPlacePool(given: Input<InPlacePool>, surroundings: InPla
 
   const { pools, serverVersion, namespace } = surroundings;
   warnOfKind(surroundings, 'set of options');
-  const nodes = [surroundings.nodes ?? []].flat().filter((node) => !warnOfKind(node, 'Node')) as readonly Node[];
+  const nodes = [surroundings.nodes ?? []]
+    .flat()
+    .filter((node) => !warnOfKind(node, 'Node')) as readonly Node[];
   const pool = withPlainSelector(given as InPlacePool);
   const name = pool.metadata?.name ?? '';
-  const readable = (pools ?? []).filter((each) => checkStructure('InPlacePool', each, { unknownFields: 'ignore' }).length === 0);
-  const others = new Map((readable as readonly InPlacePool[]).map((each) => [each.metadata?.name ?? '', withPlainSelector(each)]));
+  const readable = (pools ?? []).filter(
+    (each) => checkStructure('InPlacePool', each, { unknownFields: 'ignore' }).length === 0,
+  );
+  const others = new Map(
+    (readable as readonly InPlacePool[]).map((each) => [
+      each.metadata?.name ?? '',
+      withPlainSelector(each),
+    ]),
+  );
   others.delete(name);
   const state = { pool, name, others, namespace };
   return {
     errors: runRules(inPlacePoolRules, state),
     get warnings() {
-      return [...forgottenLabels(given as InPlacePool), ...poolWarnings(state, nodes, pools !== undefined)];
+      return [
+        ...forgottenLabels(given as InPlacePool),
+        ...poolWarnings(state, nodes, pools !== undefined),
+      ];
     },
     ...refusalsOf(pool, nodes, serverVersion),
   };
@@ -94,8 +118,14 @@ export function reviewInPlacePool(given: Input<InPlacePool>, surroundings: InPla
 function withPlainSelector(pool: InPlacePool): InPlacePool {
   const { matchLabels, matchExpressions } = pool.spec.nodeSelector;
   const nodeSelector: LabelSelector = {
-    matchLabels: Object.fromEntries(Object.entries(matchLabels ?? {}).filter(([, value]) => value !== null)),
-    matchExpressions: (matchExpressions ?? []).map(({ key, operator, values }) => ({ key, operator, ...(values && { values }) })),
+    matchLabels: Object.fromEntries(
+      Object.entries(matchLabels ?? {}).filter(([, value]) => value !== null),
+    ),
+    matchExpressions: (matchExpressions ?? []).map(({ key, operator, values }) => ({
+      key,
+      operator,
+      ...(values && { values }),
+    })),
   };
   return { ...pool, spec: { ...pool.spec, nodeSelector } };
 }
@@ -111,14 +141,22 @@ function order(a: string, b: string): number {
 }
 
 /** A request reaches only one of the API servers. The others are at least as new as the kubelets of their nodes. */
-function oldestServer(nodes: readonly Node[], serverVersion: string | undefined): string | undefined {
-  const versions = [...(serverVersion === undefined ? [] : [serverVersion]), ...nodes.filter(isControlPlaneNode).map(kubeletOf)].map(
-    readVersion,
-  );
+function oldestServer(
+  nodes: readonly Node[],
+  serverVersion: string | undefined,
+): string | undefined {
+  const versions = [
+    ...(serverVersion === undefined ? [] : [serverVersion]),
+    ...nodes.filter(isControlPlaneNode).map(kubeletOf),
+  ].map(readVersion);
   return versions.every((each) => each !== undefined) ? versions.sort(order)[0] : undefined;
 }
 
-function refusalsOf(pool: InPlacePool, nodes: readonly Node[], serverVersion: string | undefined): Refusals {
+function refusalsOf(
+  pool: InPlacePool,
+  nodes: readonly Node[],
+  serverVersion: string | undefined,
+): Refusals {
   const version = readVersion(pool.spec.kubernetesVersion);
   if (version === undefined) return noRefusals;
   const server = oldestServer(nodes, serverVersion);
@@ -131,18 +169,34 @@ function refusalsOf(pool: InPlacePool, nodes: readonly Node[], serverVersion: st
   }
   const refused = [...alike.keys()].sort().flatMap((key) => {
     const members = alike.get(key)!;
-    const [kubelet, isControlPlane] = [readVersion(kubeletOf(members[0]!)), isControlPlaneNode(members[0]!)];
+    const [kubelet, isControlPlane] = [
+      readVersion(kubeletOf(members[0]!)),
+      isControlPlaneNode(members[0]!),
+    ];
     if (kubelet !== undefined && order(kubelet, version) === 0) return [];
-    return runRules(nodeVersionRules, { version, kubelet, isControlPlane, server }).map((error) => ({ error, members }));
+    return runRules(nodeVersionRules, { version, kubelet, isControlPlane, server }).map(
+      (error) => ({ error, members }),
+    );
   });
   const refusals = refused.flatMap(({ error, members }) => {
     const [cause = '', help = ''] = error.detail.split('; ');
-    const refusal = { code: error.rule === notAheadOfApiServer.id ? 'API_SERVER_BEHIND' : 'VERSION_REFUSED', cause, help } as const;
+    const refusal = {
+      code: error.rule === notAheadOfApiServer.id ? 'API_SERVER_BEHIND' : 'VERSION_REFUSED',
+      cause,
+      help,
+    } as const;
     return members.map(({ metadata }) => [metadata?.name ?? '', refusal] as const);
   });
   const versionErrors = [noNodeDowngrade, noNodeMinorSkip].flatMap(({ id }) => {
     const first = refused.find(({ error }) => error.rule === id);
-    return first ? [{ ...first.error, detail: first.error.detail.replace('; ', () => ` on ${someNodes(first.members)}; `) }] : [];
+    return first
+      ? [
+          {
+            ...first.error,
+            detail: first.error.detail.replace('; ', () => ` on ${someNodes(first.members)}; `),
+          },
+        ]
+      : [];
   });
   return { refusals: Object.fromEntries(refusals), versionErrors };
 }

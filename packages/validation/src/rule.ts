@@ -68,7 +68,8 @@ class Step implements FieldPath {
  * `${fieldPath('spec', 'provider').child('workers').index(1).child('machine', 'type')}`; // spec.provider.workers[1].machine.type
  * ```
  */
-export const fieldPath = (first: string, ...rest: readonly string[]): FieldPath => new Step(undefined, first).child(...rest);
+export const fieldPath = (first: string, ...rest: readonly string[]): FieldPath =>
+  new Step(undefined, first).child(...rest);
 
 /** A violation found by a check. The runner adds the rule id and message to make it a {@link FieldError}. */
 export interface Finding {
@@ -127,7 +128,8 @@ type Words = Readonly<Record<string, string>>;
 
 const longest = 120;
 
-const shorten = (text: string): string => (text.length > longest ? `${text.slice(0, longest)}…` : text);
+const shorten = (text: string): string =>
+  text.length > longest ? `${text.slice(0, longest)}…` : text;
 
 const showOne = (value: unknown): string => {
   if (typeof value === 'string') return shorten(value);
@@ -135,7 +137,8 @@ const showOne = (value: unknown): string => {
 };
 
 /** Strings, numbers and lists of them are shown; other values have no short form. */
-const show = (value: unknown): string => (Array.isArray(value) ? shorten(value.slice(0, 40).map(showOne).join(', ')) : showOne(value));
+const show = (value: unknown): string =>
+  Array.isArray(value) ? shorten(value.slice(0, 40).map(showOne).join(', ')) : showOne(value);
 
 /** Messages split into text and, at the odd places, the names of parameters. A form fills the same few in thousands of times. */
 const templates = new Map<string, readonly string[]>();
@@ -144,25 +147,39 @@ function fill(template: string, params: Params): string {
   if (templates.size >= 1_000) templates.clear();
   let parts = templates.get(template);
   if (!parts) templates.set(template, (parts = template.split(/\{([A-Za-z]+)\}/)));
-  return parts.reduce((text, part, index) => text + (index % 2 === 0 ? part : Object.hasOwn(params, part) ? show(params[part]) : 'none'));
+  return parts.reduce(
+    (text, part, index) =>
+      text + (index % 2 === 0 ? part : Object.hasOwn(params, part) ? show(params[part]) : 'none'),
+  );
 }
 
 /** Formats the message of a violation. A rule without messages uses its sentence. */
-export function describe(rule: string, params: Params, sentence: string, words: Words = {}): string {
+export function describe(
+  rule: string,
+  params: Params,
+  sentence: string,
+  words: Words = {},
+): string {
   const key = typeof params['problem'] === 'string' ? `${rule}/${params['problem']}` : rule;
   const template = Object.hasOwn(words, key) ? words[key] : undefined;
   return template === undefined ? sentence : fill(template, params);
 }
 
 /** What running a rule takes. */
-export type Runnable<Context> = Omit<Rule<Context>, 'condition' | 'source'> & Partial<Pick<Rule<Context>, 'condition' | 'source'>>;
+export type Runnable<Context> = Omit<Rule<Context>, 'condition' | 'source'> &
+  Partial<Pick<Rule<Context>, 'condition' | 'source'>>;
 
 /** Rules that run in order until a decisive one fails. */
 export type Block<Context> = readonly Rule<Context>[];
 
-function toError<Context>({ id: rule, sentence, messages }: Runnable<Context>, { type, path, value, params }: Finding): FieldError {
+function toError<Context>(
+  { id: rule, sentence, messages }: Runnable<Context>,
+  { type, path, value, params }: Finding,
+): FieldError {
   const [field, detail] = [path.toString(), describe(rule, params, sentence, messages)];
-  return value === undefined ? { rule, type, field, detail, params } : { rule, type, field, value, detail, params };
+  return value === undefined
+    ? { rule, type, field, detail, params }
+    : { rule, type, field, value, detail, params };
 }
 
 /**
@@ -175,13 +192,18 @@ function toError<Context>({ id: rule, sentence, messages }: Runnable<Context>, {
  * ```
  * @param strict also run the rules that are stricter than upstream
  */
-export function runRules<Context>(rules: readonly Runnable<Context>[], context: Context, strict = true): readonly FieldError[] {
+export function runRules<Context>(
+  rules: readonly Runnable<Context>[],
+  context: Context,
+  strict = true,
+): readonly FieldError[] {
   const errors: FieldError[] = [];
   for (const rule of rules) {
     if (rule.strict && !strict) continue;
     const found = rule.check(context);
     if (found?.length === 0) continue;
-    if (!Array.isArray(found as unknown)) throw new TypeError(`the check of rule ${rule.id} must return a list of findings`);
+    if (!Array.isArray(found as unknown))
+      throw new TypeError(`the check of rule ${rule.id} must return a list of findings`);
     for (const each of found) errors.push(toError(rule, each));
     if (rule.decisive) break;
   }
@@ -189,8 +211,13 @@ export function runRules<Context>(rules: readonly Runnable<Context>[], context: 
 }
 
 /** Runs several blocks. A decisive violation ends only its own block. */
-export function runBlocks<Context>(blocks: readonly Block<Context>[], context: Context, strict: boolean): readonly FieldError[] {
+export function runBlocks<Context>(
+  blocks: readonly Block<Context>[],
+  context: Context,
+  strict: boolean,
+): readonly FieldError[] {
   const errors: FieldError[] = [];
-  for (const rules of blocks) for (const error of runRules(rules, context, strict)) errors.push(error);
+  for (const rules of blocks)
+    for (const error of runRules(rules, context, strict)) errors.push(error);
   return errors;
 }

@@ -15,8 +15,18 @@ export {
   workerFields,
 } from './rules/extensions.js';
 export { additionsComplete, knownFlavors, knownImageSettings } from './rules/image-contents.js';
-export { poolCommands, poolInterval, poolSelectorValues, poolWithinBounds } from './rules/in-place-pool/form.js';
-export { noNodeDowngrade, noNodeMinorSkip, notAheadOfApiServer, readableKubeletVersion } from './rules/in-place-pool/node-versions.js';
+export {
+  poolCommands,
+  poolInterval,
+  poolSelectorValues,
+  poolWithinBounds,
+} from './rules/in-place-pool/form.js';
+export {
+  noNodeDowngrade,
+  noNodeMinorSkip,
+  notAheadOfApiServer,
+  readableKubeletVersion,
+} from './rules/in-place-pool/node-versions.js';
 export {
   noControllerCommands,
   noCycleOfPools,
@@ -43,7 +53,12 @@ export {
   rotationPeriods,
   rotationStart,
 } from './rules/shoot/credentials.js';
-export { addressesForPods, kubeletImages, kubeletSwap, kubeletValues } from './rules/shoot/kubelet.js';
+export {
+  addressesForPods,
+  kubeletImages,
+  kubeletSwap,
+  kubeletValues,
+} from './rules/shoot/kubelet.js';
 export { featuresOfMinor, fieldsOfMinor, knownFeatures } from './rules/shoot/kubernetes-minors.js';
 export {
   comparableControlPlaneVersion,
@@ -65,9 +80,24 @@ export {
   imageVersionPresent,
   noImageDowngrade,
 } from './rules/shoot/machine-stays.js';
-export { knownArchitecture, knownContainerRuntime, machineFields, volumes } from './rules/shoot/machine.js';
-export { nodeCABundle, nodeMetadata, nodeSysctls, nodeTaints } from './rules/shoot/node-settings.js';
-export { imageFitsMachineType, machineTypeOffered, reservedBelowCapacity, volumeOffered } from './rules/shoot/offered-hardware.js';
+export {
+  knownArchitecture,
+  knownContainerRuntime,
+  machineFields,
+  volumes,
+} from './rules/shoot/machine.js';
+export {
+  nodeCABundle,
+  nodeMetadata,
+  nodeSysctls,
+  nodeTaints,
+} from './rules/shoot/node-settings.js';
+export {
+  imageFitsMachineType,
+  machineTypeOffered,
+  reservedBelowCapacity,
+  volumeOffered,
+} from './rules/shoot/offered-hardware.js';
 export {
   exactMinimum,
   imageAvailable,
@@ -93,9 +123,24 @@ export {
   withinNodeLimit,
   zonesOffered,
 } from './rules/shoot/placement.js';
-export { controllerSettings, poolName, poolSize, roomForSystemComponents, uniquePoolNames } from './rules/shoot/pool-size.js';
-export { frozenAzureInfrastructure, frozenDataVolumes, frozenProviderConfig, zonesOnlyAppended } from './rules/shoot/providers.js';
-export { controlPlaneStays, selfHostedLayout, unmanagedStrategy } from './rules/shoot/self-hosted.js';
+export {
+  controllerSettings,
+  poolName,
+  poolSize,
+  roomForSystemComponents,
+  uniquePoolNames,
+} from './rules/shoot/pool-size.js';
+export {
+  frozenAzureInfrastructure,
+  frozenDataVolumes,
+  frozenProviderConfig,
+  zonesOnlyAppended,
+} from './rules/shoot/providers.js';
+export {
+  controlPlaneStays,
+  selfHostedLayout,
+  unmanagedStrategy,
+} from './rules/shoot/self-hosted.js';
 export {
   boundsAllowProgress,
   boundsFormat,
@@ -114,7 +159,12 @@ export {
   pendingLockControlPlaneVersion,
   pendingLockPoolVersion,
 } from './rules/shoot/update-strategy.js';
-export { noChangeInDeletion, nodeLocalDNS, workerlessFields, workersOrWorkerless } from './rules/shoot/whole-shoot.js';
+export {
+  noChangeInDeletion,
+  nodeLocalDNS,
+  workerlessFields,
+  workersOrWorkerless,
+} from './rules/shoot/whole-shoot.js';
 export { oneVocabulary, readable } from './rules/structure.js';
 export {
   distinctVersions,

@@ -18,7 +18,12 @@ export interface Status {
   readonly message: string;
   readonly reason: 'Invalid';
   /** The rejected object, and one cause for each error. */
-  readonly details: { readonly name: string; readonly group?: string; readonly kind: string; readonly causes: readonly StatusCause[] };
+  readonly details: {
+    readonly name: string;
+    readonly group?: string;
+    readonly kind: string;
+    readonly causes: readonly StatusCause[];
+  };
   readonly code: 422;
 }
 
@@ -51,7 +56,8 @@ const longest = 120;
 /** Values are shown only where the violation is about the value, and only while they are short. */
 const shown = ({ type, value }: FieldError): string => {
   if (type === 'Forbidden' || type === 'Required') return '';
-  if (typeof value === 'string') return `: ${JSON.stringify(value.length > longest ? `${value.slice(0, longest)}…` : value)}`;
+  if (typeof value === 'string')
+    return `: ${JSON.stringify(value.length > longest ? `${value.slice(0, longest)}…` : value)}`;
   return typeof value === 'number' || typeof value === 'boolean' ? `: ${value}` : '';
 };
 
@@ -73,7 +79,11 @@ const summary = (causes: readonly StatusCause[]): string => {
  * toStatus({ kind: 'Shoot', group: 'core.gardener.cloud' }, 'crazy-botany', judgeShoot({ old, shoot }, { now }).errors);
  * ```
  */
-export function toStatus(kind: string | StatusKind, name: string, errors: readonly FieldError[]): Status {
+export function toStatus(
+  kind: string | StatusKind,
+  name: string,
+  errors: readonly FieldError[],
+): Status {
   const { kind: kindName, group } = typeof kind === 'string' ? { kind, group: undefined } : kind;
   const causes = errors.map(causeOf);
   const qualified = group ? `${kindName}.${group}` : kindName;

@@ -31,11 +31,18 @@ interface ShootValidationOptions extends ValidationOptions {
  *
  * For a verdict, use `judgeShoot`, which also checks the structure and fills in defaults.
  */
-export function validateShootCreate(shoot: Input<Shoot>, options: ShootValidationOptions = {}): readonly FieldError[] {
+export function validateShootCreate(
+  shoot: Input<Shoot>,
+  options: ShootValidationOptions = {},
+): readonly FieldError[] {
   const wrongKinds = kindErrors('Shoot', { shoot });
   if (wrongKinds.length > 0) return wrongKinds;
   const state = shootState(shoot, options);
-  return withProfileErrors(runBlocks(shootCreateRules, state, state.settings.strict), { operation: 'create', shoot }, options);
+  return withProfileErrors(
+    runBlocks(shootCreateRules, state, state.settings.strict),
+    { operation: 'create', shoot },
+    options,
+  );
 }
 
 /**
@@ -49,11 +56,19 @@ export function validateShootCreate(shoot: Input<Shoot>, options: ShootValidatio
  * // spec.provider.workers[0].machine.type: cannot change from m5.large to m5.xlarge: an in-place update keeps the machine
  * ```
  */
-export function validateShootUpdate(old: Input<Shoot>, shoot: Input<Shoot>, options: ShootValidationOptions = {}): readonly FieldError[] {
+export function validateShootUpdate(
+  old: Input<Shoot>,
+  shoot: Input<Shoot>,
+  options: ShootValidationOptions = {},
+): readonly FieldError[] {
   const wrongKinds = kindErrors('Shoot', { old, shoot });
   if (wrongKinds.length > 0) return wrongKinds;
   const update = shootUpdate(old, shoot, options);
-  return withProfileErrors(runBlocks(shootUpdateRules, update, update.settings.strict), { operation: 'update', old, shoot }, options);
+  return withProfileErrors(
+    runBlocks(shootUpdateRules, update, update.settings.strict),
+    { operation: 'update', old, shoot },
+    options,
+  );
 }
 
 function withProfileErrors(
@@ -66,7 +81,12 @@ function withProfileErrors(
   if (cloudProfile === undefined) return errors;
   // Both sets of rules report a field that cannot be read.
   const reported = new Set(errors.map(({ rule, field }) => `${rule} ${field}`));
-  return [...errors, ...admitShoot({ ...request, cloudProfile }, options).filter(({ rule, field }) => !reported.has(`${rule} ${field}`))];
+  return [
+    ...errors,
+    ...admitShoot({ ...request, cloudProfile }, options).filter(
+      ({ rule, field }) => !reported.has(`${rule} ${field}`),
+    ),
+  ];
 }
 
 /** A request to store a Shoot. Deletions, and updates that change neither spec nor metadata, are not checked. */
@@ -82,10 +102,12 @@ export interface ShootAdmissionRequest extends AdmissionRequest {
  * only its last step.
  */
 export function admitShoot(
-  request: Pick<ShootAdmissionRequest, 'operation'> & Input<Omit<ShootAdmissionRequest, 'operation'>>,
+  request: Pick<ShootAdmissionRequest, 'operation'> &
+    Input<Omit<ShootAdmissionRequest, 'operation'>>,
   options: ValidationOptions = {},
 ): readonly FieldError[] {
-  if (request?.operation !== 'delete') requireOptions('admitShoot', request, [], ['shoot', 'cloudProfile']);
+  if (request?.operation !== 'delete')
+    requireOptions('admitShoot', request, [], ['shoot', 'cloudProfile']);
   const { cloudProfile, errors } = readRequest(request);
   if (errors.length > 0 && request.operation !== 'delete') return errors;
   const admission = shootAdmission({ ...request, cloudProfile }, options);
@@ -120,7 +142,10 @@ export function validateNamespacedCloudProfile(
 ): readonly FieldError[] {
   requireOptions('validateNamespacedCloudProfile', request, [], ['profile', 'parent']);
   const { profile, old, parent } = request;
-  const wrongKinds = [...kindErrors('NamespacedCloudProfile', { profile, old }), ...kindErrors('CloudProfile', { parent })];
+  const wrongKinds = [
+    ...kindErrors('NamespacedCloudProfile', { profile, old }),
+    ...kindErrors('CloudProfile', { parent }),
+  ];
   if (wrongKinds.length > 0) return wrongKinds;
   const state = namespacedProfileState(request, options);
   return runBlocks(namespacedCloudProfileRules, state, state.settings.strict);
@@ -156,7 +181,10 @@ export function validateWorkerResource(
 
 /** Validates the in-place section and immutable fields of an OperatingSystemConfig. Pass `old` for an update. */
 export function validateOperatingSystemConfig(
-  request: { readonly operatingSystemConfig: Input<OperatingSystemConfig>; readonly old?: Input<OperatingSystemConfig> },
+  request: {
+    readonly operatingSystemConfig: Input<OperatingSystemConfig>;
+    readonly old?: Input<OperatingSystemConfig>;
+  },
   options: ValidationOptions = {},
 ): readonly FieldError[] {
   requireOptions('validateOperatingSystemConfig', request, [], ['operatingSystemConfig']);

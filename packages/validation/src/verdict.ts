@@ -1,8 +1,22 @@
-import { nearMisses, requireOptions, requireTime, toPlain, type CloudProfile, type Input, type Shoot } from '@gardener-inplace/api';
+import {
+  nearMisses,
+  requireOptions,
+  requireTime,
+  toPlain,
+  type CloudProfile,
+  type Input,
+  type Shoot,
+} from '@gardener-inplace/api';
 import { type ShootRule, untyped } from './custom-rule.js';
 import { completeShoot, completeStoredShoot } from './defaulting/complete-shoot.js';
 import { admissionOf, isTouched } from './model/admission.js';
-import { isMembers, settingsOf, textOf, type Settings, type ValidationOptions } from './model/input.js';
+import {
+  isMembers,
+  settingsOf,
+  textOf,
+  type Settings,
+  type ValidationOptions,
+} from './model/input.js';
 import { stateOf, updateOf, type ShootUpdate } from './model/shoot-update.js';
 import { readShoot, type ShootView } from './model/shoot.js';
 import { runBlocks, runRules, type FieldError, type Rule, type Runnable } from './rule.js';
@@ -26,7 +40,9 @@ export interface ShootRequest {
 }
 
 /** The defaults suit manifests. A webhook sets `{ causes: 'first', unknownFields: 'ignore', defaults: false }`. */
-export interface JudgeShootOptions<Custom extends ShootRule = Rule<ShootUpdate>> extends ValidationOptions {
+export interface JudgeShootOptions<
+  Custom extends ShootRule = Rule<ShootUpdate>,
+> extends ValidationOptions {
   /** Decides which versions have expired: a `Date` or an RFC 3339 time. Required. */
   readonly now: string | Date;
   /** `first` stops after the first step that finds errors, as an API server does. Default: `all`. */
@@ -73,15 +89,30 @@ interface Objects {
  * @throws TypeError if `shoot` or `now` is missing, `now` is not a time, or the name of an option or a member of the request is misspelt.
  * Other unknown keys get a warning. Malformed objects never throw: a promise, text, a list or another kind is an error of the structure.
  */
-export function judgeShoot(request: ShootRequest, options: JudgeShootOptions<ShootRule>): ShootJudgement {
-  if (request?.shoot === undefined) throw new TypeError('"shoot" is required: pass { shoot, old, cloudProfile }');
+export function judgeShoot(
+  request: ShootRequest,
+  options: JudgeShootOptions<ShootRule>,
+): ShootJudgement {
+  if (request?.shoot === undefined)
+    throw new TypeError('"shoot" is required: pass { shoot, old, cloudProfile }');
   refuseMisspelt(request);
   const settings = checkOptions(options);
-  if ('rules' in request && !('rules' in options)) throw new TypeError('"rules" is an option: pass it in the second argument');
+  if ('rules' in request && !('rules' in options))
+    throw new TypeError('"rules" is an option: pass it in the second argument');
   const { causes = 'all', unknownFields = 'error' } = options;
   const profile = readProfile(request.cloudProfile);
-  const given = { shoot: toPlain(request.shoot), old: toPlain(request.old) ?? undefined, cloudProfile: profile.cloudProfile } as Objects;
-  const { shoot, old, unresolved, view, steps: laterSteps } = prepareSteps(given, options, settings);
+  const given = {
+    shoot: toPlain(request.shoot),
+    old: toPlain(request.old) ?? undefined,
+    cloudProfile: profile.cloudProfile,
+  } as Objects;
+  const {
+    shoot,
+    old,
+    unresolved,
+    view,
+    steps: laterSteps,
+  } = prepareSteps(given, options, settings);
   const structure = () => [
     ...checkShootStructure(given.shoot, { unknownFields }).filter((error) => !isNewInStatus(error)),
     ...kindErrors('Shoot', { old: request.old }),
@@ -105,7 +136,15 @@ export function judgeShoot(request: ShootRequest, options: JudgeShootOptions<Sho
     ...oldWarnings(given),
     ...(profile.errors.length === 0 ? profileWarnings(view, given.cloudProfile) : []),
   ];
-  return { allowed: errors.length === 0, errors, refusedBy, shoot, old, unresolved, ...(warnings.length > 0 && { warnings }) };
+  return {
+    allowed: errors.length === 0,
+    errors,
+    refusedBy,
+    shoot,
+    old,
+    unresolved,
+    ...(warnings.length > 0 && { warnings }),
+  };
 }
 
 /** Fills in the defaults, and returns the steps that follow the check of the structure. */
@@ -117,13 +156,23 @@ function prepareSteps(given: Objects, options: JudgeShootOptions<ShootRule>, set
     old,
     unresolved,
     errors: unfilled,
-  } = defaults ? withDefaults(given, options) : { shoot: given.shoot, old: given.old, unresolved: [], errors: [] };
+  } = defaults
+    ? withDefaults(given, options)
+    : { shoot: given.shoot, old: given.old, unresolved: [], errors: [] };
   const checks = checksOf({ shoot, old, cloudProfile: given.cloudProfile }, settings);
   // A field that could not be filled in would fail every rule about it, for the same cause.
-  const open = [...unresolved, ...unfilled.map(({ rule, field }) => (rule === 'M-01' ? `${field}.machine.image` : field))];
-  const isKnown = ({ field }: FieldError): boolean => !open.some((path) => field === path || field.startsWith(`${path}.`));
-  const stored = () => (old === undefined ? [] : checksOf({ ...given, shoot: old, old }, settings).rules());
-  const rules = () => (unknownFields === 'error' ? [...checks.rules(), ...checks.unknownNames()] : forAnyRelease(checks.rules(), stored));
+  const open = [
+    ...unresolved,
+    ...unfilled.map(({ rule, field }) => (rule === 'M-01' ? `${field}.machine.image` : field)),
+  ];
+  const isKnown = ({ field }: FieldError): boolean =>
+    !open.some((path) => field === path || field.startsWith(`${path}.`));
+  const stored = () =>
+    old === undefined ? [] : checksOf({ ...given, shoot: old, old }, settings).rules();
+  const rules = () =>
+    unknownFields === 'error'
+      ? [...checks.rules(), ...checks.unknownNames()]
+      : forAnyRelease(checks.rules(), stored);
   const steps = [
     ['defaults', () => unfilled],
     ['rules', () => [...rules().filter(isKnown), ...checks.added(custom)]],
@@ -136,9 +185,17 @@ function prepareSteps(given: Objects, options: JudgeShootOptions<ShootRule>, set
  * The errors of `judgeShoot` with `{ unknownFields: 'ignore' }` for a new Shoot. It skips the check of the structure, so that the bundle
  * of a form needs no schemas.
  */
-export function creationErrors(shoot: unknown, cloudProfile: unknown, options: JudgeShootOptions<ShootRule>): readonly FieldError[] {
+export function creationErrors(
+  shoot: unknown,
+  cloudProfile: unknown,
+  options: JudgeShootOptions<ShootRule>,
+): readonly FieldError[] {
   const given = { shoot, old: undefined, cloudProfile } as Objects;
-  const { steps } = prepareSteps(given, { ...options, unknownFields: 'ignore', defaults: true }, settingsOf(options));
+  const { steps } = prepareSteps(
+    given,
+    { ...options, unknownFields: 'ignore', defaults: true },
+    settingsOf(options),
+  );
   return steps.flatMap(([, check]) => check());
 }
 
@@ -164,18 +221,29 @@ function oldWarnings({ old, shoot }: Objects): readonly string[] {
   if (!old.spec) return ['"old" has no spec, so it counts as a Shoot without workers'];
   const before = textOf(old.metadata?.name);
   const after = textOf(shoot?.metadata?.name);
-  return before && after && before !== after ? [`"old" is another Shoot: ${before}, not ${after}`] : [];
+  return before && after && before !== after
+    ? [`"old" is another Shoot: ${before}, not ${after}`]
+    : [];
 }
 
-function profileWarnings(shoot: ShootView, cloudProfile: CloudProfile | undefined): readonly string[] {
-  if (cloudProfile === undefined) return ['no CloudProfile was given: versions, images and machine types were not looked up'];
-  if (!cloudProfile.spec) return ['the CloudProfile has no spec: versions and machine types were not looked up'];
+function profileWarnings(
+  shoot: ShootView,
+  cloudProfile: CloudProfile | undefined,
+): readonly string[] {
+  if (cloudProfile === undefined)
+    return ['no CloudProfile was given: versions, images and machine types were not looked up'];
+  if (!cloudProfile.spec)
+    return ['the CloudProfile has no spec: versions and machine types were not looked up'];
   const other = otherProfile(shoot, cloudProfile);
   return other === undefined ? [] : [other];
 }
 
 /** These values count as the default, which is hardly what was meant. */
-function optionWarnings({ featureGates, strict, vocabulary }: ValidationOptions): readonly string[] {
+function optionWarnings({
+  featureGates,
+  strict,
+  vocabulary,
+}: ValidationOptions): readonly string[] {
   const isOdd = (flag: unknown): boolean => Boolean(flag) && flag !== true;
   const ignored = [
     isOdd(strict) && 'the option "strict" is ignored: it must be true or false',
@@ -183,14 +251,20 @@ function optionWarnings({ featureGates, strict, vocabulary }: ValidationOptions)
       vocabulary !== 'gep' &&
       vocabulary !== 'shipped' &&
       'the option "vocabulary" is ignored: it must be shipped or gep',
-    (isOdd(featureGates?.InPlaceNodeUpdates) || (Boolean(featureGates) && !isMembers(featureGates))) &&
+    (isOdd(featureGates?.InPlaceNodeUpdates) ||
+      (Boolean(featureGates) && !isMembers(featureGates))) &&
       'the option "featureGates" is ignored: write it like { InPlaceNodeUpdates: true }',
   ];
-  return [...nearMisses(featureGates, ['InPlaceNodeUpdates'], 'feature gate'), ...ignored.filter((warning) => warning !== false)];
+  return [
+    ...nearMisses(featureGates, ['InPlaceNodeUpdates'], 'feature gate'),
+    ...ignored.filter((warning) => warning !== false),
+  ];
 }
 
 const isRule = (rule: Partial<Runnable<never>> | undefined): boolean =>
-  typeof rule?.id === 'string' && typeof rule.sentence === 'string' && typeof rule.check === 'function';
+  typeof rule?.id === 'string' &&
+  typeof rule.sentence === 'string' &&
+  typeof rule.check === 'function';
 
 /** Reads the options, and throws a TypeError for a caller's mistake in them. */
 export function checkOptions(options: JudgeShootOptions<ShootRule>): Settings {
@@ -199,24 +273,33 @@ export function checkOptions(options: JudgeShootOptions<ShootRule>): Settings {
   const now = requireTime(options?.now, 'options.now');
   const rules = options.rules ?? [];
   if (!Array.isArray(rules as unknown) || !rules.every(isRule))
-    throw new TypeError('the option "rules" must be a list of rules: pass [{ id, sentence, check }]');
+    throw new TypeError(
+      'the option "rules" must be a list of rules: pass [{ id, sentence, check }]',
+    );
   return settingsOf(options, now);
 }
 
-const lookalikes = { old: /(?:^|[^a-z])(?:old|prev(?!iew|ent)|before|stored|current)/i, cloudProfile: /prof/i };
+const lookalikes = {
+  old: /(?:^|[^a-z])(?:old|prev(?!iew|ent)|before|stored|current)/i,
+  cloudProfile: /prof/i,
+};
 
 const splitCamelCase = (key: string): string => key.replace(/(?<=[a-z])[A-Z]/g, ' $&');
 
 /** Both are optional, so a misspelt name would turn their rules off and allow a forbidden change. */
 function refuseMisspelt(request: ShootRequest): void {
   for (const name of ['old', 'cloudProfile'] as const) {
-    const given = name in request ? undefined : Object.keys(request).find((key) => lookalikes[name].test(splitCamelCase(key)));
+    const given =
+      name in request
+        ? undefined
+        : Object.keys(request).find((key) => lookalikes[name].test(splitCamelCase(key)));
     if (given !== undefined) throw new TypeError(`unknown key "${given}": did you mean "${name}"?`);
   }
 }
 
 /** People don't write a status, so an unknown field there comes from a newer server. */
-const isNewInStatus = ({ field, params }: FieldError): boolean => field.startsWith('status.') && params['name'] !== undefined;
+const isNewInStatus = ({ field, params }: FieldError): boolean =>
+  field.startsWith('status.') && params['name'] !== undefined;
 
 function withDefaults({ shoot, old: manifest, cloudProfile }: Objects, options: ValidationOptions) {
   const old = manifest && completeStoredShoot(manifest, cloudProfile, options);
@@ -226,12 +309,19 @@ function withDefaults({ shoot, old: manifest, cloudProfile }: Objects, options: 
 /** Every kind of rule over one reading of the objects. */
 function checksOf({ old, shoot, cloudProfile }: Objects, settings: Settings) {
   const { strict, vocabulary } = settings;
-  const compared = updateOf(readShoot(old ?? {}, vocabulary), readShoot(shoot, vocabulary), settings);
+  const compared = updateOf(
+    readShoot(old ?? {}, vocabulary),
+    readShoot(shoot, vocabulary),
+    settings,
+  );
   const update = old === undefined ? undefined : compared;
   const state = update ?? { ...stateOf(compared.shoot, settings), old: undefined };
   return {
     shoot: compared.shoot,
-    rules: () => (update ? runBlocks(shootUpdateRules, update, strict) : runBlocks(shootCreateRules, state, strict)),
+    rules: () =>
+      update
+        ? runBlocks(shootUpdateRules, update, strict)
+        : runBlocks(shootCreateRules, state, strict),
     /** Rules of others than Gardener's API server. They hold for any release of it. */
     added: (custom: readonly Runnable<ShootUpdate>[]) => [
       ...(update ? runRules(providerRules, update) : []),
@@ -239,7 +329,10 @@ function checksOf({ old, shoot, cloudProfile }: Objects, settings: Settings) {
     ],
     unknownNames: () => runRules([knownFeatures], state),
     cloudProfile: () => {
-      const errors = cloudProfile === undefined ? [] : runBlocks(admissionRules, admissionOf(state, cloudProfile), strict);
+      const errors =
+        cloudProfile === undefined
+          ? []
+          : runBlocks(admissionRules, admissionOf(state, cloudProfile), strict);
       // Comparing whole Shoots is slow, and only a refusal depends on it.
       return errors.length > 0 && (old === undefined || isTouched(old, shoot)) ? errors : [];
     },
@@ -252,13 +345,20 @@ function checksOf({ old, shoot, cloudProfile }: Objects, settings: Settings) {
  * @deprecated Use {@link judgeShoot}, which also checks the structure and the provider's rules, and fills in defaults.
  */
 export function shootVerdict(
-  request: { readonly old?: Input<Shoot>; readonly shoot: Input<Shoot>; readonly cloudProfile: Input<CloudProfile> },
+  request: {
+    readonly old?: Input<Shoot>;
+    readonly shoot: Input<Shoot>;
+    readonly cloudProfile: Input<CloudProfile>;
+  },
   options: ValidationOptions = {},
 ): readonly FieldError[] {
   requireOptions('shootVerdict', request, [], ['shoot', 'cloudProfile']);
   const { cloudProfile = {}, errors: wrongKinds } = readRequest(request);
   if (wrongKinds.length > 0) return wrongKinds;
-  const checks = checksOf({ old: request.old ?? undefined, shoot: request.shoot, cloudProfile } as Objects, settingsOf(options));
+  const checks = checksOf(
+    { old: request.old ?? undefined, shoot: request.shoot, cloudProfile } as Objects,
+    settingsOf(options),
+  );
   const errors = checks.rules();
   return errors.length > 0 ? errors : checks.cloudProfile();
 }
@@ -272,7 +372,10 @@ const keyOf = ({ rule, field, detail }: FieldError): string => `${rule} ${field}
  *
  * @param stored the errors that the stored Shoot has without any change
  */
-export function forAnyRelease<Found extends FieldError>(errors: readonly Found[], stored: () => readonly FieldError[]): readonly Found[] {
+export function forAnyRelease<Found extends FieldError>(
+  errors: readonly Found[],
+  stored: () => readonly FieldError[],
+): readonly Found[] {
   if (errors.length === 0) return errors;
   const accepted = new Set(
     stored()
@@ -280,5 +383,7 @@ export function forAnyRelease<Found extends FieldError>(errors: readonly Found[]
       .map(keyOf),
   );
   const isNew = (error: FieldError): boolean => accepted.size === 0 || !accepted.has(keyOf(error));
-  return errors.filter((error) => isNew(error) && (error.type !== 'NotSupported' || error.rule === 'V-SHOOT-01'));
+  return errors.filter(
+    (error) => isNew(error) && (error.type !== 'NotSupported' || error.rule === 'V-SHOOT-01'),
+  );
 }

@@ -2,7 +2,19 @@ import fc from 'fast-check';
 
 /** Member names that rules look for, and some that have gone wrong elsewhere. */
 const names = [
-  ...['metadata', 'annotations', 'deletionTimestamp', 'spec', 'status', 'kubernetes', 'version', 'kubelet', 'provider', 'workers', 'name'],
+  ...[
+    'metadata',
+    'annotations',
+    'deletionTimestamp',
+    'spec',
+    'status',
+    'kubernetes',
+    'version',
+    'kubelet',
+    'provider',
+    'workers',
+    'name',
+  ],
   ...[
     'updateStrategy',
     'machine',
@@ -14,7 +26,15 @@ const names = [
     'inPlaceUpdateTimeout',
     'volume',
   ],
-  ...['cri', 'dataVolumes', 'inPlaceUpdates', 'pendingWorkerUpdates', 'pendingWorkersInPlaceUpdate', 'autoInPlaceUpdate', 'machineImages'],
+  ...[
+    'cri',
+    'dataVolumes',
+    'inPlaceUpdates',
+    'pendingWorkerUpdates',
+    'pendingWorkersInPlaceUpdate',
+    'autoInPlaceUpdate',
+    'machineImages',
+  ],
   ...[
     'versions',
     'supported',
@@ -34,8 +54,27 @@ const names = [
     'selector',
     'matchLabels',
   ],
-  ...['template', 'pools', 'osUpdate', 'credentials', 'rotation', 'hibernation', 'kubeletVersionConstraint', 'image', 'osVersion'],
-  ...['__proto__', 'constructor', 'prototype', 'toString', 'valueOf', 'hasOwnProperty', 'length', ''],
+  ...[
+    'template',
+    'pools',
+    'osUpdate',
+    'credentials',
+    'rotation',
+    'hibernation',
+    'kubeletVersionConstraint',
+    'image',
+    'osVersion',
+  ],
+  ...[
+    '__proto__',
+    'constructor',
+    'prototype',
+    'toString',
+    'valueOf',
+    'hasOwnProperty',
+    'length',
+    '',
+  ],
 ];
 const texts = [
   'AutoInPlaceUpdate',
@@ -54,29 +93,37 @@ const texts = [
 ];
 
 /** Data of any shape that a member name or a text of the API may be part of. */
-export const { value: anything } = fc.letrec<{ value: unknown; object: object; list: unknown[] }>((tie) => ({
-  value: fc.oneof(
-    { maxDepth: 7, depthSize: 'large' },
-    fc.oneof(
-      fc.constantFrom<unknown>(...texts),
-      fc.string(),
-      fc.integer(),
-      fc.double(),
-      fc.boolean(),
-      fc.constantFrom<unknown>(null, undefined),
+export const { value: anything } = fc.letrec<{ value: unknown; object: object; list: unknown[] }>(
+  (tie) => ({
+    value: fc.oneof(
+      { maxDepth: 7, depthSize: 'large' },
+      fc.oneof(
+        fc.constantFrom<unknown>(...texts),
+        fc.string(),
+        fc.integer(),
+        fc.double(),
+        fc.boolean(),
+        fc.constantFrom<unknown>(null, undefined),
+      ),
+      tie('object'),
+      tie('list'),
     ),
-    tie('object'),
-    tie('list'),
-  ),
-  object: fc.dictionary(fc.constantFrom(...names), tie('value'), { maxKeys: 8, noNullPrototype: false }),
-  list: fc.array(tie('value'), { maxLength: 4 }),
-}));
+    object: fc.dictionary(fc.constantFrom(...names), tie('value'), {
+      maxKeys: 8,
+      noNullPrototype: false,
+    }),
+    list: fc.array(tie('value'), { maxLength: 4 }),
+  }),
+);
 
 /** A good object with one place of it replaced by anything. */
 export const broken = (good: object): fc.Arbitrary<unknown> =>
   fc.tuple(fc.array(fc.nat(5), { maxLength: 7 }), anything).map(([way, given]) => {
     const copy = structuredClone({ root: good }) as unknown;
-    let [parent, key]: [Record<string, unknown>, string] = [copy as Record<string, unknown>, 'root'];
+    let [parent, key]: [Record<string, unknown>, string] = [
+      copy as Record<string, unknown>,
+      'root',
+    ];
     for (const step of way) {
       const next = parent[key];
       if (typeof next !== 'object' || next === null) break;

@@ -22,14 +22,20 @@ it.each<[object, string[]]>([
   [{ rebot: 'Always' }, ['spec.rebot']],
   [{ interval: '1s' }, ['spec.interval']],
   [{ kubernetesVersion: 'latest' }, ['spec.kubernetesVersion']],
-  [{ nodeSelector: { matchExpressions: [{ key: 'a', operator: 'In' }] } }, ['spec.nodeSelector.matchExpressions[0].values']],
+  [
+    { nodeSelector: { matchExpressions: [{ key: 'a', operator: 'In' }] } },
+    ['spec.nodeSelector.matchExpressions[0].values'],
+  ],
   [hook({ command: ['id'] }), ['spec.policy.hooks[0].command']],
   [hook({ secretDirectory: '/var/run/secrets' }), ['spec.policy.hooks[0].secretDirectory']],
   [hook({ secret: 'ops-2/chat' }), ['spec.policy.hooks[0].secret']],
   [{ policy: { owner: 'ops' } }, ['spec.policy.owner']],
   [{ after: ['gpus'] }, ['spec.after[0]']],
 ])('a pool with %j has errors at %j', (spec, fields) => {
-  const { errors } = reviewInPlacePool(pool(spec), { namespace: 'ops', pools: [pool({ after: ['metal'] }, 'gpus')] });
+  const { errors } = reviewInPlacePool(pool(spec), {
+    namespace: 'ops',
+    pools: [pool({ after: ['metal'] }, 'gpus')],
+  });
   expect([...new Set(errors.map(({ field }) => field))]).toEqual(fields);
 });
 
@@ -44,7 +50,9 @@ it.each<[string, string, string, string | undefined, string | undefined]>([
 ])(
   'for %s, a control plane node with "%s" and a worker with %s are refused with %s and %s',
   (kubernetesVersion, control, worker, ...codes) => {
-    const { refusals } = reviewInPlacePool(pool({ kubernetesVersion }), { nodes: [node('c', control, true), node('w', worker)] });
+    const { refusals } = reviewInPlacePool(pool({ kubernetesVersion }), {
+      nodes: [node('c', control, true), node('w', worker)],
+    });
     expect([refusals['c']?.code, refusals['w']?.code]).toEqual(codes);
   },
 );
@@ -54,7 +62,10 @@ it.each([
   ['v1.33.9', 'API_SERVER_BEHIND'],
   [undefined, 'API_SERVER_BEHIND'],
 ])('without control plane nodes, the server version %s gives %s', (serverVersion, code) => {
-  const { refusals } = reviewInPlacePool(pool({ kubernetesVersion: '1.34.3' }), { nodes: [node('w', 'v1.33.4')], serverVersion });
+  const { refusals } = reviewInPlacePool(pool({ kubernetesVersion: '1.34.3' }), {
+    nodes: [node('w', 'v1.33.4')],
+    serverVersion,
+  });
   expect(refusals['w']?.code).toBe(code);
 });
 
@@ -64,11 +75,21 @@ it.each([
   [undefined, undefined, 1],
   ['1.34.4', '1.34.2', 1],
   ['1.34.4', '1.34.4', 0],
-])('while 1.34.3 is pending, the version %s with the force %s has %d errors', (kubernetesVersion, force, count) => {
-  const metadata = { name: 'metal', annotations: force === undefined ? {} : { [marks.forceVersion]: force } };
-  const changed = { ...pool({ kubernetesVersion }), metadata, status: { pendingKubernetesVersion: '1.34.3' } };
-  expect(reviewInPlacePool(changed).errors).toHaveLength(count);
-});
+])(
+  'while 1.34.3 is pending, the version %s with the force %s has %d errors',
+  (kubernetesVersion, force, count) => {
+    const metadata = {
+      name: 'metal',
+      annotations: force === undefined ? {} : { [marks.forceVersion]: force },
+    };
+    const changed = {
+      ...pool({ kubernetesVersion }),
+      metadata,
+      status: { pendingKubernetesVersion: '1.34.3' },
+    };
+    expect(reviewInPlacePool(changed).errors).toHaveLength(count);
+  },
+);
 
 const workers = [{ key: marks.controlPlane, operator: 'DoesNotExist' }];
 it.each<[object, number]>([
@@ -83,7 +104,13 @@ it.each<[object, number]>([
 });
 
 it.each<[object, string[]]>([
-  [{ upToDate: ['test', '!', '-e', '/run/reboot-required'], apply: ['sh', '-ce', 'get $TARGET && go'] }, []],
+  [
+    {
+      upToDate: ['test', '!', '-e', '/run/reboot-required'],
+      apply: ['sh', '-ce', 'get $TARGET && go'],
+    },
+    [],
+  ],
   [{ upToDate: ['test', '-e', '/run/reboot-required'] }, ['spec.upToDate']],
   [{ upToDate: ['test', '', '-e', '/flag'] }, ['spec.upToDate']],
   [{ upToDate: ['test ! -e /flag'] }, ['spec.upToDate']],
@@ -109,16 +136,26 @@ it.each<[object, object, Node[], boolean]>([
   [{ nodeSelector: ofControlPlane }, { kubernetesVersion: '1.33.7' }, [], false],
   [{ nodeSelector: ofControlPlane, after: ['between'] }, {}, [], true],
   [{}, {}, [node('c', 'v1.34.1', true)], false],
-])('a pool with %j after one with %j, among %j, is warned that the control plane waits: %s', (spec, first, nodes, isWarned) => {
-  const kubernetesVersion = '1.34.3';
-  const pools = [
-    pool({ kubernetesVersion, nodeSelector: { matchExpressions: workers }, ...first }, 'first'),
-    pool({ after: ['first'] }, 'between'),
-  ];
-  const { warnings } = reviewInPlacePool(pool({ kubernetesVersion, after: ['first'], ...spec }), { pools, nodes });
-  expect(warnings.some((warning) => warning.endsWith('before the workers of first'))).toBe(isWarned);
-});
+])(
+  'a pool with %j after one with %j, among %j, is warned that the control plane waits: %s',
+  (spec, first, nodes, isWarned) => {
+    const kubernetesVersion = '1.34.3';
+    const pools = [
+      pool({ kubernetesVersion, nodeSelector: { matchExpressions: workers }, ...first }, 'first'),
+      pool({ after: ['first'] }, 'between'),
+    ];
+    const { warnings } = reviewInPlacePool(pool({ kubernetesVersion, after: ['first'], ...spec }), {
+      pools,
+      nodes,
+    });
+    expect(warnings.some((warning) => warning.endsWith('before the workers of first'))).toBe(
+      isWarned,
+    );
+  },
+);
 
 it('a pool needs a name', () => {
-  expect(reviewInPlacePool(pool({}, '')).errors).toMatchObject([{ field: 'metadata.name', type: 'Required' }]);
+  expect(reviewInPlacePool(pool({}, '')).errors).toMatchObject([
+    { field: 'metadata.name', type: 'Required' },
+  ]);
 });

@@ -43,7 +43,12 @@ describe('texts of one and of ten megabytes', () => {
         kubernetes: { kubelet: { kubeReserved: { cpu } } },
         machineControllerManager: { inPlaceUpdateTimeout: cpu },
       });
-    const given = shoot({ version: text, pools: [pool, inPlacePool({ name: text }), locked(text)], operation: text, status: pending });
+    const given = shoot({
+      version: text,
+      pools: [pool, inPlacePool({ name: text }), locked(text)],
+      operation: text,
+      status: pending,
+    });
     const profile = cloudProfile([
       {
         version: text,
@@ -55,10 +60,15 @@ describe('texts of one and of ten megabytes', () => {
     const at = { kubernetes: text, image: { name: 'gardenlinux', version: text } };
     const errors = [
       ...validateShootUpdate(shoot({ pools: [inPlacePool(), locked(`1${text}`)] }), given),
-      ...validateShootUpdate(shoot({ pools: [locked(`1${text}`)] }), shoot({ pools: [locked(text)], status: pending })),
+      ...validateShootUpdate(
+        shoot({ pools: [locked(`1${text}`)] }),
+        shoot({ pools: [locked(text)], status: pending }),
+      ),
       ...shootVerdict({ shoot: given, cloudProfile: profile }),
       ...validateCloudProfile(profile),
-      ...validateMachineDeployment({ spec: { strategy: { type: text, inPlaceUpdate: { maxSurge: text } } } } as never),
+      ...validateMachineDeployment({
+        spec: { strategy: { type: text, inPlaceUpdate: { maxSurge: text } } },
+      } as never),
       ...checkStructure('Shoot', given),
     ];
     planUpdatePath({ current: at, target: { ...at, kubernetes: '1.33.2' }, cloudProfile: profile });
@@ -73,7 +83,9 @@ describe('an operation annotation that no API server would store', () => {
     ['one operation again and again', 'reconcile;'.repeat(oneMegabyte), []],
     ['pools without a name', `rollout-workers=${','.repeat(tenMegabytes)}`, ['V-SHOOT-29']],
   ])('%s: is read as far as one may be long', (_, operation, rules) => {
-    const errors = validateShootCreate(shoot({ pools: [inPlacePool({ updateStrategy: 'AutoRollingUpdate' })], operation }));
+    const errors = validateShootCreate(
+      shoot({ pools: [inPlacePool({ updateStrategy: 'AutoRollingUpdate' })], operation }),
+    );
     expect([...new Set(errors.map(({ rule }) => rule))]).toEqual(rules);
     expect(errors.length).toBeLessThan(600_000);
   });
@@ -82,10 +94,20 @@ describe('an operation annotation that no API server would store', () => {
 describe('a hundred thousand pools', () => {
   it('are all asked', () => {
     const pool = inPlacePool();
-    const pools = Array.from({ length: 100_000 }, (_, index) => ({ ...pool, name: `pool-${index}` }));
-    const [old, current] = [shoot({ pools }), shoot({ pools: pools.map((each) => ({ ...each, updateStrategy: 'AutoRollingUpdate' })) })];
-    expect(validateShootUpdate(old, current).filter(({ rule }) => rule === 'V-SHOOT-04')).toHaveLength(100_000);
-    expect(validateShootCreate(current, { featureGates: { InPlaceNodeUpdates: true } })).toEqual([]);
+    const pools = Array.from({ length: 100_000 }, (_, index) => ({
+      ...pool,
+      name: `pool-${index}`,
+    }));
+    const [old, current] = [
+      shoot({ pools }),
+      shoot({ pools: pools.map((each) => ({ ...each, updateStrategy: 'AutoRollingUpdate' })) }),
+    ];
+    expect(
+      validateShootUpdate(old, current).filter(({ rule }) => rule === 'V-SHOOT-04'),
+    ).toHaveLength(100_000);
+    expect(validateShootCreate(current, { featureGates: { InPlaceNodeUpdates: true } })).toEqual(
+      [],
+    );
     expect(checkStructure('Shoot', current)).toEqual([]);
   });
 });
@@ -101,7 +123,9 @@ describe('two thousand pools of two thousand machine types', () => {
       },
       architecture: 'arm64',
     }));
-    const profile = cloudProfile([{ version: '1.0.0', architectures: ['arm64'] }], { machineTypes });
+    const profile = cloudProfile([{ version: '1.0.0', architectures: ['arm64'] }], {
+      machineTypes,
+    });
     const machine = (type: string) => ({ type, image: { name: 'gardenlinux', version: '1.0.0' } });
     const given = shoot({ pools: names.map((name) => ({ name, machine: machine(name) })) });
     expect(admitShoot({ operation: 'create', shoot: given, cloudProfile: profile })).toEqual([]);
@@ -111,8 +135,10 @@ describe('two thousand pools of two thousand machine types', () => {
 });
 
 describe('two long lists', () => {
-  const many = <T>(count: number, each: (index: number) => T): T[] => Array.from({ length: count }, (_, index) => each(index));
-  const again = (operation: string, times: number): string => many(times, () => operation).join(';');
+  const many = <T>(count: number, each: (index: number) => T): T[] =>
+    Array.from({ length: count }, (_, index) => each(index));
+  const again = (operation: string, times: number): string =>
+    many(times, () => operation).join(';');
 
   it.each([
     [1, 1],
@@ -121,12 +147,20 @@ describe('two long lists', () => {
   ])('%i rollouts of all pools refuse each pool %i times in each annotation', (times, reported) => {
     const operation = again('rollout-workers=*', times);
     const pools = many(20, (index) => inPlacePool({ name: `p${index}` }));
-    const errors = validateShootCreate(shoot({ pools, operation, maintenanceOperation: operation }));
+    const errors = validateShootCreate(
+      shoot({ pools, operation, maintenanceOperation: operation }),
+    );
     expect(errors.filter(({ rule }) => rule === 'V-SHOOT-29').length).toBe(2 * 20 * reported);
   });
 
   it.each([
-    ['pools', 'rollout-workers=a', (read: PropertyDescriptor) => ({ pools: [Object.defineProperty(inPlacePool(), 'controlPlane', read)] })],
+    [
+      'pools',
+      'rollout-workers=a',
+      (read: PropertyDescriptor) => ({
+        pools: [Object.defineProperty(inPlacePool(), 'controlPlane', read)],
+      }),
+    ],
     [
       'encrypted resources',
       'rotate-credentials-start',
@@ -136,15 +170,27 @@ describe('two long lists', () => {
     ],
   ])('%s are not read again for each operation', (_, operation, partWith) => {
     let reads = 0;
-    validateShootCreate(shoot({ ...partWith({ get: () => void (reads += 1) }), operation: again(operation, 1000) }));
+    validateShootCreate(
+      shoot({ ...partWith({ get: () => void (reads += 1) }), operation: again(operation, 1000) }),
+    );
     expect(reads).toBeLessThan(100);
   });
 
   it.each(['V-ADM-06', 'V-ADM-14'])('the errors of %s share one list of what is offered', (id) => {
-    const offers = { kubernetes: { versions: [{ version: '1.33.2' }] }, regions: [{ name: 'r', zones: [{ name: 'z' }] }] };
-    const pools = many(5, (index) => inPlacePool({ name: `p${index}`, zones: ['y'], kubernetes: { version: '1.33.1' } }));
-    const request = { shoot: shoot({ pools, spec: { region: 'r' } }), cloudProfile: cloudProfile([{ version: '1.0.0' }], offers) };
-    const lists = admitShoot({ operation: 'create', ...request }).flatMap(({ rule, params }) => (rule === id ? [params['offered']] : []));
+    const offers = {
+      kubernetes: { versions: [{ version: '1.33.2' }] },
+      regions: [{ name: 'r', zones: [{ name: 'z' }] }],
+    };
+    const pools = many(5, (index) =>
+      inPlacePool({ name: `p${index}`, zones: ['y'], kubernetes: { version: '1.33.1' } }),
+    );
+    const request = {
+      shoot: shoot({ pools, spec: { region: 'r' } }),
+      cloudProfile: cloudProfile([{ version: '1.0.0' }], offers),
+    };
+    const lists = admitShoot({ operation: 'create', ...request }).flatMap(({ rule, params }) =>
+      rule === id ? [params['offered']] : [],
+    );
     expect([lists.length, new Set(lists).size]).toEqual([5, 1]);
   });
 });
@@ -158,10 +204,15 @@ describe('YAML anchors', () => {
       return `x${level + 1}: &x${level + 1} { ${Array.from({ length: 9 }, (_unused, index) => `k${index}: ${alias}`).join(', ')} }`;
     }),
   ].join('\n');
-  const read = (): Readonly<Record<string, unknown>> => parse(laughs, { maxAliasCount: -1 }) as Readonly<Record<string, unknown>>;
+  const read = (): Readonly<Record<string, unknown>> =>
+    parse(laughs, { maxAliasCount: -1 }) as Readonly<Record<string, unknown>>;
 
   it('are followed once, however many ways lead there', () => {
-    const of = () => shoot({ pools: [inPlacePool({ volume: { size: '50Gi', more: read()['x9'] } })], status: pending });
+    const of = () =>
+      shoot({
+        pools: [inPlacePool({ volume: { size: '50Gi', more: read()['x9'] } })],
+        status: pending,
+      });
     expect(validateShootUpdate(of(), of()).map(({ rule }) => rule)).toEqual([]);
   });
 

@@ -36,9 +36,12 @@ const good = shoot({
   operation: 'rotate-ca-start',
   status,
 });
-const goodProfile = cloudProfile([{ version: '1.0.0', inPlaceUpdates: { supported: true, minVersionForUpdate: '0.9.0' } }], {
-  kubernetes: { versions: [{ version: '1.33.2' }] },
-});
+const goodProfile = cloudProfile(
+  [{ version: '1.0.0', inPlaceUpdates: { supported: true, minVersionForUpdate: '0.9.0' } }],
+  {
+    kubernetes: { versions: [{ version: '1.33.2' }] },
+  },
+);
 const input = fc.oneof(anything, broken(good), broken(goodProfile));
 
 const options = fc.record({
@@ -73,36 +76,48 @@ const ends = {
 const questions: Readonly<Record<string, Ask>> = {
   validateShootCreate: (a, _b, _c, o) => validateShootCreate(a, o),
   validateShootUpdate: (a, b, _c, o) => validateShootUpdate(a, b, o),
-  admitShoot: (a, b, c, o) => admitShoot({ operation: 'update', old: a, shoot: b, cloudProfile: c }, o),
+  admitShoot: (a, b, c, o) =>
+    admitShoot({ operation: 'update', old: a, shoot: b, cloudProfile: c }, o),
   validateCloudProfile: (a, _b, _c, o) => validateCloudProfile(a, o),
-  validateNamespacedCloudProfile: (a, b, c, o) => validateNamespacedCloudProfile({ profile: a, old: b, parent: c }, o),
+  validateNamespacedCloudProfile: (a, b, c, o) =>
+    validateNamespacedCloudProfile({ profile: a, old: b, parent: c }, o),
   validateMachineDeployment: (a, _b, _c, o) => validateMachineDeployment(a, o),
   validateWorkerResource: (a, b, _c, o) => validateWorkerResource({ worker: a, old: b }, o),
-  validateOperatingSystemConfig: (a, b, _c, o) => validateOperatingSystemConfig({ operatingSystemConfig: a, old: b }, o),
+  validateOperatingSystemConfig: (a, b, _c, o) =>
+    validateOperatingSystemConfig({ operatingSystemConfig: a, old: b }, o),
   checkStructure: (a) => kinds.flatMap((kind: StructureKind) => checkStructure(kind, a)),
   completeShoot: (a, b, c, o) =>
-    completeShoot({ shoot: a, old: completeStoredShoot(b, c, o), cloudProfile: mergeCloudProfile(c, b) }, o).errors,
-  defaultMachineImages: (a, b, c, o) => defaultMachineImages({ shoot: a, old: b, cloudProfile: c }, o).errors,
+    completeShoot(
+      { shoot: a, old: completeStoredShoot(b, c, o), cloudProfile: mergeCloudProfile(c, b) },
+      o,
+    ).errors,
+  defaultMachineImages: (a, b, c, o) =>
+    defaultMachineImages({ shoot: a, old: b, cloudProfile: c }, o).errors,
 };
 
 const prototypes = () =>
-  [Object.prototype, Array.prototype, String.prototype, Function.prototype].map((prototype) => Reflect.ownKeys(prototype).length);
+  [Object.prototype, Array.prototype, String.prototype, Function.prototype].map(
+    (prototype) => Reflect.ownKeys(prototype).length,
+  );
 
 describe('input of any shape', () => {
-  it.each(Object.keys(questions))('%s answers, with a path and words for every complaint, and leaves prototypes alone', (name) => {
-    const ask = questions[name]!;
-    const before = prototypes();
-    fc.assert(
-      fc.property(input, input, input, options, (a, b, c, o) => {
-        for (const error of ask(a as never, b as never, c as never, o)) {
-          expect(error.field).not.toBe('');
-          expect(error.detail).not.toMatch(/\{[a-z]+\}|undefined/i);
-        }
-      }),
-      { numRuns: 150 },
-    );
-    expect(prototypes()).toEqual(before);
-  });
+  it.each(Object.keys(questions))(
+    '%s answers, with a path and words for every complaint, and leaves prototypes alone',
+    (name) => {
+      const ask = questions[name]!;
+      const before = prototypes();
+      fc.assert(
+        fc.property(input, input, input, options, (a, b, c, o) => {
+          for (const error of ask(a as never, b as never, c as never, o)) {
+            expect(error.field).not.toBe('');
+            expect(error.detail).not.toMatch(/\{[a-z]+\}|undefined/i);
+          }
+        }),
+        { numRuns: 150 },
+      );
+      expect(prototypes()).toEqual(before);
+    },
+  );
 
   it('is defaulted, planned and reported without complaint', () => {
     fc.assert(
@@ -121,7 +136,10 @@ describe('input of any shape', () => {
     const cyclic: Record<string, unknown> = { ...inPlacePool() };
     cyclic['labels'] = cyclic;
     cyclic['volume'] = cyclic;
-    const [old, current] = [shoot({ pools: [cyclic], status }), shoot({ pools: [{ ...cyclic, volume: { ...cyclic } }], status })];
+    const [old, current] = [
+      shoot({ pools: [cyclic], status }),
+      shoot({ pools: [{ ...cyclic, volume: { ...cyclic } }], status }),
+    ];
     expect(() => validateShootUpdate(old, current)).not.toThrow();
     expect(() => checkStructure('Shoot', old)).not.toThrow();
   });
@@ -146,17 +164,26 @@ describe('input of any shape', () => {
       return value;
     };
     for (const place of ['type', 'region', 'purpose']) {
-      const request = { worker: { spec: { [place]: deep() } } as never, old: { spec: { [place]: 'a' } } as never };
+      const request = {
+        worker: { spec: { [place]: deep() } } as never,
+        old: { spec: { [place]: 'a' } } as never,
+      };
       expect(() => validateWorkerResource(request)).not.toThrow();
-      expect(() => validateOperatingSystemConfig({ operatingSystemConfig: request.worker, old: request.old })).not.toThrow();
+      expect(() =>
+        validateOperatingSystemConfig({ operatingSystemConfig: request.worker, old: request.old }),
+      ).not.toThrow();
     }
   });
 
   it('may have holes in its lists: nothing is there', () => {
     const holed = (entry: unknown): never => Object.assign([], { 1: entry }) as never;
     const given = shoot({ pools: holed(inPlacePool()) });
-    const profile = cloudProfile(holed({ version: '1.1.0' }), { kubernetes: { versions: holed({ version: '1.33.2' }) } });
-    const images = { spec: { machineImages: holed({ name: 'i', versions: holed({ version: '1.0.0' }) }) } };
+    const profile = cloudProfile(holed({ version: '1.1.0' }), {
+      kubernetes: { versions: holed({ version: '1.33.2' }) },
+    });
+    const images = {
+      spec: { machineImages: holed({ name: 'i', versions: holed({ version: '1.0.0' }) }) },
+    };
     const whole = { strict: true, vocabulary: 'shipped', now: '2026-01-01T00:00:00Z' } as const;
     for (const ask of Object.values(questions)) {
       expect(() => ask(given as never, given as never, profile as never, whole)).not.toThrow();
@@ -164,13 +191,16 @@ describe('input of any shape', () => {
     }
     expect(() => planUpdatePath({ ...ends, cloudProfile: profile })).not.toThrow();
     expect(
-      validateShootCreate(given, { featureGates: { InPlaceNodeUpdates: true } }).map(({ rule, field }) => `${rule} ${field}`),
+      validateShootCreate(given, { featureGates: { InPlaceNodeUpdates: true } }).map(
+        ({ rule, field }) => `${rule} ${field}`,
+      ),
     ).toContain('SHAPE-01 spec.provider.workers[0]');
   });
 
   it('may be objects or options that are not there, but not a request that names none', () => {
     const nothing = null as never;
-    for (const ask of Object.values(questions)) expect(() => ask(nothing, nothing, nothing, nothing)).not.toThrow();
+    for (const ask of Object.values(questions))
+      expect(() => ask(nothing, nothing, nothing, nothing)).not.toThrow();
     for (const ask of [
       admitShoot,
       shootVerdict,
@@ -182,14 +212,22 @@ describe('input of any shape', () => {
       for (const request of [undefined, null, 'x', 7, { cloudprofile: {} }])
         expect(() => ask(request as never, nothing)).toThrow(/required/);
     expect(() => checkStructure('Shoot', good, nothing)).not.toThrow();
-    expect(checkStructure(JSON.parse('{"toString": 1, "valueOf": 1}'), good).map(({ type, field }) => `${type} ${field}`)).toEqual([
-      'NotSupported kind',
-    ]);
+    expect(
+      checkStructure(JSON.parse('{"toString": 1, "valueOf": 1}'), good).map(
+        ({ type, field }) => `${type} ${field}`,
+      ),
+    ).toEqual(['NotSupported kind']);
   });
 
   it('may be very long, and its words are cut', () => {
     const long = 'x'.repeat(1_000_000);
-    const pools = [inPlacePool({ name: long, updateStrategy: long, machineControllerManager: { inPlaceUpdateTimeout: long } })];
+    const pools = [
+      inPlacePool({
+        name: long,
+        updateStrategy: long,
+        machineControllerManager: { inPlaceUpdateTimeout: long },
+      }),
+    ];
     for (const { detail } of validateShootCreate(shoot({ version: long, pools, operation: long })))
       expect(detail.length).toBeLessThan(1000);
   });
@@ -205,13 +243,18 @@ describe('input of any shape', () => {
 
   it('is never written to', () => {
     const freeze = <T>(value: T): T => {
-      if (typeof value === 'object' && value !== null) Object.values(Object.freeze(value)).forEach(freeze);
+      if (typeof value === 'object' && value !== null)
+        Object.values(Object.freeze(value)).forEach(freeze);
       return value;
     };
     const [a, b] = [freeze(structuredClone(good)), freeze(structuredClone(goodProfile))];
     expect(() => {
       for (const ask of Object.values(questions))
-        ask(a as never, a as never, b as never, { strict: true, vocabulary: 'gep', now: '2026-01-01T00:00:00Z' });
+        ask(a as never, a as never, b as never, {
+          strict: true,
+          vocabulary: 'gep',
+          now: '2026-01-01T00:00:00Z',
+        });
       defaultShoot(a);
       planUpdatePath({ ...ends, cloudProfile: b });
     }).not.toThrow();
@@ -223,15 +266,27 @@ describe('a request that is not told as expected is asked all the same', () => {
   const rulesOf = (errors: readonly FieldError[]) => errors.map(({ rule }) => rule);
 
   it('an old object that is null, as in an AdmissionReview, makes it a creation', () => {
-    const given = { old: null as never, shoot: shoot({ pools: [inPlacePool()] }), cloudProfile: unsupported };
+    const given = {
+      old: null as never,
+      shoot: shoot({ pools: [inPlacePool()] }),
+      cloudProfile: unsupported,
+    };
     expect(rulesOf(shootVerdict(given))).toEqual(['V-SHOOT-02']);
-    expect(rulesOf(shootVerdict(given, { featureGates: { InPlaceNodeUpdates: true } }))).toEqual(['V-ADM-02']);
+    expect(rulesOf(shootVerdict(given, { featureGates: { InPlaceNodeUpdates: true } }))).toEqual([
+      'V-ADM-02',
+    ]);
   });
 
   it('an operation nobody knows is no reason to allow everything', () => {
     for (const operation of ['CREATE', 'UPDATE', '', undefined])
       expect(
-        rulesOf(admitShoot({ operation: operation as never, shoot: shoot({ pools: [inPlacePool()] }), cloudProfile: unsupported })),
+        rulesOf(
+          admitShoot({
+            operation: operation as never,
+            shoot: shoot({ pools: [inPlacePool()] }),
+            cloudProfile: unsupported,
+          }),
+        ),
       ).toEqual(['V-ADM-02']);
   });
 });
@@ -240,8 +295,16 @@ describe('SHAPE-01: a field of the wrong type is complained about, not overlooke
   it.each([
     ['nothing at all', null, ['spec']],
     ['no spec', {}, ['spec']],
-    ['a version that YAML read as a number', { spec: { kubernetes: { version: 1.3 } } }, ['spec.kubernetes.version']],
-    ['workers that are no list', { spec: { provider: { workers: {} } } }, ['spec.provider.workers']],
+    [
+      'a version that YAML read as a number',
+      { spec: { kubernetes: { version: 1.3 } } },
+      ['spec.kubernetes.version'],
+    ],
+    [
+      'workers that are no list',
+      { spec: { provider: { workers: {} } } },
+      ['spec.provider.workers'],
+    ],
     [
       'a pool that is no object',
       { spec: { provider: { workers: [null, 'a'] } } },
@@ -265,7 +328,9 @@ describe('SHAPE-01: a field of the wrong type is complained about, not overlooke
   });
 
   it('knows null from something else: null is absent', () => {
-    const given = shoot({ pools: [inPlacePool({ volume: null, cri: null, kubernetes: null, updateStrategy: null })] });
+    const given = shoot({
+      pools: [inPlacePool({ volume: null, cri: null, kubernetes: null, updateStrategy: null })],
+    });
     expect(validateShootCreate(given)).toEqual([]);
   });
 });

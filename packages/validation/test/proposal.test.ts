@@ -1,5 +1,10 @@
 // What a reader of GEP-0031 tries first.
-import type { CloudProfile, MachineDeployment, OperatingSystemConfig, Shoot } from '@gardener-inplace/api';
+import type {
+  CloudProfile,
+  MachineDeployment,
+  OperatingSystemConfig,
+  Shoot,
+} from '@gardener-inplace/api';
 import { expect, it } from '@jest/globals';
 import {
   type FieldError,
@@ -15,30 +20,55 @@ const versions = [
   { version: '4.0.0', inPlaceUpdateConfig: { supported: false } },
 ];
 const cloudProfile = {
-  spec: { kubernetes: { versions: [{ version: '1.35.4' }] }, machineImages: [{ name: 'os', versions }] },
+  spec: {
+    kubernetes: { versions: [{ version: '1.35.4' }] },
+    machineImages: [{ name: 'os', versions }],
+  },
 } as CloudProfile;
 
 function shootAt(version: unknown, more: Partial<Shoot> = {}): Shoot {
   const machine = { type: 'metal', image: { name: 'os', version } };
-  const workers = [{ name: 'gpu', minimum: 1, maximum: 1, maxUnavailable: 1, updateStrategy: 'AutoInPlaceUpdate', machine }];
+  const workers = [
+    {
+      name: 'gpu',
+      minimum: 1,
+      maximum: 1,
+      maxUnavailable: 1,
+      updateStrategy: 'AutoInPlaceUpdate',
+      machine,
+    },
+  ];
   return { spec: { kubernetes: { version: '1.35.4' }, provider: { workers } }, ...more } as Shoot;
 }
 
-const rulesOf = (errors: readonly FieldError[]): readonly string[] => errors.map(({ rule }) => rule);
+const rulesOf = (errors: readonly FieldError[]): readonly string[] =>
+  errors.map(({ rule }) => rule);
 
 it.each([
   ['1.0.0', ['V-ADM-03']],
   ['2.0.0', []],
-])('validateShootUpdate looks up an update from %s in a CloudProfile that it is given', (from, rules) => {
-  expect(rulesOf(validateShootUpdate(shootAt(from), shootAt('3.0.0'), { cloudProfile }))).toEqual(rules);
-  expect(validateShootUpdate(shootAt(from), shootAt('3.0.0'))).toEqual([]);
-});
+])(
+  'validateShootUpdate looks up an update from %s in a CloudProfile that it is given',
+  (from, rules) => {
+    expect(rulesOf(validateShootUpdate(shootAt(from), shootAt('3.0.0'), { cloudProfile }))).toEqual(
+      rules,
+    );
+    expect(validateShootUpdate(shootAt(from), shootAt('3.0.0'))).toEqual([]);
+  },
+);
 
 it.each([
   ['4.0.0', ['V-ADM-02']],
   ['3.0.0', []],
 ])('validateShootCreate looks up %s in a CloudProfile that it is given', (version, rules) => {
-  expect(rulesOf(validateShootCreate(shootAt(version), { cloudProfile, featureGates: { InPlaceNodeUpdates: true } }))).toEqual(rules);
+  expect(
+    rulesOf(
+      validateShootCreate(shootAt(version), {
+        cloudProfile,
+        featureGates: { InPlaceNodeUpdates: true },
+      }),
+    ),
+  ).toEqual(rules);
 });
 
 it('a field that cannot be read is reported once', () => {
@@ -51,26 +81,43 @@ it.each([
   ['true', 'shipped', [true]],
   ['false', 'shipped', [false]],
   ['true', 'gep', []],
-] as const)("with the proposal's force annotation %s under %s, the lock names the vocabulary: %j", (force, vocabulary, named) => {
-  const metadata = { annotations: { 'shoot.gardener.cloud/force-in-place-update': force } };
-  const shoot = shootAt('3.0.0', { metadata, status: { pendingWorkersInPlaceUpdate: ['gpu'] } });
-  expect(validateShootUpdate(shootAt('2.0.0'), shoot, { vocabulary }).map(({ detail }) => detail.includes('vocabulary'))).toEqual(named);
-});
+] as const)(
+  "with the proposal's force annotation %s under %s, the lock names the vocabulary: %j",
+  (force, vocabulary, named) => {
+    const metadata = { annotations: { 'shoot.gardener.cloud/force-in-place-update': force } };
+    const shoot = shootAt('3.0.0', { metadata, status: { pendingWorkersInPlaceUpdate: ['gpu'] } });
+    expect(
+      validateShootUpdate(shootAt('2.0.0'), shoot, { vocabulary }).map(({ detail }) =>
+        detail.includes('vocabulary'),
+      ),
+    ).toEqual(named);
+  },
+);
 
 it.each([
   ['manual', true],
   ['by hand', false],
-])('the error about the orchestration type %s names the vocabulary: %s', (orchestrationType, isNamed) => {
-  const deployment = { spec: { strategy: { type: 'InPlaceUpdate', inPlaceUpdate: { orchestrationType } } } } as MachineDeployment;
-  const error = validateMachineDeployment(deployment).find(({ rule }) => rule === 'V-MD-03');
-  expect(error?.detail.includes('vocabulary')).toBe(isNamed);
-});
+])(
+  'the error about the orchestration type %s names the vocabulary: %s',
+  (orchestrationType, isNamed) => {
+    const deployment = {
+      spec: { strategy: { type: 'InPlaceUpdate', inPlaceUpdate: { orchestrationType } } },
+    } as MachineDeployment;
+    const error = validateMachineDeployment(deployment).find(({ rule }) => rule === 'V-MD-03');
+    expect(error?.detail.includes('vocabulary')).toBe(isNamed);
+  },
+);
 
 it.each([
   [{ osVersion: 1631, kubeletVersion: '1.30.4' }, ['spec.osVersion']],
-  [{ inPlaceUpdates: { operatingSystemVersion: '1631.0', kubelet: 1.3 } }, ['spec.inPlaceUpdates.kubelet']],
+  [
+    { inPlaceUpdates: { operatingSystemVersion: '1631.0', kubelet: 1.3 } },
+    ['spec.inPlaceUpdates.kubelet'],
+  ],
   [{ osVersion: '1631.0', kubeletVersion: '1.30.4' }, []],
 ])('in %j, a version that YAML has read as a number is an error: %j', (spec, fields) => {
   const operatingSystemConfig = { spec } as unknown as OperatingSystemConfig;
-  expect(validateOperatingSystemConfig({ operatingSystemConfig }).map(({ field }) => field)).toEqual(fields);
+  expect(
+    validateOperatingSystemConfig({ operatingSystemConfig }).map(({ field }) => field),
+  ).toEqual(fields);
 });

@@ -1,6 +1,19 @@
 // The declared features that the nodes of a pool lose through a change of their Shoot's kubelet settings.
-import { effectiveKubelet, effectiveKubernetesVersion, requireOptions, type Shoot, type ShootWorker } from '@gardener-inplace/api';
-import { defaultGates, discover, type Feature, isMechanismOn, registryFor, releaseOf } from '@gardener-inplace/declared-features';
+import {
+  effectiveKubelet,
+  effectiveKubernetesVersion,
+  requireOptions,
+  type Shoot,
+  type ShootWorker,
+} from '@gardener-inplace/api';
+import {
+  defaultGates,
+  discover,
+  type Feature,
+  isMechanismOn,
+  registryFor,
+  releaseOf,
+} from '@gardener-inplace/declared-features';
 import type { PoolImpact, ShootReview } from './index.js';
 
 /** A feature that the nodes of a pool declare before the change, and not after it. */
@@ -50,29 +63,46 @@ function kubeletOf(shoot: Shoot | undefined, poolName: string): Kubelet | undefi
     featureGates,
     // A Shoot does not say what the container runtime can do, so every feature that depends on it may be in use.
     runtimeFeatures: Object.fromEntries(
-      registry.features.flatMap(({ requirements }) => Object.entries(requirements.runtimeFeatures ?? {})),
+      registry.features.flatMap(({ requirements }) =>
+        Object.entries(requirements.runtimeFeatures ?? {}),
+      ),
     ),
     cpuManagerPolicy: settings?.cpuManagerPolicy ?? 'none',
   };
   const isChecking = isMechanismOn(release, featureGates);
-  return { known: registry.features, declared: isChecking ? discover(configuration, registry) : [], isChecking };
+  return {
+    known: registry.features,
+    declared: isChecking ? discover(configuration, registry) : [],
+    isChecking,
+  };
 }
 
 /** No pod needs a feature that the new version of Kubernetes has dropped. */
-function lostBetween(before: Kubelet, after: Kubelet, { triggers, atOnce }: PoolImpact): readonly LostFeature[] {
+function lostBetween(
+  before: Kubelet,
+  after: Kubelet,
+  { triggers, atOnce }: PoolImpact,
+): readonly LostFeature[] {
   const isUndrained = triggers.length === 0 || atOnce.length > 0;
   return after.known
     .filter(({ name }) => before.declared.includes(name) && !after.declared.includes(name))
     .map((feature) => {
-      const endsRunningPods = isUndrained && after.isChecking && feature.isNeededToRun !== undefined;
-      return { name: feature.name, endsRunningPods, detail: endsRunningPods ? podsAreEnded : consequenceOf(feature) };
+      const endsRunningPods =
+        isUndrained && after.isChecking && feature.isNeededToRun !== undefined;
+      return {
+        name: feature.name,
+        endsRunningPods,
+        detail: endsRunningPods ? podsAreEnded : consequenceOf(feature),
+      };
     });
 }
 
 const podsAreEnded = 'the kubelets restart without a drain, and end the running pods that need it';
 
 function consequenceOf(feature: Feature): string {
-  if (feature.isNeededToRun !== undefined) return 'pods that need it can no longer be scheduled on this pool';
-  if (feature.isNeededToUpdate !== undefined) return 'changes to running pods that need it are refused';
+  if (feature.isNeededToRun !== undefined)
+    return 'pods that need it can no longer be scheduled on this pool';
+  if (feature.isNeededToUpdate !== undefined)
+    return 'changes to running pods that need it are refused';
   return 'running pods stay, but other components stop using it on these nodes';
 }

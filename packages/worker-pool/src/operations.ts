@@ -19,13 +19,24 @@ export const operationsIn = (annotation: string | undefined): readonly string[] 
 ];
 
 /** A Shoot's operation annotation, as written. @internal */
-export const operationOf = (shoot: Shoot): string | undefined => shoot?.metadata?.annotations?.[operations.annotation] ?? undefined;
+export const operationOf = (shoot: Shoot): string | undefined =>
+  shoot?.metadata?.annotations?.[operations.annotation] ?? undefined;
 
 /** The Shoot with this operation, or without one. @internal */
-export function withOperation(shoot: Shoot, operation: string | undefined, key: string = operations.annotation): Shoot {
+export function withOperation(
+  shoot: Shoot,
+  operation: string | undefined,
+  key: string = operations.annotation,
+): Shoot {
   const { [key]: _previous, ...rest } = shoot?.metadata?.annotations ?? {};
   if (operation === undefined && isAbsent(shoot?.metadata?.annotations?.[key])) return shoot;
-  return { ...shoot, metadata: { ...shoot?.metadata, annotations: operation === undefined ? rest : { ...rest, [key]: operation } } };
+  return {
+    ...shoot,
+    metadata: {
+      ...shoot?.metadata,
+      annotations: operation === undefined ? rest : { ...rest, [key]: operation },
+    },
+  };
 }
 
 /**

@@ -4,7 +4,11 @@ import type { Result, ValueError } from '@gardener-inplace/api';
 export const ok = <T>(value: T): Result<T> => ({ ok: true, value });
 
 /** @internal */
-export const fail = (code: string, value: unknown, detail: string): { readonly ok: false; readonly error: ValueError } => ({
+export const fail = (
+  code: string,
+  value: unknown,
+  detail: string,
+): { readonly ok: false; readonly error: ValueError } => ({
   ok: false,
   error: { code, value, detail },
 });
@@ -20,7 +24,9 @@ export function all<T>(results: readonly Result<T>[]): Result<readonly T[]> {
 }
 
 /** Goes on with a question that may fail itself. @internal */
-export const chain = <T, U>(result: Result<T>, ask: (value: T) => Result<U>): Result<U> => (result.ok ? ask(result.value) : result);
+export const chain = <T, U>(result: Result<T>, ask: (value: T) => Result<U>): Result<U> =>
+  result.ok ? ask(result.value) : result;
 
 /** @internal */
-export const map = <T, U>(result: Result<T>, change: (value: T) => U): Result<U> => (result.ok ? ok(change(result.value)) : result);
+export const map = <T, U>(result: Result<T>, change: (value: T) => U): Result<U> =>
+  result.ok ? ok(change(result.value)) : result;

@@ -3,7 +3,8 @@ import { sameContent as sameJson, warnOfKind } from '@gardener-inplace/api/helpe
 import { fail, ok } from './result.js';
 
 /** JSON has two ways to say that something isn't there. @internal */
-export const isAbsent = (value: unknown): value is null | undefined => value === undefined || value === null;
+export const isAbsent = (value: unknown): value is null | undefined =>
+  value === undefined || value === null;
 
 /** A caller's Shoot as the API server would send it. Anything else has no pools, so it gets a warning. @internal */
 export function plainShoot(shoot: Input<Shoot>): Shoot {
@@ -17,16 +18,25 @@ export function plainShoot(shoot: Input<Shoot>): Shoot {
  *
  * @internal
  */
-export const listOf = <Item>(list: readonly Item[] | null | undefined): readonly NonNullable<Item>[] =>
-  Array.isArray(list) ? (list as readonly Item[]).filter((item): item is NonNullable<Item> => !isAbsent(item)) : [];
+export const listOf = <Item>(
+  list: readonly Item[] | null | undefined,
+): readonly NonNullable<Item>[] =>
+  Array.isArray(list)
+    ? (list as readonly Item[]).filter((item): item is NonNullable<Item> => !isAbsent(item))
+    : [];
 
 /**
  * The entry of a map under a name that people chose: a pool may be called `constructor`.
  *
  * @internal
  */
-export const entryOf = <Value>(map: Readonly<Record<string, Value>> | null | undefined, name: unknown): Value | undefined =>
-  typeof map === 'object' && map !== null && typeof name === 'string' && Object.hasOwn(map, name) ? (map[name] ?? undefined) : undefined;
+export const entryOf = <Value>(
+  map: Readonly<Record<string, Value>> | null | undefined,
+  name: unknown,
+): Value | undefined =>
+  typeof map === 'object' && map !== null && typeof name === 'string' && Object.hasOwn(map, name)
+    ? (map[name] ?? undefined)
+    : undefined;
 
 /** What an unchecked object holds at a path. @internal */
 export const valueAt = (object: unknown, ...path: readonly string[]): unknown =>
@@ -43,10 +53,13 @@ type Given<Members> = { readonly [Key in keyof Members]?: Exclude<Members[Key], 
  * @internal
  */
 export const given = <Members extends object>(members: Members): Given<Members> =>
-  Object.fromEntries(Object.entries(members).filter(([, value]) => value !== undefined)) as Given<Members>;
+  Object.fromEntries(
+    Object.entries(members).filter(([, value]) => value !== undefined),
+  ) as Given<Members>;
 
 /** A count from a manifest, or 0 if it is missing or invalid. @internal */
-export const countOf = (value: unknown): number => (typeof value === 'number' && Number.isSafeInteger(value) ? value : 0);
+export const countOf = (value: unknown): number =>
+  typeof value === 'number' && Number.isSafeInteger(value) ? value : 0;
 
 /** A number of machines: 0 where nothing is said. Errors: `COUNT_EXPECTED`. @internal */
 export const machineCount = (value: unknown): Result<number> =>
@@ -62,15 +75,21 @@ export const machineCount = (value: unknown): Result<number> =>
  */
 export function textOf(value: unknown): Result<string> {
   if (isAbsent(value)) return ok('');
-  return typeof value === 'string' ? ok(value) : fail('TEXT_EXPECTED', value, 'is not a string; put it in quotes in YAML');
+  return typeof value === 'string'
+    ? ok(value)
+    : fail('TEXT_EXPECTED', value, 'is not a string; put it in quotes in YAML');
 }
 
 /** A value as a sentence shows it: what people put into a manifest need not have a string. @internal */
 export const shown = (value: unknown): string =>
-  typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean' ? String(value).slice(0, 200) : 'a non-string value';
+  typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean'
+    ? String(value).slice(0, 200)
+    : 'a non-string value';
 
 const isEmpty = (value: unknown): boolean =>
-  typeof value === 'object' && value !== null ? (Array.isArray(value) ? value : Object.keys(value)).length === 0 : isAbsent(value);
+  typeof value === 'object' && value !== null
+    ? (Array.isArray(value) ? value : Object.keys(value)).length === 0
+    : isAbsent(value);
 
 /** Whether two JSON values mean the same. An empty list or object counts as absent. @internal */
 export const sameContent = (a: unknown, b: unknown): boolean => sameJson(a, b, isEmpty);

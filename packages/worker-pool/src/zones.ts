@@ -8,7 +8,8 @@ import type { IntOrString } from '@gardener-inplace/api';
  * ```
  * @source Gardener, `DistributeOverZones`
  */
-export const shareOf = (total: number, zone: number, zones: number): number => Math.floor(total / zones) + (zone < total % zones ? 1 : 0);
+export const shareOf = (total: number, zone: number, zones: number): number =>
+  Math.floor(total / zones) + (zone < total % zones ? 1 : 0);
 
 /**
  * A zone's share of a budget. A number is distributed like machines. A percentage stays as it is while zones have equal
@@ -21,10 +22,18 @@ export const shareOf = (total: number, zone: number, zones: number): number => M
  * @param total the number the percentage refers to: the pool's maximum for surge, its minimum for unavailable machines
  * @source Gardener, `DistributePositiveIntOrPercent`
  */
-export function shareOfBudget(budget: IntOrString, total: number, zone: number, zones: number): IntOrString {
+export function shareOfBudget(
+  budget: IntOrString,
+  total: number,
+  zone: number,
+  zones: number,
+): IntOrString {
   if (typeof budget === 'number') return shareOf(budget, zone, zones);
   const percent = typeof budget === 'string' ? /^(\d{1,1000})%$/.exec(budget)?.[1] : undefined;
   if (percent === undefined || total % zones === 0) return budget;
-  const [part, whole] = [BigInt(percent) * BigInt(shareOf(total, zone, zones)) * BigInt(zones), BigInt(total)];
+  const [part, whole] = [
+    BigInt(percent) * BigInt(shareOf(total, zone, zones)) * BigInt(zones),
+    BigInt(total),
+  ];
   return `${(part + whole - 1n) / whole}%`;
 }

@@ -11,7 +11,14 @@ import type { Worker, WorkerPool } from '@gardener-inplace/api';
 
 const tenMegabytes = 10 * 1024 * 1024;
 const digits = '9'.repeat(tenMegabytes);
-const pool = { name: 'a', zones: ['x', 'y'], minimum: 3, maximum: 3, nodeAgentSecretName: 's', kubernetesVersion: '1.32.0' };
+const pool = {
+  name: 'a',
+  zones: ['x', 'y'],
+  minimum: 3,
+  maximum: 3,
+  nodeAgentSecretName: 's',
+  kubernetesVersion: '1.32.0',
+};
 const built = (maxSurge: string) =>
   buildMachineDeployments({
     worker: { spec: {} } as Worker,
@@ -21,13 +28,30 @@ const built = (maxSurge: string) =>
 
 describe('texts of ten megabytes are refused, not computed', () => {
   it.each([
-    ['digits for the version that runs', () => isSameOsVersion(digits, '1.2', { exact: true }), 'OS_VERSION_INCOMPARABLE'],
-    ['digits for the version wanted', () => isSameOsVersion('1.2', digits, { exact: true }), 'OS_VERSION_INCOMPARABLE'],
-    ['a name of numbers without end', () => detectOsVersion(`PRETTY_NAME=${'1.'.repeat(tenMegabytes / 2)}x`), 'OS_VERSION_NOT_FOUND'],
+    [
+      'digits for the version that runs',
+      () => isSameOsVersion(digits, '1.2', { exact: true }),
+      'OS_VERSION_INCOMPARABLE',
+    ],
+    [
+      'digits for the version wanted',
+      () => isSameOsVersion('1.2', digits, { exact: true }),
+      'OS_VERSION_INCOMPARABLE',
+    ],
+    [
+      'a name of numbers without end',
+      () => detectOsVersion(`PRETTY_NAME=${'1.'.repeat(tenMegabytes / 2)}x`),
+      'OS_VERSION_NOT_FOUND',
+    ],
     ['a percentage of digits', () => built(`${digits}%`), 'BUDGET_EXPECTED'],
     [
       'a reserved resource',
-      () => inPlaceHash({ poolName: 'a', kubernetesVersion: '1.32.0', kubelet: { kubeReserved: { cpu: digits } } }),
+      () =>
+        inPlaceHash({
+          poolName: 'a',
+          kubernetesVersion: '1.32.0',
+          kubelet: { kubeReserved: { cpu: digits } },
+        }),
       'QUANTITY_OUT_OF_RANGE',
     ],
   ] as const)('%s', (_, ask, code) => {
@@ -59,7 +83,12 @@ describe('times that no calendar has are no times', () => {
     '2024-01-01T23:59:60Z',
     '2024-04-31T00:00:00+02:00',
     '2024-01-01t00:00:00z',
-  ])('%s', (time) => expect(hashed(time)).toMatchObject({ ok: false, error: { code: 'TIME_UNPARSABLE', value: time } }));
+  ])('%s', (time) =>
+    expect(hashed(time)).toMatchObject({
+      ok: false,
+      error: { code: 'TIME_UNPARSABLE', value: time },
+    }),
+  );
 
   it.each([
     ['2024-02-29T23:59:59Z', '2024-02-29 23:59:59 +0000 UTC'],

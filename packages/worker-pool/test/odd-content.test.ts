@@ -19,9 +19,16 @@ describe('odd content means what it says', () => {
     const loop: Record<string, unknown> = {};
     loop['self'] = [loop];
     const isChanged = (a: unknown, b: unknown) =>
-      workerPool.generationChange(shootWith({ spec: { a } }), shootWith({ spec: { a: b } })).increased;
-    expect([isChanged([nested(), 1], [nested(), 1]), isChanged([nested(), 1], [[nested()], 2])]).toEqual([false, true]);
-    expect([isChanged(cyclic, loop), isChanged(cyclic, { self: [{ self: 1 }] })]).toEqual([false, true]);
+      workerPool.generationChange(shootWith({ spec: { a } }), shootWith({ spec: { a: b } }))
+        .increased;
+    expect([
+      isChanged([nested(), 1], [nested(), 1]),
+      isChanged([nested(), 1], [[nested()], 2]),
+    ]).toEqual([false, true]);
+    expect([isChanged(cyclic, loop), isChanged(cyclic, { self: [{ self: 1 }] })]).toEqual([
+      false,
+      true,
+    ]);
   });
 
   it('a pool named like a member of every object has no hash until one is recorded', () => {
@@ -31,19 +38,37 @@ describe('odd content means what it says', () => {
       metadata: { labels: { 'worker.gardener.cloud/pool': name } },
       status: { replicas: 2, updatedReplicas: 1 },
     }));
-    expect(workerPool.recordedHashes({ pools, machineDeployments, current: {} })).toEqual({ ok: true, value: {} });
-    const own = shootWith({ pools: [manualPool('constructor')], status: pendingStatus({ manual: ['constructor'] }) });
+    expect(workerPool.recordedHashes({ pools, machineDeployments, current: {} })).toEqual({
+      ok: true,
+      value: {},
+    });
+    const own = shootWith({
+      pools: [manualPool('constructor')],
+      status: pendingStatus({ manual: ['constructor'] }),
+    });
     const recorded = { ...worker, status: { inPlaceUpdates: { workerPoolToHashMap: {} } } };
-    expect(workerPool.releaseManualPools(own, recorded, { desiredHashes: {} })).toEqual({ ok: true, value: own });
+    expect(workerPool.releaseManualPools(own, recorded, { desiredHashes: {} })).toEqual({
+      ok: true,
+      value: own,
+    });
   });
 
   it.each([undefined, null, 'text', 5])('no Worker is built of a Shoot that is %j', (nothing) => {
-    expect(workerPool.buildWorker({ shoot: nothing as never })).toMatchObject({ ok: false, error: { code: 'NO_SHOOT' } });
+    expect(workerPool.buildWorker({ shoot: nothing as never })).toMatchObject({
+      ok: false,
+      error: { code: 'NO_SHOOT' },
+    });
   });
 
-  it.each([undefined, null, 5, {}, { ...workerPool.noFlags, kubelet: null }, { ...workerPool.noFlags, operatingSystem: undefined }])(
-    'flags of which some are not there, as in %j, may ask for an empty node',
-    (flags) => expect(workerPool.needsEmptyNode(flags as never)).toBe(true),
+  it.each([
+    undefined,
+    null,
+    5,
+    {},
+    { ...workerPool.noFlags, kubelet: null },
+    { ...workerPool.noFlags, operatingSystem: undefined },
+  ])('flags of which some are not there, as in %j, may ask for an empty node', (flags) =>
+    expect(workerPool.needsEmptyNode(flags as never)).toBe(true),
   );
 
   it.each([undefined, null, 5, {}])('there is no checksum of %j', (text) => {
@@ -51,7 +76,9 @@ describe('odd content means what it says', () => {
     expect(() => workerPool.secretChecksum(text as never)).toThrow(new TypeError(message));
   });
 
-  const functions = Object.entries(workerPool).flatMap(([name, value]) => (typeof value === 'function' ? [[name, value] as const] : []));
+  const functions = Object.entries(workerPool).flatMap(([name, value]) =>
+    typeof value === 'function' ? [[name, value] as const] : [],
+  );
   const needOptions = new Set([
     'advanceRotations',
     'buildMachineDeployments',
@@ -66,10 +93,13 @@ describe('odd content means what it says', () => {
     'wakesShootStatus',
     'workerPoolHash',
   ]);
-  it.each(functions.filter(([name]) => needOptions.has(name)))('%s says which option is missing', (_, ask) => {
-    for (const given of [undefined, null, 'text', 5, {}])
-      expect(() => (ask as (options: unknown) => unknown)(given)).toThrow(/(is|are) required/);
-  });
+  it.each(functions.filter(([name]) => needOptions.has(name)))(
+    '%s says which option is missing',
+    (_, ask) => {
+      for (const given of [undefined, null, 'text', 5, {}])
+        expect(() => (ask as (options: unknown) => unknown)(given)).toThrow(/(is|are) required/);
+    },
+  );
 
   it.each(functions.filter(([name]) => name !== 'secretChecksum' && !needOptions.has(name)))(
     '%s answers whatever it is given',
@@ -81,24 +111,40 @@ describe('odd content means what it says', () => {
 
   it('an operation named like a member of every object asks for nothing', () => {
     for (const operation of ['constructor', 'toString', '__proto__', 'hasOwnProperty'])
-      expect(workerPool.shootImpact(shootWith(), shootWith({ operation })).pools[0]).toMatchObject({ fate: 'untouched', triggers: [] });
+      expect(workerPool.shootImpact(shootWith(), shootWith({ operation })).pools[0]).toMatchObject({
+        fate: 'untouched',
+        triggers: [],
+      });
   });
 
   it('very deep content where a text or a section is expected is an error or left out', () => {
     const deep = nested() as never;
     const input = { poolName: 'a', kubernetesVersion: '1.32.0' };
     const asked = [
-      () => workerPool.inPlaceHash({ ...input, kubelet: { evictionHard: { memoryAvailable: deep } } }),
+      () =>
+        workerPool.inPlaceHash({ ...input, kubelet: { evictionHard: { memoryAvailable: deep } } }),
       () => workerPool.operatingSystemConfigKey({ ...input, poolName: deep }),
       () => workerPool.isSameOsVersion('1.2', deep),
-      () => workerPool.buildMachineDeployments({ worker, pool: { ...worker.spec.pools[0]!, minimum: deep }, technicalID: 'n' }),
+      () =>
+        workerPool.buildMachineDeployments({
+          worker,
+          pool: { ...worker.spec.pools[0]!, minimum: deep },
+          technicalID: 'n',
+        }),
     ];
     for (const ask of asked) expect(ask()).toMatchObject({ ok: false });
     expect(workerPool.renderKubeletConfig({ maxPods: deep })).toMatchObject({ ok: true });
-    expect(() => workerPool.nodeAgentSecretOf({ spec: { files: deep, criConfig: deep } })).not.toThrow();
-    expect(() => workerPool.machineDeploymentHealth({ ...deployment, metadata: { generation: deep } })).not.toThrow();
     expect(() =>
-      workerPool.shootImpact(shoot, { ...shoot, spec: { ...shoot.spec, kubernetes: { version: '1.32.3', kubelet: { maxPods: deep } } } }),
+      workerPool.nodeAgentSecretOf({ spec: { files: deep, criConfig: deep } }),
+    ).not.toThrow();
+    expect(() =>
+      workerPool.machineDeploymentHealth({ ...deployment, metadata: { generation: deep } }),
+    ).not.toThrow();
+    expect(() =>
+      workerPool.shootImpact(shoot, {
+        ...shoot,
+        spec: { ...shoot.spec, kubernetes: { version: '1.32.3', kubelet: { maxPods: deep } } },
+      }),
     ).not.toThrow();
   });
 
@@ -108,13 +154,27 @@ describe('odd content means what it says', () => {
         shootWith({ pools: [poolWith({ maximum: maximum as number })] }),
         shootWith({ version: '1.33.0', pools: [poolWith({ maximum: maximum as number })] }),
       ).pools[0]?.drains;
-    expect([drained(0), drained(-1), drained(1), drained(null)]).toEqual([false, false, true, true]);
-    expect([drained('x'), drained({ toString: 1, valueOf: 1 }), drained(Object.create(null))]).toEqual([true, true, true]);
+    expect([drained(0), drained(-1), drained(1), drained(null)]).toEqual([
+      false,
+      false,
+      true,
+      true,
+    ]);
+    expect([
+      drained('x'),
+      drained({ toString: 1, valueOf: 1 }),
+      drained(Object.create(null)),
+    ]).toEqual([true, true, true]);
   });
 
   it('what a provider adds is a list of texts', () => {
-    const hash = (additionalData: unknown, updateStrategy: 'AutoRollingUpdate' | 'AutoInPlaceUpdate') => {
-      const data = { additionalData, additionalDataInPlace: additionalData } as { additionalData?: readonly string[] };
+    const hash = (
+      additionalData: unknown,
+      updateStrategy: 'AutoRollingUpdate' | 'AutoInPlaceUpdate',
+    ) => {
+      const data = { additionalData, additionalDataInPlace: additionalData } as {
+        additionalData?: readonly string[];
+      };
       const answer = workerPool.workerPoolHash({
         poolName: 'a',
         kubernetesVersion: '1.32.0',
@@ -125,27 +185,41 @@ describe('odd content means what it says', () => {
       return answer.ok ? 'a hash' : answer.error.code;
     };
     for (const strategy of ['AutoRollingUpdate', 'AutoInPlaceUpdate'] as const) {
-      expect([hash(['x'], strategy), hash([], strategy), hash(null, strategy)]).toEqual(['a hash', 'a hash', 'a hash']);
-      expect([hash([1], strategy), hash([{}], strategy), hash('x', strategy), hash({}, strategy)]).toEqual([
-        'TEXT_EXPECTED',
-        'TEXT_EXPECTED',
-        'LIST_EXPECTED',
-        'LIST_EXPECTED',
+      expect([hash(['x'], strategy), hash([], strategy), hash(null, strategy)]).toEqual([
+        'a hash',
+        'a hash',
+        'a hash',
       ]);
+      expect([
+        hash([1], strategy),
+        hash([{}], strategy),
+        hash('x', strategy),
+        hash({}, strategy),
+      ]).toEqual(['TEXT_EXPECTED', 'TEXT_EXPECTED', 'LIST_EXPECTED', 'LIST_EXPECTED']);
     }
   });
 
   it('a namespace that is no text names no deployment', () => {
     const pool = worker.spec.pools[0]!;
     for (const technicalID of [1, {}, Object.create(null)] as never[])
-      expect(workerPool.buildMachineDeployments({ worker, pool, technicalID })).toMatchObject({ error: { code: 'TEXT_EXPECTED' } });
+      expect(workerPool.buildMachineDeployments({ worker, pool, technicalID })).toMatchObject({
+        error: { code: 'TEXT_EXPECTED' },
+      });
   });
 
   it('a text that is none is an error, not text of its own', () => {
     const kubelet = { evictionHard: { memoryAvailable: 100 } } as never;
     const input = { poolName: 'a', kubernetesVersion: '1.32.0' };
-    expect(workerPool.inPlaceHash({ ...input, kubelet })).toMatchObject({ ok: false, error: { code: 'TEXT_EXPECTED', value: 100 } });
-    expect(workerPool.operatingSystemConfigKey({ ...input, machineImage: { name: 'i', version: 1.2 as never } })).toMatchObject({
+    expect(workerPool.inPlaceHash({ ...input, kubelet })).toMatchObject({
+      ok: false,
+      error: { code: 'TEXT_EXPECTED', value: 100 },
+    });
+    expect(
+      workerPool.operatingSystemConfigKey({
+        ...input,
+        machineImage: { name: 'i', version: 1.2 as never },
+      }),
+    ).toMatchObject({
       ok: false,
       error: { code: 'TEXT_EXPECTED', value: 1.2 },
     });
@@ -158,19 +232,35 @@ describe('odd content means what it says', () => {
     ['maxUnavailable', -1, 'BUDGET_EXPECTED'],
   ])('a pool whose %s is %j has no deployments', (field, value, code) => {
     const pool = { ...worker.spec.pools[0]!, [field]: value };
-    expect(workerPool.buildMachineDeployments({ worker, pool, technicalID: 'n' })).toMatchObject({ ok: false, error: { code, value } });
+    expect(workerPool.buildMachineDeployments({ worker, pool, technicalID: 'n' })).toMatchObject({
+      ok: false,
+      error: { code, value },
+    });
   });
 
   it('sizes that are left out are 0, as for Go', () => {
-    const { minimum: _minimum, maximum: _maximum, maxSurge: _surge, maxUnavailable: _unavailable, ...pool } = worker.spec.pools[0]!;
-    const [first] = valueOf(workerPool.buildMachineDeployments({ worker, pool: pool as never, technicalID: 'n' })).machineDeployments;
+    const {
+      minimum: _minimum,
+      maximum: _maximum,
+      maxSurge: _surge,
+      maxUnavailable: _unavailable,
+      ...pool
+    } = worker.spec.pools[0]!;
+    const [first] = valueOf(
+      workerPool.buildMachineDeployments({ worker, pool: pool as never, technicalID: 'n' }),
+    ).machineDeployments;
     expect(first?.spec.replicas).toBe(0);
     expect(first?.spec.strategy?.inPlaceUpdate).toMatchObject({ maxSurge: 0, maxUnavailable: 0 });
   });
 
   it('null is absent: a setting of the kubelet is not written, a unit of the extension leaves it as it is', () => {
-    const settings = { maxPods: null, evictionHard: { memoryAvailable: '1Gi', nodeFSAvailable: null } } as never;
-    expect(workerPool.renderKubeletConfig(settings)).toEqual(workerPool.renderKubeletConfig({ evictionHard: { memoryAvailable: '1Gi' } }));
+    const settings = {
+      maxPods: null,
+      evictionHard: { memoryAvailable: '1Gi', nodeFSAvailable: null },
+    } as never;
+    expect(workerPool.renderKubeletConfig(settings)).toEqual(
+      workerPool.renderKubeletConfig({ evictionHard: { memoryAvailable: '1Gi' } }),
+    );
     const units = [{ name: 'a', enable: false, content: '#' }];
     const extensionUnits = [{ name: 'a', enable: null, content: null, command: 'stop' }] as never;
     expect(workerPool.mergeUnits({ spec: { units }, status: { extensionUnits } })).toEqual([
@@ -179,20 +269,35 @@ describe('odd content means what it says', () => {
   });
 
   it('null is absent: no deletion, no version of its own', () => {
-    const asked = { ...shoot, metadata: { ...shoot.metadata, deletionTimestamp: null } } as never as Shoot;
-    expect(workerPool.generationChange(shootWith(), { ...shootWith(), metadata: { deletionTimestamp: null } } as never).increased).toBe(
-      false,
-    );
+    const asked = {
+      ...shoot,
+      metadata: { ...shoot.metadata, deletionTimestamp: null },
+    } as never as Shoot;
+    expect(
+      workerPool.generationChange(shootWith(), {
+        ...shootWith(),
+        metadata: { deletionTimestamp: null },
+      } as never).increased,
+    ).toBe(false);
     const recorded = {
       ...worker,
-      status: { inPlaceUpdates: { workerPoolToHashMap: { m: valueOf(workerPool.desiredHashOf(shoot, manualPool())) } } },
+      status: {
+        inPlaceUpdates: {
+          workerPoolToHashMap: { m: valueOf(workerPool.desiredHashOf(shoot, manualPool())) },
+        },
+      },
     };
     const released = valueOf(workerPool.releaseManualPools(asked, recorded));
-    expect(released.status?.inPlaceUpdates?.pendingWorkerUpdates).toEqual({ autoInPlaceUpdate: ['a'] });
+    expect(released.status?.inPlaceUpdates?.pendingWorkerUpdates).toEqual({
+      autoInPlaceUpdate: ['a'],
+    });
 
     const pool = poolWith({ kubernetes: { version: null, kubelet: null } as never });
     const old = shootWith({ pools: [pool], version: '1.32.0' });
-    const { pools } = workerPool.shootImpact(old, { ...old, spec: { ...old.spec, kubernetes: { version: '1.33.0' } } });
+    const { pools } = workerPool.shootImpact(old, {
+      ...old,
+      spec: { ...old.spec, kubernetes: { version: '1.33.0' } },
+    });
     expect(pools[0]?.triggers.map(({ path }) => path)).toEqual(['spec.kubernetes.version']);
   });
 });

@@ -8,7 +8,11 @@ export const poolWith = (change: Partial<ShootWorker> = {}): ShootWorker => ({
   updateStrategy: 'AutoInPlaceUpdate',
   maxSurge: 0,
   maxUnavailable: 1,
-  machine: { type: 'm5.large', architecture: 'amd64', image: { name: 'gardenlinux', version: '1592.1.0' } },
+  machine: {
+    type: 'm5.large',
+    architecture: 'amd64',
+    image: { name: 'gardenlinux', version: '1592.1.0' },
+  },
   cri: { name: 'containerd' },
   volume: { type: 'gp3', size: '50Gi' },
   zones: ['z-1', 'z-2'],
@@ -16,7 +20,11 @@ export const poolWith = (change: Partial<ShootWorker> = {}): ShootWorker => ({
 });
 
 export const manualPool = (name = 'm'): ShootWorker => {
-  const { maxSurge: _surge, maxUnavailable: _unavailable, ...pool } = poolWith({ name, updateStrategy: 'ManualInPlaceUpdate' });
+  const {
+    maxSurge: _surge,
+    maxUnavailable: _unavailable,
+    ...pool
+  } = poolWith({ name, updateStrategy: 'ManualInPlaceUpdate' });
   return pool;
 };
 
@@ -31,7 +39,13 @@ interface ShootChange {
   readonly operation?: string;
 }
 
-export const shootWith = ({ pools = [poolWith()], version = '1.32.3', spec, status, operation }: ShootChange = {}): Shoot => ({
+export const shootWith = ({
+  pools = [poolWith()],
+  version = '1.32.3',
+  spec,
+  status,
+  operation,
+}: ShootChange = {}): Shoot => ({
   apiVersion: 'core.gardener.cloud/v1beta1',
   kind: 'Shoot',
   metadata: {
@@ -39,11 +53,19 @@ export const shootWith = ({ pools = [poolWith()], version = '1.32.3', spec, stat
     namespace: 'garden-dev',
     ...(operation === undefined ? {} : { annotations: { 'gardener.cloud/operation': operation } }),
   },
-  spec: { kubernetes: { version }, provider: { type: 'local', workers: pools }, region: 'eu-1', ...spec },
+  spec: {
+    kubernetes: { version },
+    provider: { type: 'local', workers: pools },
+    region: 'eu-1',
+    ...spec,
+  },
   ...(status === undefined ? {} : { status }),
 });
 
-export const pendingStatus = (pending: { readonly auto?: readonly string[]; readonly manual?: readonly string[] }): Shoot['status'] => ({
+export const pendingStatus = (pending: {
+  readonly auto?: readonly string[];
+  readonly manual?: readonly string[];
+}): Shoot['status'] => ({
   inPlaceUpdates: {
     pendingWorkerUpdates: {
       ...(pending.auto && { autoInPlaceUpdate: pending.auto }),

@@ -18,25 +18,50 @@ describe('typical use', () => {
     } as const;
     const shoot = {
       metadata: { name: 'botany' },
-      spec: { kubernetes: { version: '1.32.3' }, provider: { type: 'local', workers: [pool] }, region: 'eu-1' },
+      spec: {
+        kubernetes: { version: '1.32.3' },
+        provider: { type: 'local', workers: [pool] },
+        region: 'eu-1',
+      },
     };
 
     const changed = { ...shoot, spec: { ...shoot.spec, kubernetes: { version: '1.33.0' } } };
-    const { allowed, pools } = reviewShoot({ old: shoot, shoot: changed }, { now: new Date() }).impact();
+    const { allowed, pools } = reviewShoot(
+      { old: shoot, shoot: changed },
+      { now: new Date() },
+    ).impact();
     console.log(allowed, pools[0]?.fate, pools[0]?.drains); // true inPlaceAuto true
     console.log(pools[0]?.triggers); // [{ item: 'kubernetesMinor', path: 'spec.kubernetes.version', before: '1.32', after: '1.33' }]
 
     const worker = buildWorker({ shoot: changed, namespace: 'shoot--dev--botany' });
     if (!worker.ok) throw new Error(worker.error.detail);
     for (const each of worker.value.spec.pools) {
-      const built = buildMachineDeployments({ worker: worker.value, pool: each, technicalID: 'shoot--dev--botany' });
-      if (built.ok) console.log(built.value.machineDeployments.map(({ metadata, spec }) => `${metadata?.name}: ${spec.replicas}`));
+      const built = buildMachineDeployments({
+        worker: worker.value,
+        pool: each,
+        technicalID: 'shoot--dev--botany',
+      });
+      if (built.ok)
+        console.log(
+          built.value.machineDeployments.map(
+            ({ metadata, spec }) => `${metadata?.name}: ${spec.replicas}`,
+          ),
+        );
     }
     // ['shoot--dev--botany-metal-z1: 2', 'shoot--dev--botany-metal-z2: 1']
 
     expect(printed).toEqual([
       [true, 'inPlaceAuto', true],
-      [[{ item: 'kubernetesMinor', path: 'spec.kubernetes.version', before: '1.32', after: '1.33' }]],
+      [
+        [
+          {
+            item: 'kubernetesMinor',
+            path: 'spec.kubernetes.version',
+            before: '1.32',
+            after: '1.33',
+          },
+        ],
+      ],
       [['shoot--dev--botany-metal-z1: 2', 'shoot--dev--botany-metal-z2: 1']],
     ]);
   });

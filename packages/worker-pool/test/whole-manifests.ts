@@ -2,13 +2,19 @@ import type { MachineDeployment, OperatingSystemConfig, Worker } from '@gardener
 import * as workerPool from '@gardener-inplace/worker-pool';
 import { manualPool, pendingStatus, poolWith, rollingPool, shootWith, valueOf } from './shoots.js';
 
-const rotation = { phase: 'Preparing', lastInitiationTime: '2025-01-01T00:00:00Z', pendingWorkersRollouts: [{ name: 'm' }] } as const;
+const rotation = {
+  phase: 'Preparing',
+  lastInitiationTime: '2025-01-01T00:00:00Z',
+  pendingWorkersRollouts: [{ name: 'm' }],
+} as const;
 export const shoot = shootWith({
   pools: [
     poolWith({
       taints: [{ key: 'k', effect: 'NoSchedule' }],
       machineControllerManager: { nodeConditions: ['A'], inPlaceUpdateTimeout: '1m' },
-      kubernetes: { kubelet: { kubeReserved: { cpu: '1' }, evictionHard: { memoryAvailable: '1Gi' } } },
+      kubernetes: {
+        kubelet: { kubeReserved: { cpu: '1' }, evictionHard: { memoryAvailable: '1Gi' } },
+      },
     }),
     manualPool(),
     rollingPool(),
@@ -23,18 +29,35 @@ export const shoot = shootWith({
   },
 });
 const built = valueOf(workerPool.buildWorker({ shoot, namespace: 'n' }));
-export const worker: Worker = { ...built, status: { inPlaceUpdates: { workerPoolToHashMap: { a: '1', m: '2' } } } };
+export const worker: Worker = {
+  ...built,
+  status: { inPlaceUpdates: { workerPoolToHashMap: { a: '1', m: '2' } } },
+};
 export const osc: OperatingSystemConfig = {
-  ...valueOf(workerPool.buildOperatingSystemConfig({ shoot, pool: shoot.spec.provider.workers?.[0] ?? poolWith() })),
+  ...valueOf(
+    workerPool.buildOperatingSystemConfig({
+      shoot,
+      pool: shoot.spec.provider.workers?.[0] ?? poolWith(),
+    }),
+  ),
   status: {
-    extensionFiles: [{ path: '/x', hostName: 'h', content: { inline: { encoding: '', data: '' } } }],
-    extensionUnits: [{ name: 'kubelet.service', dropIns: [{ name: 'd', content: '' }], filePaths: ['/x'] }],
+    extensionFiles: [
+      { path: '/x', hostName: 'h', content: { inline: { encoding: '', data: '' } } },
+    ],
+    extensionUnits: [
+      { name: 'kubelet.service', dropIns: [{ name: 'd', content: '' }], filePaths: ['/x'] },
+    ],
     inPlaceUpdates: { osUpdate: { command: 'c', args: ['a'] } },
   },
 };
 export const deployment: MachineDeployment = {
-  ...valueOf(workerPool.buildMachineDeployments({ worker, pool: worker.spec.pools[0] ?? built.spec.pools[0]!, technicalID: 'n' }))
-    .machineDeployments[0]!,
+  ...valueOf(
+    workerPool.buildMachineDeployments({
+      worker,
+      pool: worker.spec.pools[0] ?? built.spec.pools[0]!,
+      technicalID: 'n',
+    }),
+  ).machineDeployments[0]!,
   status: {
     observedGeneration: 1,
     conditions: [{ type: 'Available', status: 'True' }],
@@ -46,6 +69,11 @@ export const deployment: MachineDeployment = {
 export const profile = {
   spec: {
     machineTypes: [{ name: 'm5.large', cpu: '1' }],
-    machineImages: [{ name: 'gardenlinux', versions: [{ version: '1', inPlaceUpdates: { supported: true, minVersionForUpdate: '1' } }] }],
+    machineImages: [
+      {
+        name: 'gardenlinux',
+        versions: [{ version: '1', inPlaceUpdates: { supported: true, minVersionForUpdate: '1' } }],
+      },
+    ],
   },
 };

@@ -18,14 +18,20 @@ export const Diagram = defineComponent(
     async function draw(): Promise<void> {
       const { default: mermaid } = await import('mermaid');
       const flowchart = { nodeSpacing: 20, padding: 10 };
-      mermaid.initialize({ flowchart, startOnLoad: false, securityLevel: 'strict', theme: isDark.value ? 'dark' : 'neutral' });
+      mermaid.initialize({
+        flowchart,
+        startOnLoad: false,
+        securityLevel: 'strict',
+        theme: isDark.value ? 'dark' : 'neutral',
+      });
       drawn += 1;
       svg.value = (await mermaid.render(`diagram-${drawn}`, props.source)).svg;
     }
 
     onMounted(draw);
     watch(isDark, draw);
-    return () => h('figure', { class: 'diagram' }, [svg.value ? picture(svg.value) : h('pre', props.source)]);
+    return () =>
+      h('figure', { class: 'diagram' }, [svg.value ? picture(svg.value) : h('pre', props.source)]);
   },
   { props: ['source'] },
 );

@@ -6,8 +6,10 @@ import './manual.css';
 import './try.css';
 
 // Loaded on demand, so that the other pages do not download the libraries.
-const shootChecker = async () => (await import('../../../examples/dashboard/dist/try/shoot-checker.js')).ShootChecker;
-const nodeStepper = async () => (await import('../../../examples/dashboard/dist/try/node-stepper.js')).NodeStepper;
+const shootChecker = async () =>
+  (await import('../../../examples/dashboard/dist/try/shoot-checker.js')).ShootChecker;
+const nodeStepper = async () =>
+  (await import('../../../examples/dashboard/dist/try/node-stepper.js')).NodeStepper;
 
 export default {
   extends: DefaultTheme,

@@ -1,7 +1,12 @@
 import { measuredLibrary } from '@gardener-inplace-tests/oracle/measured-library';
 import { feasibleNodes } from './comparisons/feasible-nodes.js';
 import { featureInference } from './comparisons/feature-inference.js';
-import { everySize, featureIndexGrowth, featureMatching, goalSize } from './comparisons/feature-matching.js';
+import {
+  everySize,
+  featureIndexGrowth,
+  featureMatching,
+  goalSize,
+} from './comparisons/feature-matching.js';
 import { poolForecast } from './comparisons/pool-forecast.js';
 import { poolHash } from './comparisons/pool-hash.js';
 import { poolPlan } from './comparisons/pool-plan.js';
@@ -11,7 +16,10 @@ import { requiredFeatures } from './comparisons/required-features.js';
 import { shootStructure } from './comparisons/shoot-structure.js';
 import { shootUpdate } from './comparisons/shoot-update.js';
 import { updatePath } from './comparisons/update-path.js';
-import { kubernetesChoicesOfManyPools, versionChoicesOfPool } from './comparisons/version-choices.js';
+import {
+  kubernetesChoicesOfManyPools,
+  versionChoicesOfPool,
+} from './comparisons/version-choices.js';
 import type { Comparison } from './row.js';
 
 /**

@@ -17,7 +17,11 @@ async function processorTime(work: () => Promise<unknown>): Promise<number> {
  * its text, which is the price of reading any size. The best of five rounds counts.
  */
 export async function jsonFile(): Promise<Row> {
-  const text = JSON.stringify({ kind: 'List', items: Array.from({ length: 8_000 }, () => shootOf(3, '1.34.1', '1877.1.0')) }, null, 4);
+  const text = JSON.stringify(
+    { kind: 'List', items: Array.from({ length: 8_000 }, () => shootOf(3, '1.34.1', '1877.1.0')) },
+    null,
+    4,
+  );
   const folder = await mkdtemp(join(tmpdir(), 'bench-'));
   const file = join(folder, 'dump.json');
   let [ours, floor] = [Infinity, Infinity];
@@ -25,7 +29,10 @@ export async function jsonFile(): Promise<Row> {
     await writeFile(file, text);
     for (let round = 0; round < 5; round += 1) {
       ours = Math.min(ours, await processorTime(() => readManifests(file)));
-      floor = Math.min(floor, await processorTime(async () => JSON.parse(await readFile(file, 'utf8'))));
+      floor = Math.min(
+        floor,
+        await processorTime(async () => JSON.parse(await readFile(file, 'utf8'))),
+      );
     }
   } finally {
     await rm(folder, { recursive: true });

@@ -3,7 +3,12 @@ import { comparisons } from './comparisons.js';
 import { planRow } from './comparisons/pool-plan.js';
 import { featureMemory, memoryRow } from './comparisons/feature-memory.js';
 import { chartRow, chartSizes } from './controller-memory/chart-sizes.js';
-import { conductorCost, conductorRows, conductorTime, conductorTimeRow } from './controller-memory/conductor-cost.js';
+import {
+  conductorCost,
+  conductorRows,
+  conductorTime,
+  conductorTimeRow,
+} from './controller-memory/conductor-cost.js';
 import { controllerMemory, controllerMemoryRow } from './controller-memory/controller-memory.js';
 import { plainNodeRows, plainNodes } from './controller-memory/plain-nodes.js';
 import { rolloutTimeRow, rolloutTimes, timesAgainstWork, totalWorkRow } from './rollout-time.js';
@@ -37,15 +42,31 @@ const { values } = parseArgs({
   },
 });
 // A smoke run measures the same, only shorter: a smaller input would be another question.
-const effort = values.smoke ? { rounds: 6, roundMs: 60, warmUpMs: 400 } : { rounds: 9, roundMs: 300, warmUpMs: 1_000 };
+const effort = values.smoke
+  ? { rounds: 6, roundMs: 60, warmUpMs: 400 }
+  : { rounds: 9, roundMs: 300, warmUpMs: 1_000 };
 
-const readable = ({ name, input, unit = 'µs', ours, peer, floor, ratio, goal, met, informs }: Row): string => {
-  const verdict = met === undefined || goal === undefined ? '' : `, goal ${goal}: ${met ? 'met' : 'NOT MET'}`;
+const readable = ({
+  name,
+  input,
+  unit = 'µs',
+  ours,
+  peer,
+  floor,
+  ratio,
+  goal,
+  met,
+  informs,
+}: Row): string => {
+  const verdict =
+    met === undefined || goal === undefined ? '' : `, goal ${goal}: ${met ? 'met' : 'NOT MET'}`;
   if (Number.isNaN(ours)) return `${name} ${input}`;
   if (informs) return `${name} (${input}): ${ours} ${unit}${verdict}`;
   const other = peer === undefined ? floor : peer;
   const against =
-    other === undefined ? 'its peer is not installed' : `${peer === undefined ? 'floor' : 'peer'} ${other} ${unit}, ratio ${ratio}`;
+    other === undefined
+      ? 'its peer is not installed'
+      : `${peer === undefined ? 'floor' : 'peer'} ${other} ${unit}, ratio ${ratio}`;
   return `${name} (${input}): ${ours} ${unit}, ${against}${verdict}`;
 };
 
@@ -61,7 +82,9 @@ const [isLong, hasProc] = [!values.smoke, !values.smoke && process.platform === 
 
 /** The names of its rows, whether it can run here, and how. */
 const measurements: readonly (readonly [readonly string[], boolean, Measurement])[] = [
-  ...[...comparisons(values.smoke)].map((comparison) => [[comparison.name], true, () => measure(comparison, effort)] as const),
+  ...[...comparisons(values.smoke)].map(
+    (comparison) => [[comparison.name], true, () => measure(comparison, effort)] as const,
+  ),
   // A short run only informs: it is too short for figures that near a goal.
   [[planRow], true, () => planGrowth(effort, values.smoke ? undefined : 13)],
   [[memoryRow], true, featureMemory],
@@ -97,7 +120,13 @@ async function* rows(): AsyncGenerator<Row> {
       const taken = await take();
       yield* 'name' in taken ? [taken] : taken;
     } catch (error) {
-      yield { name: names.join(', '), input: `failed: ${String(error)}`, ours: Number.NaN, informs: true, met: false };
+      yield {
+        name: names.join(', '),
+        input: `failed: ${String(error)}`,
+        ours: Number.NaN,
+        informs: true,
+        met: false,
+      };
     }
   }
 }
@@ -117,7 +146,10 @@ if (values.help) console.log(usage);
 else {
   const { passed, failed, skipped } = await run();
   const isEmpty = passed + failed + skipped === 0;
-  if (isEmpty) console.error([`no row has ${JSON.stringify(values.only)} in its name; there are:`, ...known].join('\n  '));
+  if (isEmpty)
+    console.error(
+      [`no row has ${JSON.stringify(values.only)} in its name; there are:`, ...known].join('\n  '),
+    );
   else console.error(`${passed} passed, ${failed} failed, ${skipped} skipped`);
   process.exitCode = isEmpty || failed > 0 ? 1 : 0;
 }

@@ -27,14 +27,23 @@ const situations: Readonly<Record<string, (world: World, nodes: readonly string[
     workload(world, { app: 'db', kind: 'StatefulSet' }, nodes.slice(0, 1));
     opensWhenLeft(world, { app: 'instance-manager' }, 'db', nodes.slice(0, 2), 180);
   },
-  CloudNativePG: (world, nodes) => opensOnCordon(world, { app: 'pg', tie: 'volume', start: 2 }, nodes.slice(0, 3)),
-  'slow replicas': (world, nodes) => workload(world, { app: 'model', start: 20 }, [...nodes, ...nodes, ...nodes, ...nodes], 1),
+  CloudNativePG: (world, nodes) =>
+    opensOnCordon(world, { app: 'pg', tie: 'volume', start: 2 }, nodes.slice(0, 3)),
+  'slow replicas': (world, nodes) =>
+    workload(world, { app: 'model', start: 20 }, [...nodes, ...nodes, ...nodes, ...nodes], 1),
   Rook(world, nodes) {
-    workload(world, { app: 'rook-ceph-mon', tie: 'selector', isCritical: true }, nodes.slice(0, 3), 1);
+    workload(
+      world,
+      { app: 'rook-ceph-mon', tie: 'selector', isCritical: true },
+      nodes.slice(0, 3),
+      1,
+    );
     recoversByNode(world, { app: 'rook-ceph-osd', isCritical: true }, 2, 40);
   },
-  Strimzi: (world, nodes) => restartsItself(world, { app: 'kafka', tie: 'volume', start: 2 }, nodes.slice(0, 3), 5),
-  KubeVirt: (world, nodes) => migrates(world, { app: 'virt-launcher', start: 3 }, [...nodes, ...nodes, ...nodes]),
+  Strimzi: (world, nodes) =>
+    restartsItself(world, { app: 'kafka', tie: 'volume', start: 2 }, nodes.slice(0, 3), 5),
+  KubeVirt: (world, nodes) =>
+    migrates(world, { app: 'virt-launcher', start: 3 }, [...nodes, ...nodes, ...nodes]),
 };
 
 /** The simulated time of a rollout with each kind of pool. The peer is the shell loop. A rollout that kills a pod misses the goal. */
@@ -50,8 +59,20 @@ export function* rolloutTimes(): Generator<Row> {
     const peer = minutesOf(loop);
     for (const [kind, driver] of Object.entries(kinds)) {
       const ours = minutesOf(driver);
-      const [ratio, met] = [Number((ours / peer).toFixed(2)), Number.isFinite(peer) && ours <= goal * peer];
-      yield { name: rolloutTimeRow, input: `${situation}; ${kind}`, unit: 'min', ours, peer, ratio, goal, met };
+      const [ratio, met] = [
+        Number((ours / peer).toFixed(2)),
+        Number.isFinite(peer) && ours <= goal * peer,
+      ];
+      yield {
+        name: rolloutTimeRow,
+        input: `${situation}; ${kind}`,
+        unit: 'min',
+        ours,
+        peer,
+        ratio,
+        goal,
+        met,
+      };
     }
   }
 }
@@ -64,10 +85,21 @@ export function* timesAgainstWork(): Generator<Row> {
     for (const [kind, driver] of Object.entries(kinds).filter(([name]) => !name.includes('hand'))) {
       const world = new World(40);
       world.rebootMinutes = (name) => 4 + ((7 * world.names.indexOf(name)) % 17);
-      for (const [app, start] of Object.entries({ web: 1, api: 2, model: 8 })) workload(world, { app, start }, world.names);
-      const peer = world.names.reduce((sum, name) => sum + 1 + world.rebootMinutes(name), 0) / limit;
+      for (const [app, start] of Object.entries({ web: 1, api: 2, model: 8 }))
+        workload(world, { app, start }, world.names);
+      const peer =
+        world.names.reduce((sum, name) => sum + 1 + world.rebootMinutes(name), 0) / limit;
       const ours = rollOut(world, driver, 1440, limit);
       const [ratio, met] = [Number((ours / peer).toFixed(2)), ours <= 1.15 * peer];
-      yield { name: totalWorkRow, input: `limit ${limit}; ${kind}`, unit: 'min', ours, peer, ratio, goal: 1.15, met };
+      yield {
+        name: totalWorkRow,
+        input: `limit ${limit}; ${kind}`,
+        unit: 'min',
+        ours,
+        peer,
+        ratio,
+        goal: 1.15,
+        met,
+      };
     }
 }

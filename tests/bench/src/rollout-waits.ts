@@ -1,5 +1,12 @@
 // Where a good rollout spends the time that the shell loop does not, in seeded clusters with ordinary applications.
-import { clusterOf, type Driver, kinds, loop, storyOf, type World } from '@gardener-inplace-tests/mixed-clusters';
+import {
+  clusterOf,
+  type Driver,
+  kinds,
+  loop,
+  storyOf,
+  type World,
+} from '@gardener-inplace-tests/mixed-clusters';
 import type { Row } from './row.js';
 
 export const rolloutWaitsRow = 'waits of a good rollout';
@@ -19,15 +26,26 @@ function useOfMinute(world: World, blocker = 'nothing'): string {
   const cordoned = world.names.filter(world.isCordoned);
   if (cordoned.some((name) => world.podsToDrain(name).length > 0)) return 'drains';
   if (cordoned.length > 0) return 'a drained node waits';
-  if (world.pods.some((pod) => pod.kind === 'DaemonSet' && !world.isHealthy(pod))) return 'DaemonSets start';
+  if (world.pods.some((pod) => pod.kind === 'DaemonSet' && !world.isHealthy(pod)))
+    return 'DaemonSets start';
   return `waits for ${blocker}`;
 }
 
 function clusterFor(seed: number): World {
   const { kind, nodes, reboot, applications, doJobsCrash } = storyOf(seed);
-  const { world } = clusterOf({ kind, nodes, reboot, applications, doJobsCrash, limit: 1, hasCanary: false, fault: 'none' });
+  const { world } = clusterOf({
+    kind,
+    nodes,
+    reboot,
+    applications,
+    doJobsCrash,
+    limit: 1,
+    hasCanary: false,
+    fault: 'none',
+  });
   // The network agent of these clusters is ready with its node. This one takes a minute longer.
-  for (const name of world.names) world.createPod({ app: 'logs', kind: 'DaemonSet', start: 2 }, name);
+  for (const name of world.names)
+    world.createPod({ app: 'logs', kind: 'DaemonSet', start: 2 }, name);
   while (world.minute < 0) world.tick();
   return world;
 }
@@ -42,33 +60,56 @@ function minutesOf(world: World, act: () => boolean, blocker?: () => string | un
 }
 
 /** The seed also chooses the kind of pool. The soak that the policy asks for is left out. */
-function play(seed: number, policy: Parameters<Driver>[2]): { readonly ours: Minutes; readonly peer: Minutes } {
+function play(
+  seed: number,
+  policy: Parameters<Driver>[2],
+): { readonly ours: Minutes; readonly peer: Minutes } {
   const [, driver] = automaticKinds[seed % automaticKinds.length]!;
   const world = clusterFor(seed);
   const pool = driver(world, 1, policy);
   const all = minutesOf(world, pool.act, () => pool.status().blocker?.code);
-  const soak = [...all.keys()].filter((index) => all[index] === 'waits for SOAKING').slice(0, soakMinutes);
+  const soak = [...all.keys()]
+    .filter((index) => all[index] === 'waits for SOAKING')
+    .slice(0, soakMinutes);
   const twin = clusterFor(seed);
-  return { ours: all.filter((_, index) => !soak.includes(index)), peer: minutesOf(twin, loop(twin, 1).act) };
+  return {
+    ours: all.filter((_, index) => !soak.includes(index)),
+    peer: minutesOf(twin, loop(twin, 1).act),
+  };
 }
 
-const meanOf = (minutes: Minutes, use: string): number => minutes.filter((each) => each === use).length / clusters;
+const meanOf = (minutes: Minutes, use: string): number =>
+  minutes.filter((each) => each === use).length / clusters;
 
 /** For each policy: the cluster with the median ratio, and the mean minutes beyond the loop by what they were spent on. */
 export function* rolloutWaits(): Generator<Row> {
   const row = { name: rolloutWaitsRow, unit: 'min' } as const;
   for (const [name, policy] of Object.entries(policies)) {
     const runs = Array.from({ length: clusters }, (_, seed) => play(seed, policy));
-    const totals = runs.map(({ ours, peer }) => ({ ours: ours.length, peer: peer.length, ratio: ours.length / peer.length }));
+    const totals = runs.map(({ ours, peer }) => ({
+      ours: ours.length,
+      peer: peer.length,
+      ratio: ours.length / peer.length,
+    }));
     const median = totals.sort((a, b) => a.ratio - b.ratio)[clusters / 2]!;
     yield { ...row, ...median, input: `${name}; median`, ratio: Number(median.ratio.toFixed(2)) };
 
     const ours = runs.flatMap((run) => run.ours);
     const peer = runs.flatMap((run) => run.peer);
-    yield { ...row, input: `${name}; mean of the loop`, ours: peer.length / clusters, informs: true };
+    yield {
+      ...row,
+      input: `${name}; mean of the loop`,
+      ours: peer.length / clusters,
+      informs: true,
+    };
     for (const use of new Set([...ours, ...peer].sort())) {
       const beyond = meanOf(ours, use) - meanOf(peer, use);
-      yield { ...row, input: `${name}; beyond the loop: ${use}`, ours: Number(beyond.toFixed(1)), informs: true };
+      yield {
+        ...row,
+        input: `${name}; beyond the loop: ${use}`,
+        ours: Number(beyond.toFixed(1)),
+        informs: true,
+      };
     }
   }
 }

@@ -1,6 +1,12 @@
 export { machinePrograms, sampleManifests } from './files.js';
 export { interruption } from './interruption.js';
-export { createWorkloads, type Landscape, operatingSystem, startLandscape, technicalID } from './landscape/landscape.js';
+export {
+  createWorkloads,
+  type Landscape,
+  operatingSystem,
+  startLandscape,
+  technicalID,
+} from './landscape/landscape.js';
 export { copyLogs } from './landscape/logs.js';
 export { createPrograms, type Program, programOf, type Programs } from './landscape/programs.js';
 export { createViews, viewedKinds, type Views } from './landscape/views.js';

@@ -45,7 +45,9 @@ describe('a landscape that cannot be started', () => {
     const undo = createUndo();
     await undo.run();
     const manifests = await readManifests(sampleManifests);
-    await expect(startLandscape({ ground, manifests, keep: false, undo })).rejects.toThrow('being stopped');
+    await expect(startLandscape({ ground, manifests, keep: false, undo })).rejects.toThrow(
+      'being stopped',
+    );
     expect(readdirSync(directory)).toEqual([]);
   });
 });

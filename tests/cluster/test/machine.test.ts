@@ -86,7 +86,10 @@ describe('a stand-in machine', () => {
     await machine.boot(nodeOf('first'));
     const pid = Number(file('run/agent.pid'));
     process.kill(pid, 'SIGKILL');
-    await until('the machine', () => Number(file('run/agent.pid')) !== pid && file('run/agent.pid') !== '');
+    await until(
+      'the machine',
+      () => Number(file('run/agent.pid')) !== pid && file('run/agent.pid') !== '',
+    );
     const next = Number(file('run/agent.pid'));
     await machine.stop();
     expect([isAlive(next), file('run/agent.pid')]).toEqual([false, String(next)]);

@@ -24,12 +24,18 @@ const script = (text: string): string => {
 
 describe('programs', () => {
   it('are ended by stop, after which none starts', async () => {
-    const program = programs.start(script('setInterval(() => {}, 1000)'), [], join(directory, 'log'));
+    const program = programs.start(
+      script('setInterval(() => {}, 1000)'),
+      [],
+      join(directory, 'log'),
+    );
     await programs.stop();
     await program.ended;
     expect(() => process.kill(program.pid ?? 0, 0)).toThrow('ESRCH');
     expect(programs.firstCrash()).toBeUndefined();
-    expect(() => programs.start(script(''), [], join(directory, 'log'))).toThrow('is being stopped');
+    expect(() => programs.start(script(''), [], join(directory, 'log'))).toThrow(
+      'is being stopped',
+    );
     await expect(programs.run(script(''), [])).rejects.toThrow('is being stopped');
   });
 
@@ -56,10 +62,16 @@ describe('programs', () => {
   });
 
   it('are asked nothing, and end by themselves', async () => {
-    expect(await programs.run(script("console.log('done')"), [])).toEqual({ code: 0, output: 'done' });
+    expect(await programs.run(script("console.log('done')"), [])).toEqual({
+      code: 0,
+      output: 'done',
+    });
   });
 
   it('tell code and output when they are run to their end', async () => {
-    expect(await programs.run(script("console.error('no'); process.exitCode = 3"), [])).toEqual({ code: 3, output: 'no' });
+    expect(await programs.run(script("console.error('no'); process.exitCode = 3"), [])).toEqual({
+      code: 3,
+      output: 'no',
+    });
   });
 });

@@ -5,13 +5,22 @@ import { expect, it } from '@jest/globals';
 import { repeatingUnansweredWrites } from '../src/landscape/slow-webhook.js';
 
 it.each([
-  ['is sent again if the webhook did not answer', 500, 'failed calling webhook "shoots": context deadline exceeded', 'created'],
+  [
+    'is sent again if the webhook did not answer',
+    500,
+    'failed calling webhook "shoots": context deadline exceeded',
+    'created',
+  ],
   ['fails with any other error of the server', 500, 'etcd is down', 500],
   ['fails if it is refused', 422, 'admission webhook "shoots" denied the request', 422],
 ])('a write %s', async (_, code, message, expected) => {
   const cluster = await startTestCluster();
   const client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'quickstart' });
-  cluster.faults.add({ match: { verb: 'create' }, times: 1, effect: { type: 'error', code, message } });
+  cluster.faults.add({
+    match: { verb: 'create' },
+    times: 1,
+    effect: { type: 'error', code, message },
+  });
   const end = await repeatingUnansweredWrites(client)
     .create(resources.nodes, { metadata: { name: 'a' } })
     .then(

@@ -21,12 +21,15 @@ export const loadAdapters = async (caseFile: string): Promise<Adapters> => {
     const path = `./adapters/${caseFile}/${name}.js`;
     const found = await load<Readonly<Record<string, Area>>>(path, 'areas', problems);
     for (const [area, adapter] of Object.entries(found ?? {})) {
-      if (areas.has(area)) problems.push(`${path}: another adapter already answers for area ${area}`);
+      if (areas.has(area))
+        problems.push(`${path}: another adapter already answers for area ${area}`);
       else areas.set(area, adapter);
     }
   }
   const optional = async <T>(folder: string, key: string): Promise<T | undefined> =>
-    modulesIn(join(import.meta.dirname, folder)).includes(caseFile) ? load<T>(`./${folder}/${caseFile}.js`, key, problems) : undefined;
+    modulesIn(join(import.meta.dirname, folder)).includes(caseFile)
+      ? load<T>(`./${folder}/${caseFile}.js`, key, problems)
+      : undefined;
   const rows = await optional<readonly Difference[]>('differences', 'differences');
   const respell = await optional<(test: Case) => Respelled>('respell', 'respell');
   return { areas, differences: rows ?? [], ...(respell && { respell }), problems };

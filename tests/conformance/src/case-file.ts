@@ -17,7 +17,9 @@ export const readCases = (file: string): readonly Case[] | string => {
   }
   if (!Array.isArray(content)) return `${file} is not a case file: expected an array of cases`;
   const broken = content.findIndex((item) => !isCase(item));
-  return broken < 0 ? content.map(toCase) : `${file} is not a case file: entry ${broken} lacks id, area or expect`;
+  return broken < 0
+    ? content.map(toCase)
+    : `${file} is not a case file: entry ${broken} lacks id, area or expect`;
 };
 
 interface RawCase extends CaseInput {

@@ -16,7 +16,8 @@ export const compareKeys = (
   actual: unknown,
   { unordered = [], contains = [] }: CompareOptions = {},
 ): readonly string[] => {
-  if (!isRecord(expected) || !isRecord(actual)) return differences(plain(expected), plain(actual), 'answer');
+  if (!isRecord(expected) || !isRecord(actual))
+    return differences(plain(expected), plain(actual), 'answer');
   return Object.entries(expected).flatMap(([key, wanted]) => {
     const given = actual[key];
     if (contains.includes(key) && typeof wanted === 'string') {
@@ -38,7 +39,9 @@ const differences = (expected: unknown, actual: unknown, path: string): readonly
     const keys = [...new Set([...Object.keys(expected), ...Object.keys(actual)])];
     return keys.flatMap((key) => differences(expected[key], actual[key], `${path}.${key}`));
   }
-  return Object.is(expected, actual) ? [] : [`${path}: expected ${compact(expected)}, got ${compact(actual)}`];
+  return Object.is(expected, actual)
+    ? []
+    : [`${path}: expected ${compact(expected)}, got ${compact(actual)}`];
 };
 
 /** A value on one line, cut where a terminal line would become unreadable. */
@@ -51,7 +54,8 @@ const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** The value as JSON would carry it: keys without a value are gone. */
-const plain = (value: unknown): unknown => (value === undefined ? undefined : JSON.parse(JSON.stringify(value) ?? 'null'));
+const plain = (value: unknown): unknown =>
+  value === undefined ? undefined : JSON.parse(JSON.stringify(value) ?? 'null');
 
 const sorted = (value: unknown): unknown =>
   Array.isArray(value)

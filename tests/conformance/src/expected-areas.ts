@@ -27,5 +27,7 @@ function names(text: string): readonly string[] {
 }
 
 /** Areas of a case file that should have an adapter and have none. */
-export const lostAreas = (caseFile: string, areas: ReadonlyMap<string, unknown>): readonly string[] =>
-  (expectedAreas[caseFile] ?? []).filter((area) => !areas.has(area));
+export const lostAreas = (
+  caseFile: string,
+  areas: ReadonlyMap<string, unknown>,
+): readonly string[] => (expectedAreas[caseFile] ?? []).filter((area) => !areas.has(area));

@@ -27,21 +27,34 @@ export interface Report {
 }
 
 /** Runs a case file against the adapters for it; the lines end with `N passed, N failed, N differ`. */
-export const conformance = async ({ caseFile, file, only, supportedOnly = false, strays = [] }: Request): Promise<Report> => {
+export const conformance = async ({
+  caseFile,
+  file,
+  only,
+  supportedOnly = false,
+  strays = [],
+}: Request): Promise<Report> => {
   const cases = readCases(file);
   if (typeof cases === 'string') return refused(cases);
   const { areas, differences, respell, problems } = await loadAdapters(caseFile);
   const known = [...new Set(cases.map(({ input }) => input.area))];
   const unknown = (only ?? []).filter((area) => !known.includes(area));
   if (only?.length === 0) return refused('no area is named; leave --only out to run them all');
-  if (unknown.length > 0) return refused(`no case in ${file} has the area ${unknown.join(', ')}; there are: ${known.join(', ')}`);
+  if (unknown.length > 0)
+    return refused(
+      `no case in ${file} has the area ${unknown.join(', ')}; there are: ${known.join(', ')}`,
+    );
 
   const wanted = cases.filter(({ input }) => only === undefined || only.includes(input.area));
   const chosen = wanted.filter(({ input }) => !supportedOnly || areas.has(input.area));
   const broken = [
     ...problems,
-    ...lostAreas(caseFile, areas).map((area) => `the adapter for area ${area} of ${caseFile} is lost`),
-    ...(supportedOnly && chosen.length === 0 && wanted.length > 0 ? [`no area of ${file} is supported`] : []),
+    ...lostAreas(caseFile, areas).map(
+      (area) => `the adapter for area ${area} of ${caseFile} is lost`,
+    ),
+    ...(supportedOnly && chosen.length === 0 && wanted.length > 0
+      ? [`no area of ${file} is supported`]
+      : []),
   ];
   const lines = broken.map((problem) => `BROKEN ${problem}`);
   const unsupported = new Map<string, string[]>();
@@ -53,12 +66,17 @@ export const conformance = async ({ caseFile, file, only, supportedOnly = false,
     const { outcome } = each;
     judged.push(each);
     count[tally[outcome.kind]] += 1;
-    if (outcome.kind === 'failed') lines.push(`FAIL ${id} (${area})`, ...outcome.because.map((line) => `     ${line}`));
-    if (outcome.kind === 'differ') lines.push(`DIFFER ${id} (${area}): by ${marksOf(outcome.by).join(', ')}`);
-    if (outcome.kind === 'unsupported') unsupported.set(area, [...(unsupported.get(area) ?? []), id]);
+    if (outcome.kind === 'failed')
+      lines.push(`FAIL ${id} (${area})`, ...outcome.because.map((line) => `     ${line}`));
+    if (outcome.kind === 'differ')
+      lines.push(`DIFFER ${id} (${area}): by ${marksOf(outcome.by).join(', ')}`);
+    if (outcome.kind === 'unsupported')
+      unsupported.set(area, [...(unsupported.get(area) ?? []), id]);
   }
   unsupported.forEach((ids, area) =>
-    lines.push(`FAIL ${area}: unsupported, ${ids.length} ${ids.length === 1 ? 'case' : 'cases'}: ${ids.join(' ')}`),
+    lines.push(
+      `FAIL ${area}: unsupported, ${ids.length} ${ids.length === 1 ? 'case' : 'cases'}: ${ids.join(' ')}`,
+    ),
   );
   if (supportedOnly && chosen.length < wanted.length)
     lines.push(leftOut(wanted.map(({ input }) => input.area).filter((area) => !areas.has(area))));
@@ -66,11 +84,20 @@ export const conformance = async ({ caseFile, file, only, supportedOnly = false,
   count.failed += strays.length;
   lines.push(...[spellingLine(judged) ?? []].flat());
   lines.push(`${count.passed} passed, ${count.failed} failed, ${count.differ} differ`);
-  const needed = new Set(judged.flatMap(({ outcome }) => (outcome.kind === 'differ' ? outcome.by : [])));
-  return { lines, ...count, ok: count.failed === 0, unneeded: marksOf(differences.filter((row) => !needed.has(row))) };
+  const needed = new Set(
+    judged.flatMap(({ outcome }) => (outcome.kind === 'differ' ? outcome.by : [])),
+  );
+  return {
+    lines,
+    ...count,
+    ok: count.failed === 0,
+    unneeded: marksOf(differences.filter((row) => !needed.has(row))),
+  };
 };
 
-const marksOf = (rows: readonly Difference[]): readonly string[] => [...new Set(rows.map(({ mark }) => mark))];
+const marksOf = (rows: readonly Difference[]): readonly string[] => [
+  ...new Set(rows.map(({ mark }) => mark)),
+];
 
 const tally: Readonly<Record<Outcome['kind'], 'passed' | 'failed' | 'differ'>> = {
   passed: 'passed',

@@ -22,14 +22,20 @@ export const runBoth = async (
   const outcome = await runCase(test, area, rows);
   if (outcome.kind === 'unsupported') return { outcome };
   const respelled = respell?.(test);
-  if (respelled === undefined || respelled.rewritten.length === 0) return { outcome, ...(respelled && { respelled }) };
+  if (respelled === undefined || respelled.rewritten.length === 0)
+    return { outcome, ...(respelled && { respelled }) };
   return { outcome: joined(outcome, await runCase(respelled.test, area, rows)), respelled };
 };
 
 const joined = (first: Outcome, again: Outcome): Outcome => {
-  const because = (outcome: Outcome): readonly string[] => (outcome.kind === 'failed' ? outcome.because : []);
-  const by = (outcome: Outcome): readonly Difference[] => (outcome.kind === 'differ' ? outcome.by : []);
-  const wrong = [...because(first), ...because(again).map((line) => `as GEP-0031 spells it: ${line}`)];
+  const because = (outcome: Outcome): readonly string[] =>
+    outcome.kind === 'failed' ? outcome.because : [];
+  const by = (outcome: Outcome): readonly Difference[] =>
+    outcome.kind === 'differ' ? outcome.by : [];
+  const wrong = [
+    ...because(first),
+    ...because(again).map((line) => `as GEP-0031 spells it: ${line}`),
+  ];
   if (wrong.length > 0) return { kind: 'failed', because: wrong };
   const needed = [...new Set([...by(first), ...by(again)])];
   return needed.length > 0 ? { kind: 'differ', by: needed } : first;
@@ -41,6 +47,8 @@ export const spellingLine = (judged: readonly Judged[]): string | undefined => {
   if (respelled.length === 0) return undefined;
   const again = respelled.filter(({ rewritten }) => rewritten.length > 0).length;
   const kept = respelled.flatMap((each) => each.kept);
-  const names = [...new Set(kept)].map((name) => `${name} (${kept.filter((other) => other === name).length})`);
+  const names = [...new Set(kept)].map(
+    (name) => `${name} (${kept.filter((other) => other === name).length})`,
+  );
   return `${again} of ${judged.length} also as GEP-0031 spells them${names.length > 0 ? `; without such a spelling: ${names.join(', ')}` : ''}`;
 };

@@ -13,9 +13,16 @@ export type Outcome =
 const answerWithinMs = 30_000;
 
 /** Asks one case of its area's adapter, once per release it lists, and judges the answers. Never throws. */
-export const runCase = async (test: Case, area: Area | undefined, rows: readonly Difference[]): Promise<Outcome> => {
+export const runCase = async (
+  test: Case,
+  area: Area | undefined,
+  rows: readonly Difference[],
+): Promise<Outcome> => {
   if (area === undefined) return { kind: 'unsupported' };
-  const inputs = test.releases.length === 0 ? [test.input] : test.releases.map((release) => ({ ...test.input, release }));
+  const inputs =
+    test.releases.length === 0
+      ? [test.input]
+      : test.releases.map((release) => ({ ...test.input, release }));
   const because: string[] = [];
   const by = new Set<Difference>();
   for (const input of inputs) {
@@ -28,10 +35,16 @@ export const runCase = async (test: Case, area: Area | undefined, rows: readonly
   return by.size > 0 ? { kind: 'differ', by: [...by] } : { kind: 'passed' };
 };
 
-const runOnce = async (input: CaseInput, expect: unknown, area: Area, rows: readonly Difference[]): Promise<Outcome> => {
+const runOnce = async (
+  input: CaseInput,
+  expect: unknown,
+  area: Area,
+  rows: readonly Difference[],
+): Promise<Outcome> => {
   try {
     const actual = await answer(area, input);
-    const judge = (expected: unknown): readonly string[] => area.compare?.(expected, actual, input) ?? compareKeys(expected, actual);
+    const judge = (expected: unknown): readonly string[] =>
+      area.compare?.(expected, actual, input) ?? compareKeys(expected, actual);
     const wrong = judge(expect);
     if (wrong.length === 0) return { kind: 'passed' };
     const row = rows.find((candidate) => candidate.when(input));
@@ -39,7 +52,10 @@ const runOnce = async (input: CaseInput, expect: unknown, area: Area, rows: read
     const wrongByRow = judge(row.expected(input));
     return wrongByRow.length === 0
       ? { kind: 'differ', by: [row] }
-      : { kind: 'failed', because: wrongByRow.map((line) => `${line} (by difference ${row.mark})`) };
+      : {
+          kind: 'failed',
+          because: wrongByRow.map((line) => `${line} (by difference ${row.mark})`),
+        };
   } catch (error) {
     return { kind: 'failed', because: [`threw ${String(error)}`] };
   }
@@ -48,7 +64,10 @@ const runOnce = async (input: CaseInput, expect: unknown, area: Area, rows: read
 const answer = async (area: Area, input: CaseInput): Promise<unknown> => {
   let timer: NodeJS.Timeout | undefined;
   const deadline = new Promise<never>((_, reject) => {
-    timer = setTimeout(() => reject(new Error(`no answer within ${answerWithinMs / 1000} s`)), answerWithinMs);
+    timer = setTimeout(
+      () => reject(new Error(`no answer within ${answerWithinMs / 1000} s`)),
+      answerWithinMs,
+    );
   });
   try {
     return await Promise.race([Promise.resolve(area.run(structuredClone(input))), deadline]);

@@ -6,10 +6,19 @@ import { expectedAreas } from '../src/expected-areas.js';
 
 const sources = join(import.meta.dirname, '../src');
 const pages = ['../differences.md', '../../../docs/reference/differences.md'];
-const document = pages.map((page) => readFileSync(join(import.meta.dirname, page), 'utf8')).join('\n');
+const document = pages
+  .map((page) => readFileSync(join(import.meta.dirname, page), 'utf8'))
+  .join('\n');
 const namesIn = (folder: string): readonly string[] =>
-  existsSync(join(sources, folder)) ? readdirSync(join(sources, folder)).filter((name) => !name.startsWith('.')) : [];
-const caseFiles = [...new Set([...namesIn('adapters'), ...namesIn('differences').map((name) => basename(name, '.ts'))])];
+  existsSync(join(sources, folder))
+    ? readdirSync(join(sources, folder)).filter((name) => !name.startsWith('.'))
+    : [];
+const caseFiles = [
+  ...new Set([
+    ...namesIn('adapters'),
+    ...namesIn('differences').map((name) => basename(name, '.ts')),
+  ]),
+];
 
 // One after the other: jest's module loader trips over modules that are imported twice at once.
 const loaded: Adapters[] = [];
@@ -21,9 +30,14 @@ describe('adapters and differences', () => {
   });
 
   it('every area with an adapter is written down, so that a lost one is noticed', () => {
-    expect(Object.fromEntries(caseFiles.map((caseFile, index) => [caseFile, [...(loaded[index]?.areas.keys() ?? [])].toSorted()]))).toEqual(
-      expectedAreas,
-    );
+    expect(
+      Object.fromEntries(
+        caseFiles.map((caseFile, index) => [
+          caseFile,
+          [...(loaded[index]?.areas.keys() ?? [])].toSorted(),
+        ]),
+      ),
+    ).toEqual(expectedAreas);
   });
 
   it('every difference has its entry in differences.md, here or in the manual', () => {

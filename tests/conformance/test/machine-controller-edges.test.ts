@@ -6,7 +6,12 @@ import { conformance } from '../src/report.js';
 
 const running = (name: string) => ({ name, ownerSet: 's', status: { phase: 'Running' } }) as const;
 const setOf = (replicas: number) =>
-  ({ name: 's', role: 'any', spec: { replicas }, labels: { 'node.machine.sapcloud.io/scale-up-disabled': '' } }) as const;
+  ({
+    name: 's',
+    role: 'any',
+    spec: { replicas },
+    labels: { 'node.machine.sapcloud.io/scale-up-disabled': '' },
+  }) as const;
 
 describe('questions at the edge of what machine-controller-manager is asked', () => {
   it('shapes and boundaries that no shared case has are answered as the rules say, each by the source it names', async () => {
@@ -36,7 +41,15 @@ describe('questions at the edge of what machine-controller-manager is asked', ()
     [0, { create: 0, delete: ['m1', 'm2'] }],
     [2, { create: 0, delete: [] }],
     [3, { create: 0, delete: [] }],
-  ])('a set that may not grow and wants %i machines gives up those that are too many', (replicas, expected) => {
-    expect(machineSetReplicas({ machineSet: setOf(replicas), machines: [running('m1'), running('m2')] })).toMatchObject(expected);
-  });
+  ])(
+    'a set that may not grow and wants %i machines gives up those that are too many',
+    (replicas, expected) => {
+      expect(
+        machineSetReplicas({
+          machineSet: setOf(replicas),
+          machines: [running('m1'), running('m2')],
+        }),
+      ).toMatchObject(expected);
+    },
+  );
 });

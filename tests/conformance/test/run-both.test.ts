@@ -10,7 +10,8 @@ const answering = (asWritten: number, inGep: number): Area => ({
   run: ({ vocabulary }) => ({ a: vocabulary === 'gep' ? inGep : asWritten }),
 });
 const row: Difference = { mark: 'D-1', when: () => true, expected: () => ({ a: 2 }) };
-const outcome = async (asWritten: number, inGep: number) => (await runBoth(test, answering(asWritten, inGep), [row], respell)).outcome;
+const outcome = async (asWritten: number, inGep: number) =>
+  (await runBoth(test, answering(asWritten, inGep), [row], respell)).outcome;
 
 describe('a case in both spellings', () => {
   it('passes only where both answers are upstream’s', async () => {
@@ -24,7 +25,13 @@ describe('a case in both spellings', () => {
   });
 
   it('fails where either answer is wrong', async () => {
-    expect(await outcome(1, 3)).toEqual({ kind: 'failed', because: ['as GEP-0031 spells it: a: expected 2, got 3 (by difference D-1)'] });
-    expect(await outcome(3, 2)).toEqual({ kind: 'failed', because: ['a: expected 2, got 3 (by difference D-1)'] });
+    expect(await outcome(1, 3)).toEqual({
+      kind: 'failed',
+      because: ['as GEP-0031 spells it: a: expected 2, got 3 (by difference D-1)'],
+    });
+    expect(await outcome(3, 2)).toEqual({
+      kind: 'failed',
+      because: ['a: expected 2, got 3 (by difference D-1)'],
+    });
   });
 });

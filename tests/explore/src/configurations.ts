@@ -32,23 +32,41 @@ const deep: readonly Size[] = [
 ];
 
 const kinds = (['gep', 'shipped'] as const).flatMap((vocabulary) =>
-  (['Auto', 'Manual'] as const).flatMap((mode) => [0, 1].map((maxSurge): Kind => ({ vocabulary, mode, maxSurge }))),
+  (['Auto', 'Manual'] as const).flatMap((mode) =>
+    [0, 1].map((maxSurge): Kind => ({ vocabulary, mode, maxSurge })),
+  ),
 );
 
-const counted = (count: number, what: string): string => `${count} ${what}${count === 1 ? '' : 's'}`;
+const counted = (count: number, what: string): string =>
+  `${count} ${what}${count === 1 ? '' : 's'}`;
 
 const named = (configuration: Omit<Configuration, 'name'>): string => {
-  const { nodes, faults, lag, deployments = 1, vocabulary, mode, maxSurge, agent, walks, withoutMachines } = configuration;
+  const {
+    nodes,
+    faults,
+    lag,
+    deployments = 1,
+    vocabulary,
+    mode,
+    maxSurge,
+    agent,
+    walks,
+    withoutMachines,
+  } = configuration;
   return [
     counted(nodes, 'node'),
     ...(deployments === 1 ? [] : [counted(deployments, 'deployment')]),
     `at most ${counted(faults, 'fault')}`,
     ...(lag === 0 ? [] : [`views ${lag} behind`]),
     vocabulary,
-    ...(withoutMachines === undefined ? [mode, `surge ${maxSurge}`] : [`without Machines, updated ${withoutMachines}`]),
+    ...(withoutMachines === undefined
+      ? [mode, `surge ${maxSurge}`]
+      : [`without Machines, updated ${withoutMachines}`]),
     ...(configuration.hasSecondCaller === true ? ['two callers'] : []),
     ...(configuration.decisions === 'in any order' ? ['decisions in any order'] : []),
-    ...(configuration.rarities === true ? [`${withoutMachines === undefined ? 'scaling, switching modes, ' : ''}late pods`] : []),
+    ...(configuration.rarities === true
+      ? [`${withoutMachines === undefined ? 'scaling, switching modes, ' : ''}late pods`]
+      : []),
     ...(configuration.evictions === undefined ? [] : [`evictions ${configuration.evictions}`]),
     ...(configuration.deadlines === true ? ['deadlines'] : []),
     ...(configuration.cancellations === true ? ['drains called off'] : []),
@@ -81,13 +99,22 @@ const walksOf = (count: number): Size => ({
 });
 
 /** The surge of one deployment covers for the nodes of another only in pools that are too large to exhaust. */
-const surgingWalksOf = (count: number): Size => ({ ...base, nodes: 4, deployments: 2, faults: 1, walks: { count, length: 200 } });
+const surgingWalksOf = (count: number): Size => ({
+  ...base,
+  nodes: 4,
+  deployments: 2,
+  faults: 1,
+  walks: { count, length: 200 },
+});
 
 const inEveryKind = (sizes: readonly Size[]): readonly Configuration[] =>
   sizes.flatMap((size) => kinds.map((kind) => configurationOf(size, kind)));
 
 /** Only an automatic pool has the controller's canaries. The lag is that of the pod cache. */
-const soaking = configurationOf({ ...base, nodes: 2, faults: 1, lag: 1, soak: true }, { vocabulary: 'shipped', mode: 'Auto', maxSurge: 0 });
+const soaking = configurationOf(
+  { ...base, nodes: 2, faults: 1, lag: 1, soak: true },
+  { vocabulary: 'shipped', mode: 'Auto', maxSurge: 0 },
+);
 
 const late = { evictions: 'may be refused', deadlines: true } as const;
 
@@ -120,13 +147,20 @@ const deepNodes: readonly Size[] = [
 
 /** Both vocabularies, and both ways to know an updated node. */
 const nodesKinds = (['gep', 'shipped'] as const).flatMap((vocabulary) =>
-  (['by note', 'by kubelet version'] as const).map((withoutMachines): Kind => ({ vocabulary, withoutMachines, mode: 'Auto', maxSurge: 0 })),
+  (['by note', 'by kubelet version'] as const).map((withoutMachines): Kind => ({
+    vocabulary,
+    withoutMachines,
+    mode: 'Auto',
+    maxSurge: 0,
+  })),
 );
 
 /** The usual run takes each vocabulary with one of the two ways. */
 const withoutMachines = (isDeep: boolean): readonly Configuration[] =>
   [...(isDeep ? deepNodes : everyDayNodes), walksOf(isDeep ? 2000 : 4)].flatMap((size) =>
-    (isDeep ? nodesKinds : [nodesKinds[0]!, nodesKinds.at(-1)!]).map((kind) => configurationOf(size, kind)),
+    (isDeep ? nodesKinds : [nodesKinds[0]!, nodesKinds.at(-1)!]).map((kind) =>
+      configurationOf(size, kind),
+    ),
   );
 
 /** A manual pool does not surge, so it has the same states as without. The usual run shows that in the sizes with more events. */
@@ -136,7 +170,11 @@ const isRepeat = ({ mode, maxSurge, rarities, deadlines, lag }: Configuration): 
 /** Every size in both vocabularies, both modes, without and with surge; the last walks only where there is any. */
 export const configurationsFor = (isDeep: boolean): readonly Configuration[] => [
   soaking,
-  ...inEveryKind([...(isDeep ? deep : everyDay), walksOf(isDeep ? 2000 : 18)]).filter((each) => isDeep || !isRepeat(each)),
-  ...inEveryKind([surgingWalksOf(isDeep ? 2000 : 100)]).filter(({ mode, maxSurge }) => mode === 'Auto' && maxSurge > 0),
+  ...inEveryKind([...(isDeep ? deep : everyDay), walksOf(isDeep ? 2000 : 18)]).filter(
+    (each) => isDeep || !isRepeat(each),
+  ),
+  ...inEveryKind([surgingWalksOf(isDeep ? 2000 : 100)]).filter(
+    ({ mode, maxSurge }) => mode === 'Auto' && maxSurge > 0,
+  ),
   ...withoutMachines(isDeep),
 ];

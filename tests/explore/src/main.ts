@@ -35,7 +35,9 @@ const lineOf = ({ name, end, states, transitions, milliseconds }: Outcome): stri
 const told = (outcome: Outcome): void => {
   console.log(lineOf(outcome));
   for (const { problem, trace } of outcome.findings) {
-    console.log([`  broken: ${problem}`, ...trace.map((line, index) => `  ${index + 1}. ${line}`)].join('\n'));
+    console.log(
+      [`  broken: ${problem}`, ...trace.map((line, index) => `  ${index + 1}. ${line}`)].join('\n'),
+    );
   }
 };
 
@@ -55,11 +57,18 @@ async function run(): Promise<boolean> {
     console.error(`--states ${values.states}: give a whole number above 0`);
     return false;
   }
-  const all = [...configurationsFor(values.deep), ...conductorConfigurations(values.deep), ...inPlacePoolConfigurations(values.deep)];
-  const isLeftOut = (name: string): boolean => values.except !== undefined && name.includes(values.except);
+  const all = [
+    ...configurationsFor(values.deep),
+    ...conductorConfigurations(values.deep),
+    ...inPlacePoolConfigurations(values.deep),
+  ];
+  const isLeftOut = (name: string): boolean =>
+    values.except !== undefined && name.includes(values.except);
   const asked = all.filter(({ name }) => name.includes(values.only) && !isLeftOut(name));
   if (asked.length === 0) {
-    console.error(['no pool has such a name; there are:', ...all.map(({ name }) => `  ${name}`)].join('\n'));
+    console.error(
+      ['no pool has such a name; there are:', ...all.map(({ name }) => `  ${name}`)].join('\n'),
+    );
     return false;
   }
   const subject = import.meta.resolve('@gardener-inplace/state-machine');
@@ -71,10 +80,16 @@ async function run(): Promise<boolean> {
   const outcomes = await (minutes === undefined
     ? exploreAll(jobs, 2, told)
     : exploreAll(jobs.toReversed(), 2, told, AbortSignal.timeout(minutes * 60_000)));
-  if (outcomes.length < jobs.length) console.log(`left out after ${minutes} min: ${jobs.length - outcomes.length} of ${jobs.length} pools`);
-  const sum = (count: (outcome: Outcome) => number): number => outcomes.reduce((total, outcome) => total + count(outcome), 0);
+  if (outcomes.length < jobs.length)
+    console.log(
+      `left out after ${minutes} min: ${jobs.length - outcomes.length} of ${jobs.length} pools`,
+    );
+  const sum = (count: (outcome: Outcome) => number): number =>
+    outcomes.reduce((total, outcome) => total + count(outcome), 0);
   const broken = sum(({ findings }) => findings.length);
-  console.log(`${sum(({ states }) => states)} distinct states, ${sum(({ transitions }) => transitions)} transitions, ${broken} broken`);
+  console.log(
+    `${sum(({ states }) => states)} distinct states, ${sum(({ transitions }) => transitions)} transitions, ${broken} broken`,
+  );
   return broken === 0;
 }
 

@@ -8,8 +8,15 @@ import { loadSubject } from './subject.js';
 
 parentPort?.on('message', ({ configuration, subject: url, seed }: Job) => {
   void loadSubject(url).then((subject) => {
-    if ('conductors' in configuration) parentPort?.postMessage(exploreConductors(subject, configuration));
-    else if ('badKernel' in configuration) parentPort?.postMessage(exploreInPlacePool(subject, configuration));
-    else parentPort?.postMessage(configuration.walks === undefined ? explore(subject, configuration) : walk(subject, configuration, seed));
+    if ('conductors' in configuration)
+      parentPort?.postMessage(exploreConductors(subject, configuration));
+    else if ('badKernel' in configuration)
+      parentPort?.postMessage(exploreInPlacePool(subject, configuration));
+    else
+      parentPort?.postMessage(
+        configuration.walks === undefined
+          ? explore(subject, configuration)
+          : walk(subject, configuration, seed),
+      );
   });
 });

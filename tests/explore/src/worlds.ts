@@ -22,11 +22,19 @@ const machinesWorld: World = {
 };
 
 export function modelOf(subject: Subject, configuration: Configuration): Model {
-  if (configuration.withoutMachines !== undefined) return { subject, configuration, world: nodesWorld, classOf: (target) => target };
+  if (configuration.withoutMachines !== undefined)
+    return { subject, configuration, world: nodesWorld, classOf: (target) => target };
   const hashes = new Map(
     deploymentsOf(configuration).flatMap((deployment) =>
-      classes.map((name) => [subject.templateHashOf(withClass(deployment, name)), name as string] as const),
+      classes.map(
+        (name) => [subject.templateHashOf(withClass(deployment, name)), name as string] as const,
+      ),
     ),
   );
-  return { subject, configuration, world: machinesWorld, classOf: (hash) => hashes.get(hash ?? '') };
+  return {
+    subject,
+    configuration,
+    world: machinesWorld,
+    classOf: (hash) => hashes.get(hash ?? ''),
+  };
 }

@@ -25,7 +25,10 @@ const without = (isLeftOut: (kind: string, resource: string) => boolean): Subjec
   planPool: (snapshot, policy, now) =>
     stateMachine
       .planPool(snapshot, policy, now)
-      .map((decision) => ({ ...decision, writes: decision.writes.filter(({ resource }) => !isLeftOut(decision.kind, resource.kind)) }))
+      .map((decision) => ({
+        ...decision,
+        writes: decision.writes.filter(({ resource }) => !isLeftOut(decision.kind, resource.kind)),
+      }))
       .filter(({ writes }) => writes.length > 0),
 });
 
@@ -35,7 +38,10 @@ describe('exploration', () => {
   });
 
   it('says when it gave up', () => {
-    expect(explore(stateMachine, { ...pool, cap: 50 })).toMatchObject({ end: 'capped', findings: [] });
+    expect(explore(stateMachine, { ...pool, cap: 50 })).toMatchObject({
+      end: 'capped',
+      findings: [],
+    });
   });
 
   it('tells in words how a budget was exceeded, by the shortest way', () => {
@@ -56,26 +62,45 @@ describe('exploration', () => {
       without((kind) => kind === 'move'),
       pool,
     );
-    expect(findings[0]?.problem).toMatch(/^9 progress: at rest n[12] is Succeeded and the reason given is MOVE/);
+    expect(findings[0]?.problem).toMatch(
+      /^9 progress: at rest n[12] is Succeeded and the reason given is MOVE/,
+    );
   });
 
   it('finds that an agent which stays silent is given up only because its deadline passes', () => {
-    const silent = { ...pool, nodes: 1, lag: 0, faults: 1, agent: 'silent', deadlines: true } as const;
+    const silent = {
+      ...pool,
+      nodes: 1,
+      lag: 0,
+      faults: 1,
+      agent: 'silent',
+      deadlines: true,
+    } as const;
     const { findings } = explore(
       without((kind) => kind === 'fail-overdue'),
       silent,
     );
-    expect(findings[0]?.problem).toContain('9 progress: at rest n1 is Ready and the reason given is AGENT');
+    expect(findings[0]?.problem).toContain(
+      '9 progress: at rest n1 is Ready and the reason given is AGENT',
+    );
   });
 
   it('finds that refused evictions end only by force', () => {
-    const refused = { ...pool, nodes: 1, lag: 0, evictions: 'are always refused', deadlines: true } as const;
+    const refused = {
+      ...pool,
+      nodes: 1,
+      lag: 0,
+      evictions: 'are always refused',
+      deadlines: true,
+    } as const;
     const patient: Subject = {
       ...stateMachine,
       planPool: (snapshot, policy, now) =>
         stateMachine
           .planPool(snapshot, policy, now)
-          .filter(({ writes: [write] }) => write?.resource.kind !== 'Pod' || write.verb === 'evict'),
+          .filter(
+            ({ writes: [write] }) => write?.resource.kind !== 'Pod' || write.verb === 'evict',
+          ),
     };
     expect(explore(stateMachine, refused)).toMatchObject({ end: 'exhausted', findings: [] });
     expect(explore(patient, refused).findings[0]?.problem).toMatch(/^9 progress/);
@@ -84,7 +109,8 @@ describe('exploration', () => {
   it('finds a pool that waits for a lost node and cannot set it aside', () => {
     const deaf: Subject = {
       ...stateMachine,
-      setAsideWrite: (found, name, _, options) => stateMachine.setAsideWrite(found, name, undefined, options),
+      setAsideWrite: (found, name, _, options) =>
+        stateMachine.setAsideWrite(found, name, undefined, options),
     };
     const losing = { ...pool, nodes: 1, lag: 0, faults: 1, decisions: 'in order' } as const;
     expect(explore(stateMachine, losing)).toMatchObject({ end: 'exhausted', findings: [] });
@@ -93,7 +119,9 @@ describe('exploration', () => {
 
   it('takes the same walks for the same seed', () => {
     const walks = { count: 2, length: 30 };
-    const [first, again, other] = [1, 1, 2].map((seed) => walk(stateMachine, { ...pool, faults: 2, walks }, seed));
+    const [first, again, other] = [1, 1, 2].map((seed) =>
+      walk(stateMachine, { ...pool, faults: 2, walks }, seed),
+    );
     expect(again?.transitions).toBe(first?.transitions);
     expect(again?.states).toBe(first?.states);
     expect([other?.states, other?.transitions]).not.toEqual([first?.states, first?.transitions]);
@@ -115,11 +143,16 @@ describe('pools without Machines', () => {
         record: '{"selected":{}}',
       }),
     };
-    expect(explore(forgetful, { ...nodes, lag: 1 }).findings[0]?.problem).toBe('1 limit: n1, n2 are claimed where 1 may be');
+    expect(explore(forgetful, { ...nodes, lag: 1 }).findings[0]?.problem).toBe(
+      '1 limit: n1, n2 are claimed where 1 may be',
+    );
   });
 
   it('are found out if they are complete too early', () => {
-    const hasty: Subject = { ...stateMachine, planNodes: (...given) => ({ ...stateMachine.planNodes(...given), isComplete: true }) };
+    const hasty: Subject = {
+      ...stateMachine,
+      planNodes: (...given) => ({ ...stateMachine.planNodes(...given), isComplete: true }),
+    };
     expect(explore(hasty, nodes).findings[0]?.problem).toMatch(/^9 complete/);
   });
 });
@@ -128,21 +161,35 @@ describe('conductors', () => {
   const soaking = conducted({ conductors: 1, soak: true, faults: 1 }, 'pod crash', 'deletion');
 
   it('finish after a crashing pod or a deleted node, and break nothing', () => {
-    expect(exploreConductors(stateMachine, soaking)).toMatchObject({ end: 'exhausted', findings: [] });
+    expect(exploreConductors(stateMachine, soaking)).toMatchObject({
+      end: 'exhausted',
+      findings: [],
+    });
   });
 
   it('are found out if they judge a canary by their cache', () => {
-    const trusting: Subject = { ...stateMachine, planConductor: (...given) => ({ ...stateMachine.planConductor(...given), reliesOn: [] }) };
-    expect(exploreConductors(trusting, soaking).findings[0]?.problem).toBe('canary: node-1 is chosen although the canary is ill');
+    const trusting: Subject = {
+      ...stateMachine,
+      planConductor: (...given) => ({ ...stateMachine.planConductor(...given), reliesOn: [] }),
+    };
+    expect(exploreConductors(trusting, soaking).findings[0]?.problem).toBe(
+      'canary: node-1 is chosen although the canary is ill',
+    );
   });
 
   it('finish once their writes succeed again, and are found out if they write to an unwritable node', () => {
     const failing = conducted({ conductors: 1, unwritable: true });
     const stubborn: Subject = {
       ...stateMachine,
-      planConductor: (snapshot, ...rest) => stateMachine.planConductor({ ...snapshot, unwritable: undefined }, ...rest),
+      planConductor: (snapshot, ...rest) =>
+        stateMachine.planConductor({ ...snapshot, unwritable: undefined }, ...rest),
     };
-    expect(exploreConductors(stateMachine, failing)).toMatchObject({ end: 'exhausted', findings: [] });
-    expect(exploreConductors(stubborn, failing).findings[0]?.problem).toBe('unwritable: node-0 is written to');
+    expect(exploreConductors(stateMachine, failing)).toMatchObject({
+      end: 'exhausted',
+      findings: [],
+    });
+    expect(exploreConductors(stubborn, failing).findings[0]?.problem).toBe(
+      'unwritable: node-0 is written to',
+    );
   });
 });

@@ -13,24 +13,38 @@ const misled = (edit: Edit): Subject => ({
 
 const withPolicy =
   (change: object): Edit =>
-  ({ pool, ...rest }) => ({ ...rest, pool: { ...pool, spec: { ...pool.spec, policy: { ...pool.spec.policy, ...change } } } });
+  ({ pool, ...rest }) => ({
+    ...rest,
+    pool: { ...pool, spec: { ...pool.spec, policy: { ...pool.spec.policy, ...change } } },
+  });
 
 const ignoresCrashes = withPolicy({ mayChange: ['apps/shop'] });
 
 /** Excuses the application as soon as it has recovered. */
-const missesHarm: Edit = (snapshot) => (JSON.stringify(snapshot.pods).includes('CrashLoopBackOff') ? snapshot : ignoresCrashes(snapshot));
+const missesHarm: Edit = (snapshot) =>
+  JSON.stringify(snapshot.pods).includes('CrashLoopBackOff') ? snapshot : ignoresCrashes(snapshot);
 
 it('finishes both rounds after a bad kernel and a downgrade, and breaks nothing', () => {
-  expect(exploreInPlacePool(stateMachine, inPlacePool({ badKernel: 1 }, 'downgrade'))).toMatchObject({ end: 'exhausted', findings: [] });
+  expect(
+    exploreInPlacePool(stateMachine, inPlacePool({ badKernel: 1 }, 'downgrade')),
+  ).toMatchObject({ end: 'exhausted', findings: [] });
 });
 
 it.each([
-  ['limit: n1, n2, n3 are away where 2 may be', withPolicy({ maxUnavailable: 3 }), { hasCanary: false, nodes: 4 }],
+  [
+    'limit: n1, n2, n3 are away where 2 may be',
+    withPolicy({ maxUnavailable: 3 }),
+    { hasCanary: false, nodes: 4 },
+  ],
   ['new round: n2 starts before n1 has soaked', withPolicy({ soak: '1m' }), {}],
   ['new round: n2 starts before n1 has passed its trial', ignoresCrashes, { badKernel: 2 }],
   ['stop: n2 starts while n1 is ill', ignoresCrashes, { badKernel: 1, replicas: 'DaemonSet' }],
   ['harm: n3 starts before n2 is back', missesHarm, { badKernel: 1 }],
-  ['complete: the round ends while n1 is unhealthy', ignoresCrashes, { hasCanary: false, badKernel: 1 }],
+  [
+    'complete: the round ends while n1 is unhealthy',
+    ignoresCrashes,
+    { hasCanary: false, badKernel: 1 },
+  ],
   ['progress: round 1 never ends', withPolicy({ soak: '48h' }), {}],
 ] as const)('reports "%s" of a planner that is given another policy', (problem, edit, size) => {
   expect(exploreInPlacePool(misled(edit), inPlacePool(size)).findings[0]?.problem).toBe(problem);

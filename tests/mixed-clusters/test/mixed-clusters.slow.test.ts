@@ -14,8 +14,16 @@ const withMendedHost = [1024, 1082, 1091, 1201, 1224, 1234];
 const withPause = [1029, 1150, 1212, 1456];
 /** The way back has more nodes than a message names. */
 const withLongWayBack = [1095, 1332];
-const fixedSeeds = [...withoutMoves, ...withJoiningNodes, ...withMendedHost, ...withPause, ...withLongWayBack];
-const seeds = isShort ? fixedSeeds : Array.from({ length: Number(count ?? 1) }, (_, index) => Number(first ?? 1) + index);
+const fixedSeeds = [
+  ...withoutMoves,
+  ...withJoiningNodes,
+  ...withMendedHost,
+  ...withPause,
+  ...withLongWayBack,
+];
+const seeds = isShort
+  ? fixedSeeds
+  : Array.from({ length: Number(count ?? 1) }, (_, index) => Number(first ?? 1) + index);
 
 const outcomes = new Map<number, Outcome>();
 
@@ -24,10 +32,13 @@ function outcomeOf(seed: number): Outcome {
   return outcomes.get(seed)!;
 }
 
-test.each(seeds.map((seed) => [seed, titleOf(storyOf(seed))] as const))('seed %i keeps every promise: %s', (seed) => {
-  const { breaches, events } = outcomeOf(seed);
-  expect(breaches.length === 0 ? '' : [...breaches, '', ...events].join('\n')).toBe('');
-});
+test.each(seeds.map((seed) => [seed, titleOf(storyOf(seed))] as const))(
+  'seed %i keeps every promise: %s',
+  (seed) => {
+    const { breaches, events } = outcomeOf(seed);
+    expect(breaches.length === 0 ? '' : [...breaches, '', ...events].join('\n')).toBe('');
+  },
+);
 
 describe('between them, the fixed seeds', () => {
   const stories = fixedSeeds.map(storyOf);
@@ -36,14 +47,22 @@ describe('between them, the fixed seeds', () => {
 
   test.each<[string, readonly unknown[], readonly unknown[]]>([
     ['kind of pool', stories.map(({ kind }) => kind), Object.keys(kinds)],
-    ['kind of pool that nodes join', stories.flatMap(({ kind, joining }) => (joining ? kind : [])), Object.keys(kinds)],
+    [
+      'kind of pool that nodes join',
+      stories.flatMap(({ kind, joining }) => (joining ? kind : [])),
+      Object.keys(kinds),
+    ],
     ['way to join', stories.flatMap(({ joining }) => joining?.as ?? []), waysToJoin],
     ['fault', stories.map(({ fault }) => fault), faults],
     ['reaction', people.map(({ reaction }) => reaction), reactions],
     ['time to react', people.map(({ isWatching }) => isWatching), [true, false]],
     ['policy', stories.map(({ hasCanary }) => hasCanary), [true, false]],
     ['kind of Job', stories.map(({ doJobsCrash }) => doJobsCrash), [true, false]],
-    ['application', applications.map(({ name }) => name), ['shop', 'web', 'api', 'db', 'legacy', 'mail']],
+    [
+      'application',
+      applications.map(({ name }) => name),
+      ['shop', 'web', 'api', 'db', 'legacy', 'mail'],
+    ],
   ])('have every %s', (_, found, all) => expect(new Set(found)).toEqual(new Set(all)));
 
   test('put every promise to the test', () => {

@@ -5,7 +5,8 @@ import type { Outcome } from '../src/stories/chronicle.js';
 
 const { OVERLAP_SEED: first, OVERLAP_SEEDS: count } = process.env;
 
-const range = (from: number, length: number): number[] => Array.from({ length }, (_, index) => from + index);
+const range = (from: number, length: number): number[] =>
+  Array.from({ length }, (_, index) => from + index);
 
 const fixedSeeds = [
   1, // Both have a limit of 2. A pool's own slot must not withdraw the fix of its degraded node.
@@ -20,8 +21,11 @@ const fixedSeeds = [
 ];
 
 function seedsToPlay(): readonly number[] {
-  if (first !== undefined || count !== undefined) return range(Number(first ?? 1), Number(count ?? 1));
-  return process.env['FULL_MATRIX'] === '1' ? [...new Set([...fixedSeeds, ...range(1, 70)])] : fixedSeeds;
+  if (first !== undefined || count !== undefined)
+    return range(Number(first ?? 1), Number(count ?? 1));
+  return process.env['FULL_MATRIX'] === '1'
+    ? [...new Set([...fixedSeeds, ...range(1, 70)])]
+    : fixedSeeds;
 }
 
 const outcomes = new Map<number, Outcome>();
@@ -31,10 +35,13 @@ function outcomeOf(seed: number): Outcome {
   return outcomes.get(seed)!;
 }
 
-test.each(seedsToPlay().map((seed) => [seed, overlapTitleOf(overlapStoryOf(seed))] as const))('seed %i keeps every promise: %s', (seed) => {
-  const { breaches, events } = outcomeOf(seed);
-  expect(breaches.length === 0 ? '' : [...breaches, '', ...events].join('\n')).toBe('');
-});
+test.each(seedsToPlay().map((seed) => [seed, overlapTitleOf(overlapStoryOf(seed))] as const))(
+  'seed %i keeps every promise: %s',
+  (seed) => {
+    const { breaches, events } = outcomeOf(seed);
+    expect(breaches.length === 0 ? '' : [...breaches, '', ...events].join('\n')).toBe('');
+  },
+);
 
 describe('between them, the fixed seeds', () => {
   const stories = fixedSeeds.map(overlapStoryOf);

@@ -19,7 +19,12 @@ const fixedSeeds = [
   2058, // A deleted canary must not stop all later versions.
   2067, // The verdict lapses after a week of failure on old nodes.
 ];
-const seeds = isShort ? fixedSeeds : Array.from({ length: Number(count ?? 1) }, (_, index) => Number(first ?? firstSeedWithStop) + index);
+const seeds = isShort
+  ? fixedSeeds
+  : Array.from(
+      { length: Number(count ?? 1) },
+      (_, index) => Number(first ?? firstSeedWithStop) + index,
+    );
 
 const outcomes = new Map<number, Outcome>();
 
@@ -28,10 +33,13 @@ function outcomeOf(seed: number): Outcome {
   return outcomes.get(seed)!;
 }
 
-test.each(seeds.map((seed) => [seed, stopTitleOf(stopStoryOf(seed))] as const))('seed %i keeps every promise: %s', (seed) => {
-  const { breaches, events } = outcomeOf(seed);
-  expect(breaches.length === 0 ? '' : [...breaches, '', ...events].join('\n')).toBe('');
-});
+test.each(seeds.map((seed) => [seed, stopTitleOf(stopStoryOf(seed))] as const))(
+  'seed %i keeps every promise: %s',
+  (seed) => {
+    const { breaches, events } = outcomeOf(seed);
+    expect(breaches.length === 0 ? '' : [...breaches, '', ...events].join('\n')).toBe('');
+  },
+);
 
 describe('between them, the fixed seeds', () => {
   const stories = fixedSeeds.map(stopStoryOf);
@@ -45,7 +53,11 @@ describe('between them, the fixed seeds', () => {
   ])('have every %s', (_, found, all) => expect(new Set(found)).toEqual(new Set(all)));
 
   test('each end with a rollout that has to finish', () => {
-    expect(fixedSeeds.filter((seed) => !outcomeOf(seed).tested.some((promise) => promise.includes('finishes')))).toEqual([]);
+    expect(
+      fixedSeeds.filter(
+        (seed) => !outcomeOf(seed).tested.some((promise) => promise.includes('finishes')),
+      ),
+    ).toEqual([]);
   });
 
   test('put every promise to the test', () => {

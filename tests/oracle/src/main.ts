@@ -26,7 +26,11 @@ const usage = `npm run check -- oracle [${subjects.map(({ name }) => name).join(
 const main = async (): Promise<number> => {
   const { values, positionals } = parseArgs({
     allowPositionals: true,
-    options: { count: { type: 'string' }, seed: { type: 'string', default: '1' }, help: { type: 'boolean', short: 'h' } },
+    options: {
+      count: { type: 'string' },
+      seed: { type: 'string', default: '1' },
+      help: { type: 'boolean', short: 'h' },
+    },
   });
   if (values.help) {
     console.log(usage);
@@ -34,7 +38,11 @@ const main = async (): Promise<number> => {
   }
   const unknown = positionals.find((name) => !subjects.some((subject) => subject.name === name));
   const numbers = [values.count ?? '1', values.seed].map(Number);
-  if (unknown !== undefined || numbers[0] === 0 || !numbers.every((number) => Number.isSafeInteger(number) && number >= 0)) {
+  if (
+    unknown !== undefined ||
+    numbers[0] === 0 ||
+    !numbers.every((number) => Number.isSafeInteger(number) && number >= 0)
+  ) {
     console.error(usage);
     return 1;
   }
@@ -43,10 +51,15 @@ const main = async (): Promise<number> => {
     console.error(reason);
     return 1;
   }
-  const chosen = subjects.filter(({ name }) => positionals.length === 0 || positionals.includes(name));
+  const chosen = subjects.filter(
+    ({ name }) => positionals.length === 0 || positionals.includes(name),
+  );
   let ok = true;
   for (const { count, run } of chosen) {
-    for (const outcome of await run({ count: Number(values.count ?? count), seed: Number(values.seed) })) {
+    for (const outcome of await run({
+      count: Number(values.count ?? count),
+      seed: Number(values.seed),
+    })) {
       outcome.lines.forEach((line) => console.log(line));
       ok &&= outcome.ok;
     }

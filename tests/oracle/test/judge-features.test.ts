@@ -14,7 +14,11 @@ const question: Question = {
   pod: { spec: { containers: [container] }, status: { qosClass: '' } },
   oldPod: { spec: { containers: [container] }, status: { qosClass: '' } },
   declared: [],
-  node: { featureGates: {}, runtimeFeatures: { userNamespacesHostNetwork: false, mountOptions: false }, cpuManagerPolicy: '' },
+  node: {
+    featureGates: {},
+    runtimeFeatures: { userNamespacesHostNetwork: false, mountOptions: false },
+    cpuManagerPolicy: '',
+  },
   version: '1.38',
   bound: '1.37',
 };
@@ -28,11 +32,19 @@ const answer: Answer = {
   ending: { unreadable: false, declared: false, required: false },
 };
 const kinds = (part: Partial<Answer>, asked: Partial<Question> = {}) =>
-  judge(newest)({ ...question, ...asked }, { answer: { ...answer, ...part } }).map(({ about, kind }) => `${about} ${kind}`);
+  judge(newest)({ ...question, ...asked }, { answer: { ...answer, ...part } }).map(
+    ({ about, kind }) => `${about} ${kind}`,
+  );
 
 describe('a pod and a node', () => {
   it('are judged in five ways', () => {
-    expect(kinds({})).toEqual(['discovery same', 'scheduling same', 'match same', 'update same', 'end same']);
+    expect(kinds({})).toEqual([
+      'discovery same',
+      'scheduling same',
+      'match same',
+      'update same',
+      'end same',
+    ]);
   });
 
   it.each([
@@ -47,8 +59,12 @@ describe('a pod and a node', () => {
 
   it('explains lost names only by a list out of order', () => {
     const declared = ['Zzz', feature];
-    expect(kinds({ missing: [feature], missingInOrder: null }, { declared })).toContain('match explained');
-    expect(kinds({ missing: [feature], missingInOrder: null }, { declared: declared.toReversed() })).toContain('match different');
+    expect(kinds({ missing: [feature], missingInOrder: null }, { declared })).toContain(
+      'match explained',
+    );
+    expect(
+      kinds({ missing: [feature], missingInOrder: null }, { declared: declared.toReversed() }),
+    ).toContain('match different');
   });
 
   it('explains a crash only by a rule', () => {
@@ -73,8 +89,18 @@ describe('why upstream crashes', () => {
     ['1.35', pod({ containers: [{}] }), pod({ containers: [] }), 'a container is gone'],
     ['1.36', pod({ containers: [{}] }), pod({ containers: [] }), undefined],
     ['1.36', pod({ initContainers: [{}] }), pod({}), 'an init container is gone'],
-    ['1.37', pod({ volumes: [{}] }), pod({ volumes: [{ emptyDir: { medium: 'Memory' } }] }), 'a volume became memory'],
-    ['1.36', pod({ volumes: [{}] }), pod({ volumes: [{ emptyDir: { medium: 'Memory' } }] }), undefined],
+    [
+      '1.37',
+      pod({ volumes: [{}] }),
+      pod({ volumes: [{ emptyDir: { medium: 'Memory' } }] }),
+      'a volume became memory',
+    ],
+    [
+      '1.36',
+      pod({ volumes: [{}] }),
+      pod({ volumes: [{ emptyDir: { medium: 'Memory' } }] }),
+      undefined,
+    ],
   ] as const)('%s: %j becomes %j', (release, before, after, expected) => {
     expect(crashesUpstream(before, after, release)).toBe(expected);
   });

@@ -6,7 +6,16 @@ import { askShoot } from '../src/validation/questions.js';
 const shoot = (version: string, pool: object = {}, part: object = {}) => ({
   spec: {
     kubernetes: { version },
-    provider: { workers: [{ name: 'a', machine: { type: 'small', image: { name: 'i', version: '1.0.0' } }, maxSurge: 1, ...pool }] },
+    provider: {
+      workers: [
+        {
+          name: 'a',
+          machine: { type: 'small', image: { name: 'i', version: '1.0.0' } },
+          maxSurge: 1,
+          ...pool,
+        },
+      ],
+    },
   },
   ...part,
 });
@@ -16,18 +25,26 @@ const kinds = (verdicts: ReturnType<typeof judgeShoot>) =>
 
 describe('an update of a Shoot', () => {
   const downgrade = { shoot: { old: shoot('1.33.2'), new: shoot('1.33.1'), gate: true } };
-  const complaints = ['spec.kubernetes.version', 'spec.provider.workers[0].kubernetes.version'].map((field) => ({
-    type: 'FieldValueForbidden',
-    field,
-  }));
+  const complaints = ['spec.kubernetes.version', 'spec.provider.workers[0].kubernetes.version'].map(
+    (field) => ({
+      type: 'FieldValueForbidden',
+      field,
+    }),
+  );
 
   it('is judged the same when all complaints are, in any order', () => {
-    expect(kinds(judgeShoot(downgrade, { answer: complaints.toReversed() }))).toEqual(['same', 'same', 'same']);
+    expect(kinds(judgeShoot(downgrade, { answer: complaints.toReversed() }))).toEqual([
+      'same',
+      'same',
+      'same',
+    ]);
   });
 
   it('is judged differently when one complaint is missing, or stands there twice', () => {
     expect(kinds(judgeShoot(downgrade, { answer: complaints.slice(1) }))).toEqual(['different']);
-    expect(kinds(judgeShoot(downgrade, { answer: [...complaints, ...complaints] }))).toEqual(['different']);
+    expect(kinds(judgeShoot(downgrade, { answer: [...complaints, ...complaints] }))).toEqual([
+      'different',
+    ]);
   });
 
   it('leaves out what no rule of ours is about, and counts it', () => {
@@ -43,22 +60,44 @@ describe('an update of a Shoot', () => {
     ['1.35.0', 'FieldValueInvalid', 'unknown name', 'different'],
     ['1.99.0', 'FieldValueForbidden', '', 'features of an unknown minor pass'],
     ['1.35.0', 'FieldValueForbidden', '', 'different'],
-  ])('judges a feature gate that only upstream refuses in %s as %s', (version, type, detail, expected) => {
-    const answer = [{ type, detail, field: 'spec.kubernetes.kubelet.featureGates.A' }];
-    expect(kinds(judgeShoot({ shoot: { old: shoot(version), new: shoot(version), gate: true } }, { answer }))).toEqual([expected]);
-  });
+  ])(
+    'judges a feature gate that only upstream refuses in %s as %s',
+    (version, type, detail, expected) => {
+      const answer = [{ type, detail, field: 'spec.kubernetes.kubelet.featureGates.A' }];
+      expect(
+        kinds(
+          judgeShoot(
+            { shoot: { old: shoot(version), new: shoot(version), gate: true } },
+            { answer },
+          ),
+        ),
+      ).toEqual([expected]);
+    },
+  );
 
   it.each([
     ['1.99.0', 'features of an unknown minor pass'],
     ['1.35.0', 'different'],
-  ])('judges swap without its gate, if only upstream refuses it in %s, as %s', (version, expected) => {
-    const answer = [{ type: 'FieldValueForbidden', field: 'spec.kubernetes.kubelet.memorySwap' }];
-    expect(kinds(judgeShoot({ shoot: { old: shoot(version), new: shoot(version), gate: true } }, { answer }))).toEqual([expected]);
-  });
+  ])(
+    'judges swap without its gate, if only upstream refuses it in %s, as %s',
+    (version, expected) => {
+      const answer = [{ type: 'FieldValueForbidden', field: 'spec.kubernetes.kubelet.memorySwap' }];
+      expect(
+        kinds(
+          judgeShoot(
+            { shoot: { old: shoot(version), new: shoot(version), gate: true } },
+            { answer },
+          ),
+        ),
+      ).toEqual([expected]);
+    },
+  );
 
   it('explains a crash only by a version that cannot be parsed', () => {
     const unparsable = { shoot: { old: shoot('latest'), new: shoot('1.33.1'), gate: true } };
-    expect(kinds(judgeShoot(unparsable, { panic: 'nil' }))).toEqual(['upstream crashes on an unparsable version']);
+    expect(kinds(judgeShoot(unparsable, { panic: 'nil' }))).toEqual([
+      'upstream crashes on an unparsable version',
+    ]);
     expect(kinds(judgeShoot(downgrade, { panic: 'nil' }))).toEqual(['different']);
   });
 });

@@ -19,16 +19,25 @@ const program = (isEven: (number: number) => Envelope<boolean>) => ({
 });
 
 /** Asks about 0, 1, 2 … */
-const counting = (count: number, judge: (question: Question, envelope: Envelope<boolean>) => ReturnType<typeof compare>) => {
+const counting = (
+  count: number,
+  judge: (question: Question, envelope: Envelope<boolean>) => ReturnType<typeof compare>,
+) => {
   let next = 0;
   const ask = (): Question => {
     next += 1;
     return { number: next - 1 };
   };
-  return { count, random: createRandom(1), ask, judge: (question: Question, envelope: Envelope<boolean>) => [judge(question, envelope)] };
+  return {
+    count,
+    random: createRandom(1),
+    ask,
+    judge: (question: Question, envelope: Envelope<boolean>) => [judge(question, envelope)],
+  };
 };
 
-const parity = (ours: boolean, theirs: boolean | undefined) => compare('parity', ours, theirs, (even) => (even ? 'even' : 'odd'));
+const parity = (ours: boolean, theirs: boolean | undefined) =>
+  compare('parity', ours, theirs, (even) => (even ? 'even' : 'odd'));
 
 describe('a trial', () => {
   it('counts what both sides agree on', () => {
@@ -67,7 +76,9 @@ describe('a trial', () => {
       program(() => ({ answer: false })),
     );
     expect(tally.differences).toBe(0);
-    expect(report('numbers', tally)).toContain('  parity             1  explained: zero is neither');
+    expect(report('numbers', tally)).toContain(
+      '  parity             1  explained: zero is neither',
+    );
   });
 
   it('counts a question that upstream cannot read as a difference', () => {

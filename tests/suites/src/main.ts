@@ -10,9 +10,11 @@ const jestFlag = /^(-t|--(testNamePattern|verbose|json|outputFile|reporters))(=|
 async function main([name = '', ...args]: readonly string[]): Promise<number> {
   const first = args.findIndex((arg) => jestFlag.test(arg));
   const [own, forJest] = first === -1 ? [args, []] : [args.slice(0, first), args.slice(first)];
-  const argv = await buildArgv(['--selectProjects', name, '--config', config, ...forJest]).catch((error: Error) => {
-    throw new Error(`${error.message}\nPut the options of ${name} before ${forJest[0]}.`);
-  });
+  const argv = await buildArgv(['--selectProjects', name, '--config', config, ...forJest]).catch(
+    (error: Error) => {
+      throw new Error(`${error.message}\nPut the options of ${name} before ${forJest[0]}.`);
+    },
+  );
   if (argv._.length > 0) throw new Error(`put ${argv._.join(' ')} before jest's options`);
   const { command } = (await import(`./${name}/command.js`)) as { readonly command: Command };
   const run = await command(own, argv.testNamePattern);
@@ -21,14 +23,19 @@ async function main([name = '', ...args]: readonly string[]): Promise<number> {
   process.env[optionsVariable] = JSON.stringify(run.options ?? {});
   const patterns = [run.pattern, argv.testNamePattern].filter((pattern) => pattern !== undefined);
   if (patterns.length > 0)
-    argv.testNamePattern = patterns.length === 1 ? patterns[0]! : `^${patterns.map((each) => `(?=.*(?:${each}))`).join('')}`;
+    argv.testNamePattern =
+      patterns.length === 1
+        ? patterns[0]!
+        : `^${patterns.map((each) => `(?=.*(?:${each}))`).join('')}`;
   if (run.atOnce !== undefined) argv['maxConcurrency'] = run.atOnce;
   const { results } = await runCLI(argv, [config]);
 
   const { length } = startedIn(results);
   if (length === 0 && results.success) console.log('no test has such a name');
   else if (run.stories !== undefined)
-    console.log(`${length} ${run.stories} in ${Math.round((Date.now() - results.startTime) / 60_000)} min`);
+    console.log(
+      `${length} ${run.stories} in ${Math.round((Date.now() - results.startTime) / 60_000)} min`,
+    );
   const { passed, failed, skipped } = totalsOf(results, run.stories !== undefined);
   console.log(`${passed} passed, ${failed} failed, ${skipped} skipped`);
   return failed === 0 ? 0 : 1;

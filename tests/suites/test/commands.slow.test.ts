@@ -7,7 +7,14 @@ import { command as garden } from '../src/garden/command.js';
 import { command as interop } from '../src/interop/command.js';
 import { command as serverConformance } from '../src/server-conformance/command.js';
 
-const commands = { 'agent-crashes': agentCrashes, browser, e2e, garden, interop, 'server-conformance': serverConformance };
+const commands = {
+  'agent-crashes': agentCrashes,
+  browser,
+  e2e,
+  garden,
+  interop,
+  'server-conformance': serverConformance,
+};
 
 const translate = async (line: string) => {
   const [own = '', pattern] = line.split(' -t ');
@@ -18,12 +25,20 @@ const translate = async (line: string) => {
 describe('the arguments of a suite', () => {
   it.each([
     ['e2e', { pattern: undefined, options: { isRequired: false, scenes: [] } }],
-    ['e2e manifests simulation --require', { pattern: '^(?:manifests|life|rollout)$', options: { isRequired: true } }],
+    [
+      'e2e manifests simulation --require',
+      { pattern: '^(?:manifests|life|rollout)$', options: { isRequired: true } },
+    ],
     ['e2e cut-download', { pattern: '^(?:real-node)$', options: { scenes: ['cut-download'] } }],
     ['server-conformance --only §7.d', { pattern: '§7\\.d' }],
-    ['agent-crashes --trace --every-point ca', { atOnce: 1, options: { names: ['ca'], everyPoint: true, trace: true } }],
+    [
+      'agent-crashes --trace --every-point ca',
+      { atOnce: 1, options: { names: ['ca'], everyPoint: true, trace: true } },
+    ],
     ['browser --install', { options: { install: true } }],
-  ])('become what jest is to run: %s', async (line, run) => expect(await translate(line)).toMatchObject(run));
+  ])('become what jest is to run: %s', async (line, run) =>
+    expect(await translate(line)).toMatchObject(run),
+  );
 
   it.each([
     ['e2e rolout', 'unknown suite rolout'],
@@ -35,8 +50,14 @@ describe('the arguments of a suite', () => {
     ['interop our-agents -t retry', 'no scene that was asked for matches retry'],
     ['interop -t (', 'Invalid regular expression'],
     ['interop --at-once 0', '--at-once takes a number from 1 on, not 0'],
-    ['server-conformance --only evitc', 'no row or check has "evitc" in its title; --list prints the titles'],
-    ['server-conformance --only evitc --list', 'no row or check has "evitc" in its title; --list prints the titles'],
+    [
+      'server-conformance --only evitc',
+      'no row or check has "evitc" in its title; --list prints the titles',
+    ],
+    [
+      'server-conformance --only evitc --list',
+      'no row or check has "evitc" in its title; --list prints the titles',
+    ],
     ['server-conformance --only', "Option '--only <value>' argument missing"],
     ['server-conformance node', "Unexpected argument 'node'"],
     ['server-conformance --list=all', "Option '--list' does not take an argument"],

@@ -1,5 +1,17 @@
 import { existsSync } from 'node:fs';
-import { chmod, copyFile, mkdir, mkdtemp, readdir, readFile, rename, rm, stat, utimes, writeFile } from 'node:fs/promises';
+import {
+  chmod,
+  copyFile,
+  mkdir,
+  mkdtemp,
+  readdir,
+  readFile,
+  rename,
+  rm,
+  stat,
+  utimes,
+  writeFile,
+} from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { homedir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
@@ -19,7 +31,13 @@ export const executableName = 'gardener-inplace-node-agent';
 const settings = {
   disableExperimentalSEAWarning: true,
   // The agent mostly waits: a small young generation and no optimizing compilers save memory and cost it nothing.
-  execArgv: ['--max-semi-space-size=1', '--no-turbofan', '--no-maglev', '--no-sparkplug', '--v8-pool-size=1'],
+  execArgv: [
+    '--max-semi-space-size=1',
+    '--no-turbofan',
+    '--no-maglev',
+    '--no-sparkplug',
+    '--v8-pool-size=1',
+  ],
   // NODE_OPTIONS on the host is meant for other programs.
   execArgvExtension: 'none',
 };
@@ -28,14 +46,21 @@ const settings = {
 const fuse = 'NODE_SEA_FUSE_fce680ab2cc467b6e072b8b5df1996b2';
 
 /** Builds the executable from the sources. The result is cached by content: copy it, don't change it. */
-export async function buildAgentBinary({ node, target = platform }: BuildOptions = {}): Promise<{ readonly path: string }> {
+export async function buildAgentBinary({ node, target = platform }: BuildOptions = {}): Promise<{
+  readonly path: string;
+}> {
   if (node !== undefined) await verifyNode(node);
   const bundle = await bundleAgent();
   const licenses =
     section('gardener-inplace', await readFile(join(repository, 'LICENSE'), 'utf8')) +
     licensesOf(bundle.inputs.map((file) => join(repository, file)));
-  const cache = join(process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'gardener-inplace/agent-binary');
-  const key = sha256(JSON.stringify([nodeVersion, platform, target, settings, bundle.main, bundle.assets, licenses]));
+  const cache = join(
+    process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache'),
+    'gardener-inplace/agent-binary',
+  );
+  const key = sha256(
+    JSON.stringify([nodeVersion, platform, target, settings, bundle.main, bundle.assets, licenses]),
+  );
   const path = join(cache, key.slice(0, 16), executableName);
   await mkdir(dirname(path), { recursive: true });
   await utimes(dirname(path), new Date(), new Date());
@@ -45,11 +70,17 @@ export async function buildAgentBinary({ node, target = platform }: BuildOptions
   try {
     const release = node === undefined ? await downloadNode(work) : resolve(node);
     await verifyNode(release);
-    const all = licenses + section(`Node.js ${nodeVersion}`, await readFile(join(release, 'LICENSE'), 'utf8'));
-    const targetRelease = target === platform ? release : await downloadNode(join(work, target), target);
+    const all =
+      licenses +
+      section(`Node.js ${nodeVersion}`, await readFile(join(release, 'LICENSE'), 'utf8'));
+    const targetRelease =
+      target === platform ? release : await downloadNode(join(work, target), target);
     if (targetRelease !== release) await verifyNode(targetRelease, target);
     const content = { ...bundle, assets: { ...bundle.assets, licenses: all } };
-    await rename(await assemble(work, join(release, 'bin/node'), join(targetRelease, 'bin/node'), content), path);
+    await rename(
+      await assemble(work, join(release, 'bin/node'), join(targetRelease, 'bin/node'), content),
+      path,
+    );
     return { path };
   } finally {
     await rm(work, { recursive: true, force: true });
@@ -57,7 +88,12 @@ export async function buildAgentBinary({ node, target = platform }: BuildOptions
 }
 
 /** `node` runs here, and `targetNode` becomes the executable. Only the code cache depends on the architecture. */
-async function assemble(cwd: string, node: string, targetNode: string, bundle: Bundle): Promise<string> {
+async function assemble(
+  cwd: string,
+  node: string,
+  targetNode: string,
+  bundle: Bundle,
+): Promise<string> {
   const isNative = node === targetNode;
   const assets: Record<string, string> = {};
   for (const [name, content] of Object.entries(bundle.assets)) {
@@ -67,10 +103,19 @@ async function assemble(cwd: string, node: string, targetNode: string, bundle: B
   await writeFile(join(cwd, 'agent.cjs'), bundle.main);
   await writeFile(
     join(cwd, 'sea.json'),
-    JSON.stringify({ ...settings, useCodeCache: isNative, main: 'agent.cjs', output: 'agent.blob', assets }),
+    JSON.stringify({
+      ...settings,
+      useCodeCache: isNative,
+      main: 'agent.cjs',
+      output: 'agent.blob',
+      assets,
+    }),
   );
   // V8 rejects a code cache that was made with other flags.
-  await run(node, [...settings.execArgv, '--experimental-sea-config', 'sea.json'], { cwd, env: {} });
+  await run(node, [...settings.execArgv, '--experimental-sea-config', 'sea.json'], {
+    cwd,
+    env: {},
+  });
   const executable = join(cwd, executableName);
   await copyFile(targetNode, executable);
   await chmod(executable, 0o755);
@@ -81,7 +126,11 @@ async function assemble(cwd: string, node: string, targetNode: string, bundle: B
       console.error('strip is not installed, so the executable keeps its symbols and is larger.');
     });
   const postject = createRequire(import.meta.url).resolve('postject/dist/cli.js');
-  await run(process.execPath, [postject, executable, 'NODE_SEA_BLOB', 'agent.blob', '--sentinel-fuse', fuse], { cwd });
+  await run(
+    process.execPath,
+    [postject, executable, 'NODE_SEA_BLOB', 'agent.blob', '--sentinel-fuse', fuse],
+    { cwd },
+  );
   if (!isNative) return executable;
   const { stderr } = await run(executable, ['--version']);
   if (stderr !== '') throw new Error(`the executable does not start cleanly: ${stderr}`);
@@ -92,6 +141,7 @@ async function assemble(cwd: string, node: string, targetNode: string, bundle: B
 async function prune(cache: string): Promise<void> {
   for (const name of await readdir(cache)) {
     const used = (await stat(join(cache, name)).catch(() => undefined))?.mtimeMs ?? 0;
-    if (Date.now() - used > 3_600_000) await rm(join(cache, name), { recursive: true, force: true });
+    if (Date.now() - used > 3_600_000)
+      await rm(join(cache, name), { recursive: true, force: true });
   }
 }

@@ -17,7 +17,11 @@ export interface Bundle {
  * read. Only the kubeconfig reader of client-node is used, for auth providers.
  */
 const onDemand = [
-  { name: '@kubernetes/client-node', user: 'kube-runtime', entry: "export { KubeConfig } from '@kubernetes/client-node/dist/config.js';" },
+  {
+    name: '@kubernetes/client-node',
+    user: 'kube-runtime',
+    entry: "export { KubeConfig } from '@kubernetes/client-node/dist/config.js';",
+  },
   { name: '@peculiar/x509', user: 'node-agent', entry: "export * from '@peculiar/x509';" },
 ];
 
@@ -36,14 +40,18 @@ const fromAssets: Plugin = {
 
 /** Bundles the agent from its sources. */
 export async function bundleAgent(): Promise<Bundle> {
-  const { version } = JSON.parse(readFileSync(join(repository, 'packages/node-agent/package.json'), 'utf8')) as {
+  const { version } = JSON.parse(
+    readFileSync(join(repository, 'packages/node-agent/package.json'), 'utf8'),
+  ) as {
     readonly version: string;
   };
   const start = `import { getAsset } from 'node:sea';
     import { runExecutable } from './src/install/executable.ts';
     runExecutable(${JSON.stringify(version)}, () => getAsset('licenses', 'utf8'));`;
   const main = await bundle(start, 'node-agent', [fromAssets]);
-  const assets = await Promise.all(onDemand.map(async ({ name, user, entry }) => ({ name, ...(await bundle(entry, user, [])) })));
+  const assets = await Promise.all(
+    onDemand.map(async ({ name, user, entry }) => ({ name, ...(await bundle(entry, user, [])) })),
+  );
   return {
     main: main.code,
     assets: Object.fromEntries(assets.map(({ name, code }) => [name, code])),
@@ -51,7 +59,11 @@ export async function bundleAgent(): Promise<Bundle> {
   };
 }
 
-async function bundle(contents: string, folder: string, plugins: Plugin[]): Promise<{ code: string; inputs: string[] }> {
+async function bundle(
+  contents: string,
+  folder: string,
+  plugins: Plugin[],
+): Promise<{ code: string; inputs: string[] }> {
   const { outputFiles, metafile } = await build({
     stdin: { contents, resolveDir: join(repository, 'packages', folder) },
     absWorkingDir: repository,
@@ -71,5 +83,8 @@ async function bundle(contents: string, folder: string, plugins: Plugin[]): Prom
     metafile: true,
     logLevel: 'error',
   });
-  return { code: outputFiles[0]?.text ?? '', inputs: Object.values(metafile.outputs).flatMap(({ inputs }) => Object.keys(inputs)) };
+  return {
+    code: outputFiles[0]?.text ?? '',
+    inputs: Object.values(metafile.outputs).flatMap(({ inputs }) => Object.keys(inputs)),
+  };
 }

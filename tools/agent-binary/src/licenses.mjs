@@ -14,7 +14,11 @@ export const section = (title, text) => `===== ${title} =====\n\n${text.trim()}\
  * @returns {string}
  */
 export function licensesOf(files) {
-  const folders = new Set(files.flatMap((file) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(file.replaceAll('\\', '/'))?.[0] ?? []));
+  const folders = new Set(
+    files.flatMap(
+      (file) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(file.replaceAll('\\', '/'))?.[0] ?? [],
+    ),
+  );
   return [...new Set([...folders].map(licenseOf))].sort((a, b) => (a < b ? -1 : 1)).join('');
 }
 
@@ -25,6 +29,10 @@ function licenseOf(folder) {
     .filter((file) => /licen[cs]e|notice|^copying/i.test(file))
     .sort()
     .map(read);
-  if (texts.length === 0 && license === undefined) throw new Error(`${name} ${version} has no license, so it cannot be bundled`);
-  return section(`${name} ${version}`, texts.join('\n') || `License: ${license}. The package contains no license file.`);
+  if (texts.length === 0 && license === undefined)
+    throw new Error(`${name} ${version} has no license, so it cannot be bundled`);
+  return section(
+    `${name} ${version}`,
+    texts.join('\n') || `License: ${license}. The package contains no license file.`,
+  );
 }

@@ -15,7 +15,12 @@ Builds the node agent as one executable.
 
 async function main(): Promise<void> {
   const { values } = parseArgs({
-    options: { out: { type: 'string' }, node: { type: 'string' }, arch: { type: 'string' }, help: { type: 'boolean', short: 'h' } },
+    options: {
+      out: { type: 'string' },
+      node: { type: 'string' },
+      arch: { type: 'string' },
+      help: { type: 'boolean', short: 'h' },
+    },
   });
   if (values.help) return console.log(usage);
   const folder = resolve(values.out ?? join(repository, 'tools/agent-binary/dist'));

@@ -29,18 +29,36 @@ it("starts with the arguments of gardenlet's unit, loads the library for auth pr
   await once(proxy, 'listening');
   const address = `127.0.0.1:${(proxy.address() as AddressInfo).port}`;
   write('kubeconfig', {
-    clusters: [{ name: 'c', cluster: { server: `https://${address}`, 'proxy-url': `http://${address}` } }],
+    clusters: [
+      { name: 'c', cluster: { server: `https://${address}`, 'proxy-url': `http://${address}` } },
+    ],
     users: [{ name: 'u', user: { 'auth-provider': { name: 'oidc', config: {} } } }],
     contexts: [{ name: 'x', context: { cluster: 'c', user: 'u' } }],
     'current-context': 'x',
   });
   const standIns = { systemctl: ['true'], ctr: ['true'], kubeletHealthURL: `http://${address}` };
-  write('var/lib/gardener-inplace-node-agent/agent.yaml', { nodeName: 'node-1', kubeconfig: '/kubeconfig', root, ...standIns });
-  const assets = write('assets.cjs', `require('node:sea').getAsset = (name) => (${JSON.stringify(bundle.assets)})[name];`);
-  const args = ['--require', assets, write('agent.cjs', bundle.main), `--config-dir=${root}/var/lib/gardener-node-agent`];
+  write('var/lib/gardener-inplace-node-agent/agent.yaml', {
+    nodeName: 'node-1',
+    kubeconfig: '/kubeconfig',
+    root,
+    ...standIns,
+  });
+  const assets = write(
+    'assets.cjs',
+    `require('node:sea').getAsset = (name) => (${JSON.stringify(bundle.assets)})[name];`,
+  );
+  const args = [
+    '--require',
+    assets,
+    write('agent.cjs', bundle.main),
+    `--config-dir=${root}/var/lib/gardener-node-agent`,
+  ];
   const agent = spawn(process.execPath, args, { stdio: 'ignore' });
   const exited = once(agent, 'exit').then(() => []);
-  const [request, socket] = (await Promise.race([once(proxy, 'connect'), exited])) as [IncomingMessage?, Socket?];
+  const [request, socket] = (await Promise.race([once(proxy, 'connect'), exited])) as [
+    IncomingMessage?,
+    Socket?,
+  ];
   socket?.destroy();
   agent.kill('SIGKILL');
   await exited;
@@ -55,7 +73,9 @@ it('has the licenses of the main script and of the assets', () => {
 });
 
 it('refuses a package without a license', () => {
-  expect(() => licensesOf([write('node_modules/a/package.json', { name: 'a', version: '1.0.0' })])).toThrow('a 1.0.0 has no license');
+  expect(() =>
+    licensesOf([write('node_modules/a/package.json', { name: 'a', version: '1.0.0' })]),
+  ).toThrow('a 1.0.0 has no license');
 });
 
 it('refuses a Node with another checksum', async () => {

@@ -70,7 +70,8 @@ tests:
       - eval_time: 10m
         alertname: InPlaceRolloutStopped
         exp_alerts:
-          - exp_labels: { severity: warning, namespace: a, job: b, pool: shoot--a/gpu, state: stopped }
+          - exp_labels:
+              { severity: warning, namespace: a, job: b, pool: shoot--a/gpu, state: stopped }
             exp_annotations:
               summary: The rollout of pool shoot--a/gpu has stopped (CHECK_FAILED).
               description: |-
@@ -129,7 +130,14 @@ tests:
       - eval_time: 30m
         alertname: InPlaceRequestsFailing
         exp_alerts:
-          - exp_labels: { severity: warning, job: gardener-inplace-controller, namespace: b, host: 'api:443', code: '403' }
+          - exp_labels:
+              {
+                severity: warning,
+                job: gardener-inplace-controller,
+                namespace: b,
+                host: 'api:443',
+                code: '403',
+              }
             exp_annotations:
               summary: The controller's requests to api:443 keep failing (403).
               description: |-
@@ -161,7 +169,14 @@ tests:
       - eval_time: 30m
         alertname: InPlaceWebhookErrors
         exp_alerts:
-          - exp_labels: { severity: warning, job: gardener-inplace-admission, namespace: a, webhook: /pools, code: '503' }
+          - exp_labels:
+              {
+                severity: warning,
+                job: gardener-inplace-admission,
+                namespace: a,
+                webhook: /pools,
+                code: '503',
+              }
             exp_annotations:
               summary: The webhook cannot answer /pools (503).
               description: &webhook-log |-
@@ -173,7 +188,8 @@ tests:
       - eval_time: 30m
         alertname: InPlaceWebhookCacheStale
         exp_alerts:
-          - exp_labels: { severity: warning, job: gardener-inplace-admission, namespace: a, name: nodes }
+          - exp_labels:
+              { severity: warning, job: gardener-inplace-admission, namespace: a, name: nodes }
             exp_annotations:
               summary: The webhook cannot watch nodes.
               description: *webhook-log

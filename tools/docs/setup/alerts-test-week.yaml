@@ -15,7 +15,10 @@ tests:
       - expr: count by (alertname, job) (ALERTS{alertstate="firing", job=~"inplace-conductor-.+"})
         eval_time: 194h
         exp_samples:
-          - { labels: '{alertname="InPlaceRolloutWaiting", job="inplace-conductor-blocked"}', value: 1 }
+          - {
+              labels: '{alertname="InPlaceRolloutWaiting", job="inplace-conductor-blocked"}',
+              value: 1,
+            }
 
   - name: the week of a pool that waits outlasts a gap between two leaders, and a change of its reason
     interval: 4m # The gap is at 100h.

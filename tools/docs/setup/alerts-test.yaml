@@ -131,12 +131,24 @@ tests:
       - expr: count by (alertname, job) (ALERTS{alertstate="firing", job=~"inplace-conductor-.+"})
         eval_time: 100m
         exp_samples:
-          - { labels: '{alertname="InPlaceRolloutStopped", job="inplace-conductor-stopped"}', value: 1 }
+          - {
+              labels: '{alertname="InPlaceRolloutStopped", job="inplace-conductor-stopped"}',
+              value: 1,
+            }
           - { labels: '{alertname="InPlaceNodeFailed", job="inplace-conductor-stopped"}', value: 1 }
           - { labels: '{alertname="InPlaceConductorDown", job="inplace-conductor-gone"}', value: 1 }
-          - { labels: '{alertname="InPlaceConductorDown", job="inplace-conductor-crashing"}', value: 1 }
-          - { labels: '{alertname="InPlaceConductorFailing", job="inplace-conductor-refused"}', value: 1 }
-          - { labels: '{alertname="InPlaceConductorFailing", job="inplace-conductor-broken"}', value: 1 }
+          - {
+              labels: '{alertname="InPlaceConductorDown", job="inplace-conductor-crashing"}',
+              value: 1,
+            }
+          - {
+              labels: '{alertname="InPlaceConductorFailing", job="inplace-conductor-refused"}',
+              value: 1,
+            }
+          - {
+              labels: '{alertname="InPlaceConductorFailing", job="inplace-conductor-broken"}',
+              value: 1,
+            }
 
   - name: a denied write that is tried again every eleven minutes raises an alert, and an outage of five minutes does not
     interval: 1m

@@ -9,7 +9,11 @@ shoot.spec.cloudProfile.kind = 'NamespacedCloudProfile';
 review.request = { ...review.request, operation: 'CREATE', object: shoot, oldObject: null };
 
 async function isAllowed() {
-  const answer = await app.inject({ ...post, url: '/validate/shoots', body: JSON.stringify(review) });
+  const answer = await app.inject({
+    ...post,
+    url: '/validate/shoots',
+    body: JSON.stringify(review),
+  });
   return answer.json().response.allowed;
 }
 

@@ -4,7 +4,13 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { decodeNode, lint, transitionNode } from '@gardener-inplace/node-state';
-import { CoreV1Api, KubeConfig, PatchStrategy, PolicyV1Api, setHeaderOptions } from '@kubernetes/client-node';
+import {
+  CoreV1Api,
+  KubeConfig,
+  PatchStrategy,
+  PolicyV1Api,
+  setHeaderOptions,
+} from '@kubernetes/client-node';
 import { updateNode } from './update-node.js';
 
 const config = new KubeConfig();
@@ -18,8 +24,12 @@ const ready = [{ type: 'Ready', status: 'True' }];
 
 // The test cluster has these already.
 const unlessThere = (error) => assert.equal(error.code, 409);
-await core.createNode({ body: { metadata: { name }, status: { conditions: ready } } }).catch(unlessThere);
-await core.createNamespacedServiceAccount({ namespace, body: { metadata: { name: 'default' } } }).catch(unlessThere);
+await core
+  .createNode({ body: { metadata: { name }, status: { conditions: ready } } })
+  .catch(unlessThere);
+await core
+  .createNamespacedServiceAccount({ namespace, body: { metadata: { name: 'default' } } })
+  .catch(unlessThere);
 
 async function runPod(metadata) {
   const spec = { nodeName: name, containers: [{ name: 'main', image: 'example.com/main' }] };
@@ -30,15 +40,30 @@ async function runPod(metadata) {
 await runPod({ name: 'app', labels: { app: 'app' } });
 await runPod({
   name: 'daemon',
-  ownerReferences: [{ apiVersion: 'apps/v1', kind: 'DaemonSet', name: 'daemon', uid: 'd', controller: true }],
+  ownerReferences: [
+    { apiVersion: 'apps/v1', kind: 'DaemonSet', name: 'daemon', uid: 'd', controller: true },
+  ],
 });
 
-const budget = { metadata: { name: 'app' }, spec: { minAvailable: 1, selector: { matchLabels: { app: 'app' } } } };
+const budget = {
+  metadata: { name: 'app' },
+  spec: { minAvailable: 1, selector: { matchLabels: { app: 'app' } } },
+};
 await policy.createNamespacedPodDisruptionBudget({ namespace, body: budget });
-const status = { observedGeneration: 1, currentHealthy: 1, desiredHealthy: 1, expectedPods: 1, disruptionsAllowed: 0 };
-await policy.patchNamespacedPodDisruptionBudgetStatus({ namespace, name: 'app', body: { status } }, merge());
+const status = {
+  observedGeneration: 1,
+  currentHealthy: 1,
+  desiredHealthy: 1,
+  expectedPods: 1,
+  disruptionsAllowed: 0,
+};
+await policy.patchNamespacedPodDisruptionBudgetStatus(
+  { namespace, name: 'app', body: { status } },
+  merge(),
+);
 
-const podNames = async () => (await core.listNamespacedPod({ namespace })).items.map(({ metadata }) => metadata.name).sort();
+const podNames = async () =>
+  (await core.listNamespacedPod({ namespace })).items.map(({ metadata }) => metadata.name).sort();
 const { createNamespacedPodEviction, patchNode, patchNodeStatus } = CoreV1Api.prototype;
 
 // The budget refuses the first eviction. After the second the pod shuts down, and its kubelet removes it after the third.
@@ -52,7 +77,8 @@ CoreV1Api.prototype.createNamespacedPodEviction = async function (request) {
     await policy.deleteNamespacedPodDisruptionBudget({ namespace, name: 'app' });
     throw error;
   }
-  if (evictions.length === 3) await core.deleteNamespacedPod({ namespace, name: 'app', gracePeriodSeconds: 0 });
+  if (evictions.length === 3)
+    await core.deleteNamespacedPod({ namespace, name: 'app', gracePeriodSeconds: 0 });
 };
 
 let beats = 0;
@@ -60,13 +86,22 @@ let conflicts = 0;
 const amidConflicts = (send) =>
   async function (request, options) {
     if (request.body.metadata.resourceVersion !== undefined && (beats += 1) % 2 === 1)
-      await patchNode.call(core, { name, body: { metadata: { annotations: { beat: String(beats) } } } }, merge());
+      await patchNode.call(
+        core,
+        { name, body: { metadata: { annotations: { beat: String(beats) } } } },
+        merge(),
+      );
     const stored = await send.call(this, request, options).catch((error) => {
       if (error.code === 409) conflicts += 1;
       throw error;
     });
     const { marks } = decodeNode(stored);
-    if (marks.ready) assert.deepEqual([marks.cordoned, await podNames()], [true, ['daemon']], 'it is marked ready, but not drained');
+    if (marks.ready)
+      assert.deepEqual(
+        [marks.cordoned, await podNames()],
+        [true, ['daemon']],
+        'it is marked ready, but not drained',
+      );
     return stored;
   };
 CoreV1Api.prototype.patchNode = amidConflicts(patchNode);
@@ -99,10 +134,16 @@ async function install() {
 await assert.rejects(updateNode(name, 'v2', install), /no answer from the BMC/);
 assert.deepEqual(evictions, [429, 'accepted', 'accepted']);
 const failed = await core.readNode({ name });
-assert.deepEqual([decodeNode(failed).marks.cordoned, decodeNode(failed).marks.ready], [true, false]);
+assert.deepEqual(
+  [decodeNode(failed).marks.cordoned, decodeNode(failed).marks.ready],
+  [true, false],
+);
 
 for (const { body } of transitionNode(failed, 'retry-requested', { now: new Date() }).patches) {
-  const withoutPrecondition = { ...body, metadata: { ...body.metadata, resourceVersion: undefined } };
+  const withoutPrecondition = {
+    ...body,
+    metadata: { ...body.metadata, resourceVersion: undefined },
+  };
   await patchNodeStatus.call(
     core,
     { name, body: withoutPrecondition },
@@ -111,12 +152,19 @@ for (const { body } of transitionNode(failed, 'retry-requested', { now: new Date
 }
 await assert.rejects(updateNode(name, 'v2', install), /no answer from the BMC/);
 // The other way to retry.
-await patchNode.call(core, { name, body: { metadata: { labels: { 'node.machine.sapcloud.io/update-result': null } } } }, merge());
+await patchNode.call(
+  core,
+  { name, body: { metadata: { labels: { 'node.machine.sapcloud.io/update-result': null } } } },
+  merge(),
+);
 await updateNode(name, 'v2', install);
 // It has the target now, so this does nothing.
 await updateNode(name, 'v2', install);
 
 const updated = await core.readNode({ name });
 const { phase, marks } = decodeNode(updated);
-assert.deepEqual([phase, marks.cordoned, marks.ready, lint(updated), installs], ['Idle', false, false, [], 3]);
+assert.deepEqual(
+  [phase, marks.cordoned, marks.ready, lint(updated), installs],
+  ['Idle', false, false, [], 3],
+);
 assert.ok(conflicts >= 10, `only ${conflicts} patches conflicted`);

@@ -16,12 +16,19 @@ const compile =
   '--typeRoots "$REPO/node_modules/@types" --types node';
 
 export const isRunnable = ({ language, attributes }: Block): boolean =>
-  attributes['covered-by'] === undefined && (attributes['file'] !== undefined || !['text', 'mermaid'].includes(language));
+  attributes['covered-by'] === undefined &&
+  (attributes['file'] !== undefined || !['text', 'mermaid'].includes(language));
 
 /** Runs one block in the page's folder. Resolves with what went wrong, if anything did. */
-export async function runBlock(block: Block, folder: string, shell: Shell): Promise<string | undefined> {
+export async function runBlock(
+  block: Block,
+  folder: string,
+  shell: Shell,
+): Promise<string | undefined> {
   if (block.language === 'yaml' || block.language === 'json') {
-    const [error] = parseAllDocuments(block.code, { schema: block.language === 'json' ? 'json' : 'core' }).flatMap(({ errors }) => errors);
+    const [error] = parseAllDocuments(block.code, {
+      schema: block.language === 'json' ? 'json' : 'core',
+    }).flatMap(({ errors }) => errors);
     if (error !== undefined) return error.message;
   }
   const commands = prepare(block, folder);
@@ -38,14 +45,18 @@ export async function runBlock(block: Block, folder: string, shell: Shell): Prom
 }
 
 /** Writes the block's file, if it is one, and returns what to run. */
-function prepare({ language, code, line, attributes: { file, 'add-to': poolFile } }: Block, folder: string): readonly Command[] {
+function prepare(
+  { language, code, line, attributes: { file, 'add-to': poolFile } }: Block,
+  folder: string,
+): readonly Command[] {
   if (poolFile !== undefined) {
     const pool = join(folder, poolFile);
     writeFileSync(pool, addFields(readFileSync(pool, 'utf8'), code));
     return [];
   }
   if (file === undefined && language === 'sh') return [{ script: code, expected: [] }];
-  if (file === undefined && language === 'console') return code.split(/^\$ /m).slice(1).map(parseExchange);
+  if (file === undefined && language === 'console')
+    return code.split(/^\$ /m).slice(1).map(parseExchange);
   const isProgram = file === undefined && (language === 'js' || language === 'ts');
   const path = join(folder, file ?? `.line-${line}.m${language}`);
   mkdirSync(dirname(path), { recursive: true });

@@ -1,7 +1,13 @@
 // A sample that works only in a quiet cluster is wrong. So the test clusters of the manual are as busy as real ones.
 import type { TestCluster } from '@gardener-inplace/test-cluster';
 
-export const nodes = { group: '', version: 'v1', plural: 'nodes', kind: 'Node', namespaced: false } as const;
+export const nodes = {
+  group: '',
+  version: 'v1',
+  plural: 'nodes',
+  kind: 'Node',
+  namespaced: false,
+} as const;
 
 const heartbeatMilliseconds = 500;
 const lagMilliseconds = 300;
@@ -23,12 +29,17 @@ export function keepBusy(cluster: TestCluster): TestCluster {
     const { status } = (node ?? {}) as Reporting;
     const lastHeartbeatTime = new Date(Date.UTC(2026, 0) + (beats += 1) * 1000).toISOString();
     const conditions = status?.conditions?.map((each) => ({ ...each, lastHeartbeatTime }));
-    if (node !== undefined && conditions !== undefined) store.put(nodes, { ...node, status: { ...status, conditions } });
+    if (node !== undefined && conditions !== undefined)
+      store.put(nodes, { ...node, status: { ...status, conditions } });
     return true;
   }
-  const timer = setInterval(() => store.list(nodes).forEach(({ metadata }) => beat(metadata?.name ?? '')), heartbeatMilliseconds).unref();
+  const timer = setInterval(
+    () => store.list(nodes).forEach(({ metadata }) => beat(metadata?.name ?? '')),
+    heartbeatMilliseconds,
+  ).unref();
   cluster.onRequest(({ verb, resource, name = '' }) => {
-    if (resource === 'nodes' && (verb === 'patch' || verb === 'update') && beat(name)) lastHit.set(name, performance.now());
+    if (resource === 'nodes' && (verb === 'patch' || verb === 'update') && beat(name))
+      lastHit.set(name, performance.now());
   });
   cluster.faults.add({ effect: { type: 'lag', milliseconds: lagMilliseconds } });
   return { ...cluster, stop: () => (clearInterval(timer), cluster.stop()) };

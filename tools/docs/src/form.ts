@@ -14,18 +14,28 @@ export function formProblems(pages: readonly Page[], exists: Exists, read: Read)
   return pages.flatMap((page) => {
     const found: (readonly [line: number, problem: string | undefined])[] = [
       [1, lengthProblem(page)],
-      ...page.lines.map((text, index) => [index + 1, widthProblem(text, page.rows.has(index + 1))] as const),
+      ...page.lines.map(
+        (text, index) => [index + 1, widthProblem(text, page.rows.has(index + 1))] as const,
+      ),
       ...linesAboutToday(page).map((text, index) => [index + 1, historyProblem(text)] as const),
-      ...page.links.map(({ line, target }) => [line, linkProblem(target, page, pages, exists)] as const),
-      ...(isManual(page.path) ? page.blocks : []).map((block) => [block.line, blockProblem(block, exists, read)] as const),
+      ...page.links.map(
+        ({ line, target }) => [line, linkProblem(target, page, pages, exists)] as const,
+      ),
+      ...(isManual(page.path) ? page.blocks : []).map(
+        (block) => [block.line, blockProblem(block, exists, read)] as const,
+      ),
     ];
-    return found.flatMap(([line, problem]) => (problem === undefined ? [] : [`${page.path}:${line}: ${problem}`]));
+    return found.flatMap(([line, problem]) =>
+      problem === undefined ? [] : [`${page.path}:${line}: ${problem}`],
+    );
   });
 }
 
 /** Markdown cannot wrap the row of a table, and its cells need room for whole sentences. */
 const widthProblem = ({ length }: string, isRow: boolean): string | undefined =>
-  length > width && !isRow ? `the line is ${length} characters wide; the limit is ${width}` : undefined;
+  length > width && !isRow
+    ? `the line is ${length} characters wide; the limit is ${width}`
+    : undefined;
 
 const commitHash = /(?:`|commit )(?=\d*[a-f])(?=[a-f]*\d)(?:[\da-f]{7,8}|[\da-f]{40})\b(?!-)`?/;
 const pastRelease = /\b(?:earlier releases?|new since)\b/i;
@@ -39,21 +49,35 @@ function linesAboutToday({ path, lines }: Page): readonly string[] {
 
 function historyProblem(text: string): string | undefined {
   const found = commitHash.exec(text) ?? pastRelease.exec(text);
-  return found === null ? undefined : `"${found[0]}" is history; describe the product as it is today`;
+  return found === null
+    ? undefined
+    : `"${found[0]}" is history; describe the product as it is today`;
 }
 
 function lengthProblem({ path, lines: { length } }: Page): string | undefined {
-  const [least, most] = [readmeLines.least, path === 'README.md' ? readmeLines.ofRoot : readmeLines.ofPackage];
-  return isReadme(path) && (length < least || length > most) ? `a README has ${least} to ${most} lines, not ${length}` : undefined;
+  const [least, most] = [
+    readmeLines.least,
+    path === 'README.md' ? readmeLines.ofRoot : readmeLines.ofPackage,
+  ];
+  return isReadme(path) && (length < least || length > most)
+    ? `a README has ${least} to ${most} lines, not ${length}`
+    : undefined;
 }
 
-function linkProblem(target: string, page: Page, pages: readonly Page[], exists: Exists): string | undefined {
+function linkProblem(
+  target: string,
+  page: Page,
+  pages: readonly Page[],
+  exists: Exists,
+): string | undefined {
   if (/^[a-z]+:/.test(target)) return undefined;
   const [file = '', anchor] = decodeURI(target).split('#');
   const path = file === '' ? page.path : posix.join(posix.dirname(page.path), file);
   if (!exists(path)) return `${path} does not exist`;
   const anchors = pages.find((other) => other.path === path)?.anchors;
-  return anchor !== undefined && anchors?.has(anchor) === false ? `${path} has no heading #${anchor}` : undefined;
+  return anchor !== undefined && anchors?.has(anchor) === false
+    ? `${path} has no heading #${anchor}`
+    : undefined;
 }
 
 /** The covering file has to contain every line of the block, so that the page cannot change without it. */
@@ -63,16 +87,27 @@ function coverageProblem(code: string, path: string, covering: string): string |
   return missing === undefined ? undefined : `${path} does not contain "${missing}"`;
 }
 
-function blockProblem({ language, attributes, code }: Block, exists: Exists, read: Read): string | undefined {
+function blockProblem(
+  { language, attributes, code }: Block,
+  exists: Exists,
+  read: Read,
+): string | undefined {
   const unknown = Object.keys(attributes).find((name) => !attributeNames.includes(name));
-  if (unknown !== undefined) return `unknown attribute ${unknown}; use ${attributeNames.join(', ')}`;
+  if (unknown !== undefined)
+    return `unknown attribute ${unknown}; use ${attributeNames.join(', ')}`;
   const { length } = code.trimEnd().split('\n');
-  if (length > Number(attributes['lines'] ?? Infinity)) return `the block has ${length} lines, more than its ${attributes['lines']}`;
+  if (length > Number(attributes['lines'] ?? Infinity))
+    return `the block has ${length} lines, more than its ${attributes['lines']}`;
   const coveredBy = attributes['covered-by'];
   if (coveredBy !== undefined)
-    return coveredBy !== '' && exists(coveredBy) ? coverageProblem(code, coveredBy, read(coveredBy)) : `${coveredBy} does not exist`;
+    return coveredBy !== '' && exists(coveredBy)
+      ? coverageProblem(code, coveredBy, read(coveredBy))
+      : `${coveredBy} does not exist`;
   if (attributes['file'] !== undefined || attributes['add-to'] !== undefined) return undefined;
   if (language === 'console' && !code.startsWith('$ ')) return 'a console block starts with "$ "';
-  if (language === 'text' && /^(\$|kubectl|npm|npx) /m.test(code)) return 'commands in a text block are not run; use sh or console';
-  return languages.includes(language) ? undefined : `this block would not be run; add file= or use ${languages.join(', ')}`;
+  if (language === 'text' && /^(\$|kubectl|npm|npx) /m.test(code))
+    return 'commands in a text block are not run; use sh or console';
+  return languages.includes(language)
+    ? undefined
+    : `this block would not be run; add file= or use ${languages.join(', ')}`;
 }

@@ -18,11 +18,14 @@ const count = { passed: 0, failed: 0, skipped: 0 };
 /** A page that a program prints has no room for hidden setup, so that is kept in a page of its own. */
 function withSetup(page: Page, all: readonly Page[]): Page {
   const setup = all.find(({ path }) => path === `tools/docs/setup/${page.path}`);
-  return setup === undefined ? page : { ...setup, ...page, blocks: [...setup.blocks, ...page.blocks] };
+  return setup === undefined
+    ? page
+    : { ...setup, ...page, blocks: [...setup.blocks, ...page.blocks] };
 }
 
 /** A page that names several clusters runs once in each. */
-const forEachCluster = (page: Page): readonly Page[] => page.cluster?.split(', ').map((cluster) => ({ ...page, cluster })) ?? [page];
+const forEachCluster = (page: Page): readonly Page[] =>
+  page.cluster?.split(', ').map((cluster) => ({ ...page, cluster })) ?? [page];
 
 function report(title: string, failures: readonly string[]): void {
   count[failures.length === 0 ? 'passed' : 'failed'] += 1;
@@ -41,9 +44,16 @@ async function runPages(queue: Page[], kept: string | undefined): Promise<void> 
   for (const name of ['SIGINT', 'SIGTERM']) process.on(name, () => stopping.abort());
   const scratch = kept === undefined ? mkdtempSync(join(tmpdir(), 'docs-')) : resolve(kept);
   const workspace = { root, binaries, scratch, signal: stopping.signal };
-  const lacksPromtool = binaries !== undefined && queue.some(({ blocks }) => blocks.some(needsPromtool)) && !providePromtool(scratch);
+  const lacksPromtool =
+    binaries !== undefined &&
+    queue.some(({ blocks }) => blocks.some(needsPromtool)) &&
+    !providePromtool(scratch);
   const work = async (): Promise<void> => {
-    for (let page = queue.shift(); page !== undefined && !stopping.signal.aborted; page = queue.shift()) {
+    for (
+      let page = queue.shift();
+      page !== undefined && !stopping.signal.aborted;
+      page = queue.shift()
+    ) {
       if (binaries === undefined && needsBinaries(page)) {
         count.skipped += 1;
         console.log(`skip ${page.path}: needs the programs of \`npm run control-plane\``);
@@ -51,7 +61,9 @@ async function runPages(queue: Page[], kept: string | undefined): Promise<void> 
       }
       if (lacksPromtool && page.blocks.some(needsPromtool)) {
         count.skipped += 1;
-        console.log(`skip part of ${page.path}: promtool is not installed, and apt-get could not download it`);
+        console.log(
+          `skip part of ${page.path}: promtool is not installed, and apt-get could not download it`,
+        );
         page = { ...page, blocks: page.blocks.filter((block) => !needsPromtool(block)) };
       }
       const failures = await runPage(page, workspace).catch((error: Error) => [error.message]);
@@ -59,7 +71,8 @@ async function runPages(queue: Page[], kept: string | undefined): Promise<void> 
     }
   };
   try {
-    if (!existsSync(join(scratch, 'store/package-lock.json'))) await fillStore(root, join(scratch, 'store'), stopping.signal);
+    if (!existsSync(join(scratch, 'store/package-lock.json')))
+      await fillStore(root, join(scratch, 'store'), stopping.signal);
     await Promise.all([work(), work(), work()]);
   } finally {
     if (kept === undefined) rmSync(scratch, { recursive: true, force: true });
@@ -90,19 +103,27 @@ if (![undefined, 'real-cluster', 'no-real-cluster'].includes(values.only)) {
 }
 const pages = pagesIn(root).map((path) => parsePage(path, read(path)));
 const prefixes = positionals.map(normalize);
-const isChosen = (text: string): boolean => prefixes.length === 0 || prefixes.some((prefix) => text.startsWith(prefix));
+const isChosen = (text: string): boolean =>
+  prefixes.length === 0 || prefixes.some((prefix) => text.startsWith(prefix));
 const unknown = prefixes.filter((prefix) => !pages.some(({ path }) => path.startsWith(prefix)));
 report('widths, links and lengths', [
   ...unknown.map((path) => `${path}: no such page`),
   ...formProblems(pages, exists, read).filter(isChosen),
   ...taskProblems(pages).filter(isChosen),
 ]);
-const tasksTogether = { ...parsePage('docs/control: all tasks in one pool', ''), blocks: allTasks(pages) };
+const tasksTogether = {
+  ...parsePage('docs/control: all tasks in one pool', ''),
+  blocks: allTasks(pages),
+};
 const runnable = [tasksTogether, ...pages.map((page) => withSamplePool(page, pages))]
   .filter(({ path, blocks }) => isChosen(path) && isManual(path) && blocks.some(isRunnable))
   .flatMap((page) => forEachCluster(withSetup(page, pages)))
-  .filter(({ cluster }) => values.only === undefined || (cluster === 'real') === (values.only === 'real-cluster'));
-if (values.only !== undefined && runnable.length === 0) report(`--only ${values.only}`, ['no page has blocks to run']);
+  .filter(
+    ({ cluster }) =>
+      values.only === undefined || (cluster === 'real') === (values.only === 'real-cluster'),
+  );
+if (values.only !== undefined && runnable.length === 0)
+  report(`--only ${values.only}`, ['no page has blocks to run']);
 if (!values.form && runnable.length > 0) await runPages(runnable, values.keep);
 console.log(`${count.passed} passed, ${count.failed} failed, ${count.skipped} skipped`);
 process.exitCode = count.failed === 0 ? 0 : 1;

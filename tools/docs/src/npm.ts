@@ -24,7 +24,10 @@ export function npmScript(program: 'npm' | 'npx'): string {
     npm_config_fund: 'false',
     npm_config_update_notifier: 'false',
   };
-  const variables = [...Object.entries(settings).map(([name, value]) => `${name}=${value}`), `npm_config_${noRegistry}`].map(quoted);
+  const variables = [
+    ...Object.entries(settings).map(([name, value]) => `${name}=${value}`),
+    `npm_config_${noRegistry}`,
+  ].map(quoted);
   // The manual says that `npm run` is for the clone.
   return `if [ "$1" = run ]; then cd "$REPO"; fi\nexec env ${variables.join(' ')} ${program} "$@"`;
 }

@@ -26,16 +26,25 @@ export interface Page {
 const markdown = new MarkdownIt({ html: true });
 
 export function parsePage(path: string, text: string): Page {
-  const page: Page = { path, lines: text.trimEnd().split('\n'), blocks: [], links: [], rows: new Set(), anchors: new Set() };
+  const page: Page = {
+    path,
+    lines: text.trimEnd().split('\n'),
+    blocks: [],
+    links: [],
+    rows: new Set(),
+    anchors: new Set(),
+  };
   const slugger = new Slugger();
   let line = 1;
   let parent = '';
   for (const { type, map, info, content, children } of markdown.parse(text, {})) {
     if (map !== null) line = map[0] + 1;
-    if (type === 'fence' || type === 'code_block') page.blocks.push({ line, code: content, ...parseInfo(info) });
+    if (type === 'fence' || type === 'code_block')
+      page.blocks.push({ line, code: content, ...parseInfo(info) });
     if (type === 'html_block') readDirectives(page, content, line);
     if (type === 'tr_open') page.rows.add(line);
-    if (parent === 'heading_open') page.anchors.add(slugger.slug((children ?? []).map((child) => child.content).join('')));
+    if (parent === 'heading_open')
+      page.anchors.add(slugger.slug((children ?? []).map((child) => child.content).join('')));
     for (const child of children ?? []) {
       const target = child.attrGet('href') ?? child.attrGet('src');
       if (target !== null) page.links.push({ line, target });
@@ -53,7 +62,12 @@ function parseInfo(info: string): Pick<Block, 'language' | 'attributes'> {
       .slice(language.length)
       .matchAll(/([^\s=]+)(?:="([^"]*)"|=(\S+))?/g),
   ];
-  return { language, attributes: Object.fromEntries(pairs.map(([, name = '', quoted, bare]) => [name, quoted ?? bare ?? ''])) };
+  return {
+    language,
+    attributes: Object.fromEntries(
+      pairs.map(([, name = '', quoted, bare]) => [name, quoted ?? bare ?? '']),
+    ),
+  };
 }
 
 function readDirectives(page: Page, html: string, line: number): void {
@@ -66,4 +80,5 @@ function readDirectives(page: Page, html: string, line: number): void {
 export const isReadme = (path: string): boolean => /^(packages\/[^/]+\/)?README\.md$/.test(path);
 
 /** Pages for users. Those for maintainers show the commands that CI itself is made of. */
-export const isManual = (path: string): boolean => isReadme(path) || /^docs\/(?!maintainers\/)/.test(path);
+export const isManual = (path: string): boolean =>
+  isReadme(path) || /^docs\/(?!maintainers\/)/.test(path);

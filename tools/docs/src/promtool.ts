@@ -11,12 +11,15 @@ export const promtoolFolder = (scratch: string): string => join(scratch, 'promet
 export function providePromtool(scratch: string): boolean {
   const cwd = join(scratch, 'prometheus');
   mkdirSync(cwd, { recursive: true });
-  const succeeds = (program: string, ...args: string[]): boolean => spawnSync(program, args, { cwd, timeout: 600_000 }).status === 0;
+  const succeeds = (program: string, ...args: string[]): boolean =>
+    spawnSync(program, args, { cwd, timeout: 600_000 }).status === 0;
   const isUnpacked = (): boolean => existsSync(join(promtoolFolder(scratch), 'promtool'));
   if (isUnpacked() || succeeds('promtool', '--version')) return true;
   // Newer distributions have a separate package for it.
-  const download = (): boolean => ['promtool', 'prometheus'].some((name) => succeeds('apt-get', 'download', name));
+  const download = (): boolean =>
+    ['promtool', 'prometheus'].some((name) => succeeds('apt-get', 'download', name));
   if (!download() && succeeds('apt-get', 'update')) download();
-  for (const file of readdirSync(cwd).filter((name) => name.endsWith('.deb'))) execFileSync('dpkg-deb', ['--extract', file, '.'], { cwd });
+  for (const file of readdirSync(cwd).filter((name) => name.endsWith('.deb')))
+    execFileSync('dpkg-deb', ['--extract', file, '.'], { cwd });
   return isUnpacked();
 }

@@ -25,7 +25,8 @@ const installCrds = `kubectl create -f "$DOCS_STORE/node_modules/@gardener-inpla
 until kubectl wait --for=condition=Established crd --all; do sleep 1; done`;
 
 export const needsBinaries = ({ cluster, blocks }: Page): boolean =>
-  cluster === 'real' || blocks.filter(isRunnable).some(({ code }) => /(^|[$|] |\()kubectl (?!inplace)/m.test(code));
+  cluster === 'real' ||
+  blocks.filter(isRunnable).some(({ code }) => /(^|[$|] |\()kubectl (?!inplace)/m.test(code));
 
 /** Runs the blocks of a page in order, in a folder and a cluster of its own. Resolves with the failures. */
 export async function runPage(page: Page, workspace: Workspace): Promise<string[]> {
@@ -34,7 +35,10 @@ export async function runPage(page: Page, workspace: Workspace): Promise<string[
   const cluster = page.cluster === undefined ? undefined : await startCluster(page.cluster);
   try {
     writeFileSync(join(folder, '.kubeconfig'), cluster?.kubeconfig ?? '', { mode: 0o600 });
-    const setup = page.cluster === 'real' ? [{ line: 1, language: 'sh', attributes: {}, code: installCrds }] : [];
+    const setup =
+      page.cluster === 'real'
+        ? [{ line: 1, language: 'sh', attributes: {}, code: installCrds }]
+        : [];
     const failures: string[] = [];
     for (const block of [...setup, ...page.blocks.filter(isRunnable)]) {
       const failure = await runBlock(block, folder, shell);
@@ -56,20 +60,31 @@ function createFolder({ path, blocks }: Page, { root, scratch, binaries }: Works
   if (!isReadme(path)) {
     for (const name of ['shoot.yaml', 'cloudprofile.yaml', 'workloads.yaml'])
       copyFileSync(join(root, 'examples/quickstart', name), join(folder, name));
-    if (!blocks.filter(isRunnable).some(({ code }) => /(npm install|install\.mjs) (?!-g|--global)/.test(code)))
+    if (
+      !blocks
+        .filter(isRunnable)
+        .some(({ code }) => /(npm install|install\.mjs) (?!-g|--global)/.test(code))
+    )
       symlinkSync(join(scratch, 'store/node_modules'), join(folder, 'node_modules'));
   }
   mkdirSync(join(folder, '.bin'));
-  const program = (name: string, script: string) => writeFileSync(join(folder, '.bin', name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
+  const program = (name: string, script: string) =>
+    writeFileSync(join(folder, '.bin', name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
   for (const name of ['npm', 'npx'] as const) program(name, npmScript(name));
   program('install-kernel', 'exec node "$REPO/examples/playground/dist/install-kernel.js" "$@"');
   if (binaries === undefined) program('kubectl', 'plugin=$1; shift; exec "kubectl-$plugin" "$@"');
-  else for (const name of ['kubectl', 'kube-scheduler']) symlinkSync(join(binaries, name), join(folder, '.bin', name));
+  else
+    for (const name of ['kubectl', 'kube-scheduler'])
+      symlinkSync(join(binaries, name), join(folder, '.bin', name));
   return folder;
 }
 
 /** Only PATH is inherited, so that no page can find the developer's own cluster. */
-const environment = ({ blocks }: Page, folder: string, { root, scratch }: Workspace): NodeJS.ProcessEnv => ({
+const environment = (
+  { blocks }: Page,
+  folder: string,
+  { root, scratch }: Workspace,
+): NodeJS.ProcessEnv => ({
   PATH: [
     join(folder, '.bin'),
     join(folder, '.global/bin'),
@@ -82,7 +97,9 @@ const environment = ({ blocks }: Page, folder: string, { root, scratch }: Worksp
   KUBECONFIG: join(folder, '.kubeconfig'),
   NODE_OPTIONS: [
     pathToFileURL(join(root, 'scripts/loopback-only.mjs')),
-    ...(blocks.some(({ code }) => code.includes('startTestCluster')) ? [new URL('busy-hook.js', import.meta.url)] : []),
+    ...(blocks.some(({ code }) => code.includes('startTestCluster'))
+      ? [new URL('busy-hook.js', import.meta.url)]
+      : []),
   ]
     .map(({ href }) => `--import=${href}`)
     .join(' '),
@@ -94,7 +111,8 @@ const environment = ({ blocks }: Page, folder: string, { root, scratch }: Worksp
 async function startPlainCluster() {
   const cluster = keepBusy(await startTestCluster());
   const status = { conditions: [{ type: 'Ready', status: 'True' }] };
-  for (const name of ['metal-1', 'metal-2']) cluster.store.put(nodes, { metadata: { name, labels: { pool: 'metal' } }, status });
+  for (const name of ['metal-1', 'metal-2'])
+    cluster.store.put(nodes, { metadata: { name, labels: { pool: 'metal' } }, status });
   return { kubeconfig: cluster.kubeconfig(), stop: cluster.stop };
 }
 
@@ -103,11 +121,16 @@ async function startCluster(name: string): Promise<Pick<Playground, 'kubeconfig'
   const [nodesOnly, noController] = [name === 'demo nodes-only', name === 'demo no-controller'];
   const inPlacePool = name === 'demo in-place-pool';
   if (name === 'demo' || nodesOnly || noController || inPlacePool) {
-    const { kubeconfig, cluster, stop } = await startPlayground({ nodesOnly, noController, inPlacePool });
+    const { kubeconfig, cluster, stop } = await startPlayground({
+      nodesOnly,
+      noController,
+      inPlacePool,
+    });
     const busy = keepBusy(cluster);
     return { kubeconfig, stop: () => stop().then(busy.stop) };
   }
-  if (name !== 'real') throw new Error(`unknown cluster "${name}"; see docs/maintainers/documentation.md`);
+  if (name !== 'real')
+    throw new Error(`unknown cluster "${name}"; see docs/maintainers/documentation.md`);
   const controlPlane = await startControlPlane();
   return { kubeconfig: controlPlane.kubeconfig(), stop: () => controlPlane.stop() };
 }

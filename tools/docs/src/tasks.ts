@@ -9,15 +9,24 @@ const alternativeStart = 'docs/without-gardener/kured.md';
 
 type Fields = Readonly<Record<string, unknown>>;
 
-const isFields = (value: unknown): value is Fields => typeof value === 'object' && value !== null && !Array.isArray(value);
+const isFields = (value: unknown): value is Fields =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 const isTask = ({ attributes }: Block): boolean => attributes['add-to'] !== undefined;
 
 /** Merges maps and appends lists. Any other value replaces the present one, and `onReplaced` gets its path. */
-function merge(present: unknown, added: unknown, onReplaced?: (path: string) => void, path = ''): unknown {
+function merge(
+  present: unknown,
+  added: unknown,
+  onReplaced?: (path: string) => void,
+  path = '',
+): unknown {
   if (Array.isArray(present) && Array.isArray(added)) return [...present, ...added];
   if (isFields(present) && isFields(added)) {
-    const merged = Object.entries(added).map(([key, value]) => [key, merge(present[key], value, onReplaced, `${path}.${key}`)]);
+    const merged = Object.entries(added).map(([key, value]) => [
+      key,
+      merge(present[key], value, onReplaced, `${path}.${key}`),
+    ]);
     return { ...present, ...Object.fromEntries(merged) };
   }
   if (present !== undefined && present !== added) onReplaced?.(path);
@@ -25,14 +34,20 @@ function merge(present: unknown, added: unknown, onReplaced?: (path: string) => 
 }
 
 /** The YAML of a pool after the reader has added the fields of a task. */
-export const addFields = (pool: string, fields: string): string => stringify(merge(parse(pool), parse(fields)), { lineWidth: 0 });
+export const addFields = (pool: string, fields: string): string =>
+  stringify(merge(parse(pool), parse(fields)), { lineWidth: 0 });
 
 /** Syntax errors are reported when the block runs. */
 const documentsOf = ({ language, code }: Block): readonly Fields[] =>
-  (language === 'yaml' ? parseAllDocuments(code).map((document): unknown => document.toJS()) : []).filter(isFields);
+  (language === 'yaml'
+    ? parseAllDocuments(code).map((document): unknown => document.toJS())
+    : []
+  ).filter(isFields);
 
 const blocksOf = (pages: readonly Page[]) =>
-  pages.filter(({ path }) => isManual(path)).flatMap(({ path, blocks }) => blocks.map((block) => ({ path, block })));
+  pages
+    .filter(({ path }) => isManual(path))
+    .flatMap(({ path, blocks }) => blocks.map((block) => ({ path, block })));
 
 function conflictingTasks(pages: readonly Page[]): string[] {
   const problems: string[] = [];
@@ -41,31 +56,48 @@ function conflictingTasks(pages: readonly Page[]): string[] {
     const report = (problem: string) => problems.push(`${path}:${block.line}: ${problem}`);
     const [fields = {}] = documentsOf(block);
     if (block.attributes['add-to'] !== sample.file) report(`a task adds to ${sample.file}`);
-    else if (Object.keys(fields).join() !== 'spec') report('a task shows only the fields to add, from "spec:" down');
-    else sum = merge(sum, fields, (field) => report(`another task sets ${field} to a different value`));
+    else if (Object.keys(fields).join() !== 'spec')
+      report('a task shows only the fields to add, from "spec:" down');
+    else
+      sum = merge(sum, fields, (field) =>
+        report(`another task sets ${field} to a different value`),
+      );
   }
   return problems;
 }
 
 function repeatedPools(pages: readonly Page[]): string[] {
-  const pools = blocksOf(pages.filter(({ path }) => path !== alternativeStart)).flatMap(({ path, block }) =>
-    documentsOf(block).flatMap(({ kind, metadata }) =>
-      kind === 'InPlacePool' && isFields(metadata) ? [{ path, line: block.line, name: metadata['name'] }] : [],
-    ),
+  const pools = blocksOf(pages.filter(({ path }) => path !== alternativeStart)).flatMap(
+    ({ path, block }) =>
+      documentsOf(block).flatMap(({ kind, metadata }) =>
+        kind === 'InPlacePool' && isFields(metadata)
+          ? [{ path, line: block.line, name: metadata['name'] }]
+          : [],
+      ),
   );
   return pools.flatMap(({ path, line, name }) => {
     const twin = pools.find((other) => other.name === name && other.path !== path);
     if (twin === undefined || path === sample.page) return [];
-    return [`${path}:${line}: this pool would replace the one of ${twin.path}; rename it, or show only the fields with add-to=`];
+    return [
+      `${path}:${line}: this pool would replace the one of ${twin.path}; rename it, or show only the fields with add-to=`,
+    ];
   });
 }
 
 /** Where following one page would undo another, each as `path:line: problem`. */
-export const taskProblems = (pages: readonly Page[]): string[] => [...conflictingTasks(pages), ...repeatedPools(pages)];
+export const taskProblems = (pages: readonly Page[]): string[] => [
+  ...conflictingTasks(pages),
+  ...repeatedPools(pages),
+];
 
 function samplePool(pages: readonly Page[]): Block {
-  const block = pages.find(({ path }) => path === sample.page)?.blocks.find(({ attributes }) => attributes['file'] === sample.file);
-  if (block === undefined) throw new Error(`${sample.page} has no block with file=${sample.file}, to which the tasks add their fields`);
+  const block = pages
+    .find(({ path }) => path === sample.page)
+    ?.blocks.find(({ attributes }) => attributes['file'] === sample.file);
+  if (block === undefined)
+    throw new Error(
+      `${sample.page} has no block with file=${sample.file}, to which the tasks add their fields`,
+    );
   return block;
 }
 

@@ -23,9 +23,18 @@ async function failuresOf(...blocks: readonly string[]): Promise<string[]> {
 }
 
 it.each([
-  ['files, variables and the directory carry over', ['yaml file=d/a.yaml\na: 1', 'sh\ncd d; F=a.yaml', 'console\n$ cat $F\na: 1']],
-  ['a task adds to a file', ['yaml file=a.yaml\na: 1', 'yaml add-to=a.yaml\nb: 2', 'console\n$ cat a.yaml\na: 1\nb: 2']],
-  ['output may be cut and wrapped', ['console\n$ echo one two \\\n three four\none ... three\n  four']],
+  [
+    'files, variables and the directory carry over',
+    ['yaml file=d/a.yaml\na: 1', 'sh\ncd d; F=a.yaml', 'console\n$ cat $F\na: 1'],
+  ],
+  [
+    'a task adds to a file',
+    ['yaml file=a.yaml\na: 1', 'yaml add-to=a.yaml\nb: 2', 'console\n$ cat a.yaml\na: 1\nb: 2'],
+  ],
+  [
+    'output may be cut and wrapped',
+    ['console\n$ echo one two \\\n three four\none ... three\n  four'],
+  ],
   ['a failure may be expected', ['sh exit=3\nexit 3']],
   ['a server is stopped', ['sh until="is up"\necho is up; sleep 600']],
   ['a background job ends with its block', ['sh\nsleep 600 &']],

@@ -11,11 +11,17 @@ const problemsOf = (text: string, path = 'docs/a.md') =>
 
 it.each([
   ['a full line', 'x'.repeat(120)],
-  ['links that resolve', '# Top\n[a](#top) [b](b.md#the-roll-command)\n[c](../docs/b.md) [d](https://example.org)'],
+  [
+    'links that resolve',
+    '# Top\n[a](#top) [b](b.md#the-roll-command)\n[c](../docs/b.md) [d](https://example.org)',
+  ],
   ['a wide row of a table', `| a | b |\n| - | - |\n| a | ${'x'.repeat(120)} |`],
   ['a number and a word that look like hashes', '`1048576` is `defaced`'],
   ['a link in code', '`[a](gone.md)`'],
-  ['a command that the covering file has', '```sh covered-by=docs/b.md\nnpm test  # everything\n```'],
+  [
+    'a command that the covering file has',
+    '```sh covered-by=docs/b.md\nnpm test  # everything\n```',
+  ],
   ['a file in any language', '```ini file=a.service\n```'],
 ])('accepts %s', (_, text) => {
   expect(problemsOf(text)).toEqual([]);
@@ -43,14 +49,24 @@ it.each([
 
 it('lets only the section on builds from source name a commit', () => {
   const text = 'From `19d03a0`\n\n## Builds from source\n\nFrom `417bbd0`';
-  expect(problemsOf(text, 'docs/upgrading.md')).toEqual([expect.stringContaining(':1: "`19d03a0`" is history')]);
+  expect(problemsOf(text, 'docs/upgrading.md')).toEqual([
+    expect.stringContaining(':1: "`19d03a0`" is history'),
+  ]);
   expect(problemsOf(text, 'docs/a.md')).toHaveLength(2);
 });
 
 it('holds READMEs to 20 to 60 lines', () => {
-  expect([19, 20, 60, 61].map((lines) => problemsOf('x\n'.repeat(lines), 'packages/api/README.md').length)).toEqual([1, 0, 0, 1]);
+  expect(
+    [19, 20, 60, 61].map(
+      (lines) => problemsOf('x\n'.repeat(lines), 'packages/api/README.md').length,
+    ),
+  ).toEqual([1, 0, 0, 1]);
 });
 
 it('holds a sample to the lines that it promises', () => {
-  expect([2, 3].map((lines) => problemsOf(`\`\`\`js lines=2\n${'go();\n'.repeat(lines)}\`\`\`\n`).length)).toEqual([0, 1]);
+  expect(
+    [2, 3].map(
+      (lines) => problemsOf(`\`\`\`js lines=2\n${'go();\n'.repeat(lines)}\`\`\`\n`).length,
+    ),
+  ).toEqual([0, 1]);
 });

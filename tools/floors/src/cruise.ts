@@ -18,10 +18,17 @@ export const readPlan = async (): Promise<Plan> =>
   (await import(pathToFileURL(join(process.cwd(), '.dependency-cruiser.mjs')).href)) as Plan;
 
 /** Runs dependency-cruiser with that configuration. */
-export async function cruiseFolders(folders: string[]): Promise<{ readonly result: ICruiseResult; readonly floors: readonly Floor[] }> {
+export async function cruiseFolders(
+  folders: string[],
+): Promise<{ readonly result: ICruiseResult; readonly floors: readonly Floor[] }> {
   const { default: configuration, floors } = await readPlan();
   const { forbidden, options } = configuration;
-  const { output } = await cruise(folders, { ...options, validate: true, ruleSet: { forbidden } }, options.enhancedResolveOptions);
-  if (typeof output === 'string') throw new Error(`dependency-cruiser answered with text: ${output}`);
+  const { output } = await cruise(
+    folders,
+    { ...options, validate: true, ruleSet: { forbidden } },
+    options.enhancedResolveOptions,
+  );
+  if (typeof output === 'string')
+    throw new Error(`dependency-cruiser answered with text: ${output}`);
   return { result: output, floors };
 }

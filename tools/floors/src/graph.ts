@@ -14,12 +14,16 @@ export const byImports =
   (name) =>
     modules
       .filter(({ source }) => packageOf(source) === name)
-      .flatMap(({ dependencies }) => dependencies.flatMap(({ resolved }) => packageOf(resolved) ?? []))
+      .flatMap(({ dependencies }) =>
+        dependencies.flatMap(({ resolved }) => packageOf(resolved) ?? []),
+      )
       .filter((other) => other !== name);
 
 /** By the references of its tsconfig.json, which needs no source to be parsed. */
 export const byReferences: UsesOf = (name) => {
-  const { references = [] } = JSON.parse(readFileSync(`packages/${name}/tsconfig.json`, 'utf8')) as {
+  const { references = [] } = JSON.parse(
+    readFileSync(`packages/${name}/tsconfig.json`, 'utf8'),
+  ) as {
     readonly references?: readonly { readonly path: string }[];
   };
   return references.map(({ path }) => basename(path));
@@ -37,9 +41,18 @@ const plainImport = {
 } as const;
 
 /** The type also asks for fields that the reporter does not. */
-const edgeTo = (resolved: string) => ({ ...plainImport, module: resolved, resolved, dependencyTypes: ['local'] }) as IDependency;
+const edgeTo = (resolved: string) =>
+  ({ ...plainImport, module: resolved, resolved, dependencyTypes: ['local'] }) as IDependency;
 
-const noFindings = { violations: [], error: 0, warn: 0, info: 0, ignore: 0, totalCruised: 0, optionsUsed: {} };
+const noFindings = {
+  violations: [],
+  error: 0,
+  warn: 0,
+  info: 0,
+  ignore: 0,
+  totalCruised: 0,
+  optionsUsed: {},
+};
 
 /**
  * The packages as a Mermaid flowchart, with a box for each floor. Implied edges are left out: `cli → validation → api` needs no
@@ -47,7 +60,11 @@ const noFindings = { violations: [], error: 0, warn: 0, info: 0, ignore: 0, tota
  */
 export async function packageGraph(usesOf: UsesOf, floors: readonly Floor[]): Promise<string> {
   // The reporter draws a box for each folder of a path.
-  const paths = new Map(floors.flatMap(({ title, packages }) => Object.keys(packages).map((name) => [name, `${title}/${name}`])));
+  const paths = new Map(
+    floors.flatMap(({ title, packages }) =>
+      Object.keys(packages).map((name) => [name, `${title}/${name}`]),
+    ),
+  );
   const uses = new Map([...paths.keys()].map((name) => [name, new Set(usesOf(name))]));
   const below = (name: string): Set<string> => {
     const reached = new Set(uses.get(name));
@@ -56,7 +73,9 @@ export async function packageGraph(usesOf: UsesOf, floors: readonly Floor[]): Pr
   };
   const directUses = (name: string): string[] => {
     const all = [...(uses.get(name) ?? [])];
-    return all.filter((to) => !all.some((other) => other !== to && below(other).has(to))).sort((a, b) => a.localeCompare(b));
+    return all
+      .filter((to) => !all.some((other) => other !== to && below(other).has(to)))
+      .sort((a, b) => a.localeCompare(b));
   };
   const modules = [...paths].map(([name, source]) => ({
     source,

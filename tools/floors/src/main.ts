@@ -10,7 +10,8 @@ import { manifestProblems } from './manifests.js';
 const page = 'docs/architecture.md';
 const place = /(?<=<!-- package graph: .* -->\n)[^]*?(?=<!-- end of package graph -->)/;
 
-const redrawing = "make the references of each tsconfig.json match the package's imports, and run `npm run generate`";
+const redrawing =
+  "make the references of each tsconfig.json match the package's imports, and run `npm run generate`";
 
 /** The folders that have a package in each of their subfolders. */
 const parents = ['packages', 'tests', 'tools', 'examples'];
@@ -46,7 +47,9 @@ async function check(): Promise<string[]> {
 
 const args = process.argv.slice(2);
 if (args.some((arg) => arg !== '--draw')) {
-  console.log('Usage: npm run check -- floors\n\nChecks all imports against .dependency-cruiser.mjs.');
+  console.log(
+    'Usage: npm run check -- floors\n\nChecks all imports against .dependency-cruiser.mjs.',
+  );
   process.exit(args.includes('--help') ? 0 : 1);
 }
 const problems = await (args.includes('--draw') ? draw() : check());

@@ -10,13 +10,18 @@ const plugin = 'packages/cli';
 const reasonsPage = 'docs/maintainers/dependencies.md';
 
 /** `@scope/name/sub` is `@scope/name`. */
-const packageNameOf = (specifier: string): string => specifier.split('/', specifier.startsWith('@') ? 2 : 1).join('/');
+const packageNameOf = (specifier: string): string =>
+  specifier.split('/', specifier.startsWith('@') ? 2 : 1).join('/');
 
 /**
  * @param folder of a published package
  * @param read returns a file of the repository
  */
-export function manifestProblems({ modules }: Pick<ICruiseResult, 'modules'>, folder: string, read: (file: string) => string): string[] {
+export function manifestProblems(
+  { modules }: Pick<ICruiseResult, 'modules'>,
+  folder: string,
+  read: (file: string) => string,
+): string[] {
   const { dependencies = {} } = JSON.parse(read(`${folder}/package.json`)) as Manifest;
   const listed = Object.keys(dependencies);
   const imports = modules
@@ -26,10 +31,17 @@ export function manifestProblems({ modules }: Pick<ICruiseResult, 'modules'>, fo
   const imported = [...new Set(imports.map(({ module }) => packageNameOf(module)))];
   const bundlesItsImports = folder === plugin;
   const reasons = read(reasonsPage);
-  const hasReason = (name: string): boolean => name.startsWith('@gardener-inplace/') || reasons.includes(`| \`${name}\` `);
+  const hasReason = (name: string): boolean =>
+    name.startsWith('@gardener-inplace/') || reasons.includes(`| \`${name}\` `);
   return [
-    ...imported.filter((name) => !listed.includes(name) && !bundlesItsImports).map((name) => `lacks ${name} in its dependencies`),
-    ...listed.filter((name) => !imported.includes(name)).map((name) => `depends on ${name}, which no source imports`),
-    ...imported.filter((name) => !hasReason(name)).map((name) => `uses ${name}, for which ${reasonsPage} gives no reason`),
+    ...imported
+      .filter((name) => !listed.includes(name) && !bundlesItsImports)
+      .map((name) => `lacks ${name} in its dependencies`),
+    ...listed
+      .filter((name) => !imported.includes(name))
+      .map((name) => `depends on ${name}, which no source imports`),
+    ...imported
+      .filter((name) => !hasReason(name))
+      .map((name) => `uses ${name}, for which ${reasonsPage} gives no reason`),
   ].map((problem) => `${folder}/package.json ${problem}`);
 }

@@ -8,8 +8,18 @@ const rollout = 'packages/rollout/src';
 const tool = 'tools/docs/src';
 const adapters = 'tests/conformance/src/adapters/cases';
 const ours = (name: string): string => `import '@gardener-inplace/${name}';`;
-const manifest = (more: object): string => JSON.stringify({ type: 'module', exports: './src/index.ts', ...more });
-const pure = ['admission-handlers', 'api', 'declared-features', 'node-state', 'rollout', 'state-machine', 'validation', 'worker-pool'];
+const manifest = (more: object): string =>
+  JSON.stringify({ type: 'module', exports: './src/index.ts', ...more });
+const pure = [
+  'admission-handlers',
+  'api',
+  'declared-features',
+  'node-state',
+  'rollout',
+  'state-machine',
+  'validation',
+  'worker-pool',
+];
 
 const faults: Readonly<Record<string, readonly Fault[]>> = {
   'a package imports only the floors below it': [
@@ -27,7 +37,10 @@ const faults: Readonly<Record<string, readonly Fault[]>> = {
   'tests, but not sources, may import the stand-ins and what the root has': [
     ['packages/controller/test', ours('test-cluster')],
     ['packages/controller/src', ours('test-cluster'), 'floors'],
-    ['packages/api/test', `import '@jest/globals'; import '../src/index.js'; ${ours('simulation')}`],
+    [
+      'packages/api/test',
+      `import '@jest/globals'; import '../src/index.js'; ${ours('simulation')}`,
+    ],
     ['packages/api/test', ours('cli'), 'floors-in-tests'],
     ['packages/api/test', "import 'left-pad';", 'unresolved'],
     [tool, "import 'yaml';", 'unlisted'],
@@ -55,7 +68,11 @@ const faults: Readonly<Record<string, readonly Fault[]>> = {
     ['packages/node-state/src/public', "import '../protocol/orders.js';", 'layers'],
   ],
   'a pure package imports no built-in of Node': [
-    ...packageNames.map((name): Fault => [`packages/${name}/src`, "import 'node:path';", ...(pure.includes(name) ? ['pure'] : [])]),
+    ...packageNames.map((name): Fault => [
+      `packages/${name}/src`,
+      "import 'node:path';",
+      ...(pure.includes(name) ? ['pure'] : []),
+    ]),
     [rollout, "import 'fs';", 'pure'],
     [rollout, "await import('node:fs');", 'pure'],
     [rollout, "export type Stats = import('node:fs').Stats;", 'pure'],
@@ -101,7 +118,13 @@ const faults: Readonly<Record<string, readonly Fault[]>> = {
 };
 
 const forManifests: readonly Fault[] = [
-  ['packages/node-agent/package.json', manifest({ dependencies: { pino: '*', semver: '*', yaml: '*' }, devDependencies: { ajv: '*' } })],
+  [
+    'packages/node-agent/package.json',
+    manifest({
+      dependencies: { pino: '*', semver: '*', yaml: '*' },
+      devDependencies: { ajv: '*' },
+    }),
+  ],
   ['packages/node-agent/src', "import 'semver'; import 'yaml'; import 'ajv';"],
   ['packages/node-agent/test', "import 'pino';"],
   ['packages/attic/package.json', manifest({})],
@@ -114,19 +137,26 @@ let run: ReturnType<typeof runOnFaults>;
 beforeAll(() => void (run = runOnFaults(all, 'tools/floors/dist/main.js')));
 
 const rulesAgainst = (file: string): string[] =>
-  [...run.stdout.matchAll(/error ([\w-]+):\s+(\S+)/g)].filter(([, , from]) => from === file).map(([, rule = '']) => rule);
+  [...run.stdout.matchAll(/error ([\w-]+):\s+(\S+)/g)]
+    .filter(([, , from]) => from === file)
+    .map(([, rule = '']) => rule);
 
 describe.each(Object.entries(faults))('%s', (_title, cases) => {
-  it.each(cases.map((fault) => [fault[0], fault[1], fault] as const))('%s: %j', (_where, _text, fault) => {
-    expect(rulesAgainst(fileOf(fault, all.indexOf(fault)))).toEqual(fault.slice(2));
-  });
+  it.each(cases.map((fault) => [fault[0], fault[1], fault] as const))(
+    '%s: %j',
+    (_where, _text, fault) => {
+      expect(rulesAgainst(fileOf(fault, all.indexOf(fault)))).toEqual(fault.slice(2));
+    },
+  );
 });
 
 it('has a fault for every rule', async () => {
   const { default: configuration } = (await import(join(root, '.dependency-cruiser.mjs'))) as {
     default: { forbidden: { name: string }[] };
   };
-  expect(new Set(all.flatMap((fault) => fault.slice(2)))).toEqual(new Set(configuration.forbidden.map(({ name }) => name)));
+  expect(new Set(all.flatMap((fault) => fault.slice(2)))).toEqual(
+    new Set(configuration.forbidden.map(({ name }) => name)),
+  );
 });
 
 it.each([

@@ -8,7 +8,15 @@ const global = 'no-restricted-globals';
 const property = 'no-restricted-properties';
 const clock = 'no-clock-or-randomness';
 const declared = 'no-declared-globals';
-const impureNames = ['admission', 'cli', 'controller', 'kube-runtime', 'node-agent', 'simulation', 'test-cluster'];
+const impureNames = [
+  'admission',
+  'cli',
+  'controller',
+  'kube-runtime',
+  'node-agent',
+  'simulation',
+  'test-cluster',
+];
 
 const faults: Readonly<Record<string, readonly Fault[]>> = {
   'a pure package reads no clock and uses no randomness': [
@@ -24,7 +32,10 @@ const faults: Readonly<Record<string, readonly Fault[]>> = {
     [pure, 'Date();', clock],
     [pure, 'void new Date();', clock],
     [pure, 'void new Date(...([] as string[]));', clock],
-    [pure, "Math.max(new Date('2026-01-01T00:00:00Z').getTime(), Date.parse('2026-01-01'), Date.UTC(2026));"],
+    [
+      pure,
+      "Math.max(new Date('2026-01-01T00:00:00Z').getTime(), Date.parse('2026-01-01'), Date.UTC(2026));",
+    ],
     [pure, 'void ((at: Date): boolean => at instanceof Date);'],
     ['packages/admission-handlers/src/options.ts', 'void new Date();'],
     [impure, 'Date.now(); void new Date(); Math.random();'],
@@ -51,18 +62,28 @@ const faults: Readonly<Record<string, readonly Fault[]>> = {
     [impure, 'process.cwd();'],
     ['packages/api/test', 'void process.env; void new Date();'],
   ],
-  'every package of floors 0 and 1a is pure, and so is a new one': [...packageNames, 'attic'].map((name) => [
-    `packages/${name}/src`,
-    'void process;',
-    ...(impureNames.includes(name) ? [] : [global]),
-  ]),
+  'every package of floors 0 and 1a is pure, and so is a new one': [...packageNames, 'attic'].map(
+    (name) => [
+      `packages/${name}/src`,
+      'void process;',
+      ...(impureNames.includes(name) ? [] : [global]),
+    ],
+  ),
   'node-update reaches the cluster only through ports': [
-    ['packages/node-update/src', "export { createKubeClient } from '@gardener-inplace/kube-runtime';", 'no-restricted-imports'],
+    [
+      'packages/node-update/src',
+      "export { createKubeClient } from '@gardener-inplace/kube-runtime';",
+      'no-restricted-imports',
+    ],
     ['packages/node-update/src', "export { isKubeError } from '@gardener-inplace/kube-runtime';"],
     ['packages/node-update/src', "void fetch('');", global],
   ],
   'the core knows no Machine': [
-    ['packages/rollout/src/core', "export type { Machine } from '@gardener-inplace/api';", 'no-restricted-imports'],
+    [
+      'packages/rollout/src/core',
+      "export type { Machine } from '@gardener-inplace/api';",
+      'no-restricted-imports',
+    ],
     ['packages/rollout/src/drivers', "export type { Machine } from '@gardener-inplace/api';"],
   ],
 };
@@ -70,14 +91,24 @@ const faults: Readonly<Record<string, readonly Fault[]>> = {
 const all = Object.values(faults).flat();
 let diagnostics: readonly { readonly filename: string; readonly code: string }[];
 beforeAll(() => {
-  const { stdout } = runOnFaults(all, 'node_modules/oxlint/bin/oxlint', '--format=json', 'packages');
+  const { stdout } = runOnFaults(
+    all,
+    'node_modules/oxlint/bin/oxlint',
+    '--format=json',
+    'packages',
+  );
   ({ diagnostics } = JSON.parse(stdout) as { diagnostics: typeof diagnostics });
 });
 
 describe.each(Object.entries(faults))('%s', (_title, cases) => {
-  it.each(cases.map((fault) => [fault[0], fault[1].slice(0, 100), fault] as const))('%s: %j', (_where, _text, fault) => {
-    const found = diagnostics.filter(({ filename }) => filename === fileOf(fault, all.indexOf(fault)));
-    // A code is `plugin(rule)`.
-    expect(found.map(({ code }) => code.split(/[()]/)[1]).sort()).toEqual(fault.slice(2).sort());
-  });
+  it.each(cases.map((fault) => [fault[0], fault[1].slice(0, 100), fault] as const))(
+    '%s: %j',
+    (_where, _text, fault) => {
+      const found = diagnostics.filter(
+        ({ filename }) => filename === fileOf(fault, all.indexOf(fault)),
+      );
+      // A code is `plugin(rule)`.
+      expect(found.map(({ code }) => code.split(/[()]/)[1]).sort()).toEqual(fault.slice(2).sort());
+    },
+  );
 });

@@ -1,5 +1,14 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  realpathSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, posix } from 'node:path';
 
@@ -22,7 +31,11 @@ const configuration = [
 ];
 
 /** Runs a program in a repository that has our configuration, empty packages and the faults. */
-export function runOnFaults(faults: readonly Fault[], program: string, ...args: string[]): { status: number | null; stdout: string } {
+export function runOnFaults(
+  faults: readonly Fault[],
+  program: string,
+  ...args: string[]
+): { status: number | null; stdout: string } {
   const scratch = realpathSync(mkdtempSync(join(tmpdir(), 'floors-')));
   const folder = join(scratch, 'repository');
   const write = (file: string, text: string): void => {
@@ -30,7 +43,10 @@ export function runOnFaults(faults: readonly Fault[], program: string, ...args: 
     writeFileSync(join(folder, file), text);
   };
   const addWorkspace = (path: string, name: string): void => {
-    write(`${path}/package.json`, JSON.stringify({ name, type: 'module', exports: './src/index.ts' }));
+    write(
+      `${path}/package.json`,
+      JSON.stringify({ name, type: 'module', exports: './src/index.ts' }),
+    );
     write(`${path}/src/index.ts`, 'void 0;');
     mkdirSync(dirname(join(folder, 'node_modules', name)), { recursive: true });
     symlinkSync(join(folder, path), join(folder, 'node_modules', name));
@@ -41,9 +57,13 @@ export function runOnFaults(faults: readonly Fault[], program: string, ...args: 
     symlinkSync(join(root, 'node_modules'), join(scratch, 'node_modules'));
     write('package.json', '{}');
     for (const name of packageNames) addWorkspace(`packages/${name}`, `@gardener-inplace/${name}`);
-    for (const path of ['tests/conformance', 'tools/docs', 'examples/quickstart']) addWorkspace(path, `@gardener-inplace-${path}`);
+    for (const path of ['tests/conformance', 'tools/docs', 'examples/quickstart'])
+      addWorkspace(path, `@gardener-inplace-${path}`);
     faults.forEach((fault, index) => write(fileOf(fault, index), fault[1]));
-    const { status, stdout, stderr } = spawnSync(process.execPath, [join(root, program), ...args], { cwd: folder, encoding: 'utf8' });
+    const { status, stdout, stderr } = spawnSync(process.execPath, [join(root, program), ...args], {
+      cwd: folder,
+      encoding: 'utf8',
+    });
     if (stdout === '') throw new Error(`${program} ended with ${status}:\n${stderr}`);
     return { status, stdout };
   } finally {

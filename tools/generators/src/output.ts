@@ -31,7 +31,11 @@ function leftOver(folder: string, { outputs, owns }: Generated): string[] {
 }
 
 /** Brings the files below `folder` up to date, or only compares them. */
-export function apply(folder: string, generated: Generated, mode: 'write' | 'check'): { changed: string[]; problems: string[] } {
+export function apply(
+  folder: string,
+  generated: Generated,
+  mode: 'write' | 'check',
+): { changed: string[]; problems: string[] } {
   const problems = [...(generated.problems ?? [])];
   const changed = leftOver(folder, generated);
   if (mode === 'write') for (const path of changed) rmSync(join(folder, path));
@@ -39,7 +43,10 @@ export function apply(folder: string, generated: Generated, mode: 'write' | 'che
   for (const { path, text, place = /[^]*/ } of generated.outputs) {
     const file = join(folder, path);
     const present = existsSync(file) ? readFileSync(file, 'utf8') : '';
-    if (!place.test(present)) problems.push(`${path} has lost the place of a generated section: nothing matches ${String(place)}`);
+    if (!place.test(present))
+      problems.push(
+        `${path} has lost the place of a generated section: nothing matches ${String(place)}`,
+      );
     const wanted = present.replace(place, () => text);
     if (wanted === present) continue;
     if (!changed.includes(path)) changed.push(path);
@@ -47,6 +54,9 @@ export function apply(folder: string, generated: Generated, mode: 'write' | 'che
     mkdirSync(dirname(file), { recursive: true });
     writeFileSync(file, wanted);
   }
-  const stale = mode === 'check' ? changed.map((path) => `${path} is out of date: run \`npm run generate\``) : [];
+  const stale =
+    mode === 'check'
+      ? changed.map((path) => `${path} is out of date: run \`npm run generate\``)
+      : [];
   return { changed, problems: [...problems, ...stale] };
 }

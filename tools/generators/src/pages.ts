@@ -20,7 +20,11 @@ import { stateMachine } from './pages/state-machine.js';
 
 async function commands(): Promise<Generated> {
   let help = '';
-  const code = await run(['help', '--markdown'], { stdout: { write: (text) => (help += text) }, stderr: process.stderr, env: {} });
+  const code = await run(['help', '--markdown'], {
+    stdout: { write: (text) => (help += text) },
+    stderr: process.stderr,
+    env: {},
+  });
   if (code !== 0) throw new Error(`\`help --markdown\` ended with ${code}`);
   return { outputs: [page('docs/reference/commands.md', 'the commands of packages/cli', [help])] };
 }
@@ -31,7 +35,8 @@ function support(): Generated {
 }
 
 /** The lists of CI are plain JavaScript in scripts/, which has to run before anything is compiled. */
-const suites = (): Promise<{ readonly outputs: readonly Output[] }> => import(pathToFileURL(join(root, 'scripts/suites/tables.mjs')).href);
+const suites = (): Promise<{ readonly outputs: readonly Output[] }> =>
+  import(pathToFileURL(join(root, 'scripts/suites/tables.mjs')).href);
 
 export const generators = {
   'main APIs': mainApis,

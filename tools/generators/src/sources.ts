@@ -5,9 +5,19 @@ import { createGenerator } from 'ts-json-schema-generator';
 import { parse } from 'yaml';
 import { type Generated, type Output, root } from './output.js';
 import { compileChecks } from './schemas/compile-checks.js';
-import { policyFolder, policyTable, policyTypes, policyValidator } from './schemas/compile-policy.js';
+import {
+  policyFolder,
+  policyTable,
+  policyTypes,
+  policyValidator,
+} from './schemas/compile-policy.js';
 import { completeSchema } from './schemas/complete-schema.js';
-import { renderDefinitions, renderPoolDefinition, type ResourceTables, structures } from './schemas/custom-resources.js';
+import {
+  renderDefinitions,
+  renderPoolDefinition,
+  type ResourceTables,
+  structures,
+} from './schemas/custom-resources.js';
 import { type Fields, fieldsFile } from './schemas/fields.js';
 import { finish } from './schemas/finish.js';
 import { importSources } from './schemas/import-sources.js';
@@ -23,7 +33,9 @@ const undocumented = (): string[] =>
   readdirSync(api, { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.ts') && !name.endsWith('.generated.ts'))
     .flatMap((name) =>
-      undocumentedIn(readFileSync(join(api, name), 'utf8')).map((place) => `packages/api/src/${name}: ${place} has no doc comment`),
+      undocumentedIn(readFileSync(join(api, name), 'utf8')).map(
+        (place) => `packages/api/src/${name}: ${place} has no doc comment`,
+      ),
     );
 
 const inFolder = (folder: string, files: ReadonlyMap<string, string>): Output[] =>
@@ -41,13 +53,21 @@ async function schemas(): Promise<Generated> {
     // The build checks the types.
     skipTypeCheck: true,
   });
-  const schemaOf = (kind: Kind): Schema => finish(kind, generator.createSchema(kind) as object as Schema);
+  const schemaOf = (kind: Kind): Schema =>
+    finish(kind, generator.createSchema(kind) as object as Schema);
   const fields = parse(readFileSync(fieldsFile, 'utf8')) as Partial<Record<Kind, Fields>>;
-  const tables = (await importSources(api, 'resources.ts', 'custom-resources.ts')) as ResourceTables;
+  const tables = (await importSources(
+    api,
+    'resources.ts',
+    'custom-resources.ts',
+  )) as ResourceTables;
   const checks = compileChecks((kind) => completeSchema(schemaOf(kind), fields[kind]));
   const structureOf = structures(schemaOf, describedForPools(await policyTable()));
   const outputs = [
-    { path: 'packages/api/src/schemas/in-place-pool-definition.generated.ts', text: renderPoolDefinition(tables, structureOf) },
+    {
+      path: 'packages/api/src/schemas/in-place-pool-definition.generated.ts',
+      text: renderPoolDefinition(tables, structureOf),
+    },
     { path: 'packages/api/src/check/validators.generated.ts', text: checks },
     ...inFolder('src/schemas', renderModules(schemaOf)),
     ...inFolder('manifests/json-schemas', renderDocuments(schemaOf)),

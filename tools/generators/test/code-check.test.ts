@@ -9,8 +9,20 @@ it.each<[string, string, string[], string[]]>([
   ['reports a code of one word', "{ code: 'BROKEN' }", [], ['BROKEN is missing']],
   ['reports a code that starts a message', '`NO_POOL: it is gone`', [], ['NO_POOL is missing']],
   ['reports a reason of the client', "fail('ClientBusy')", [], ['ClientBusy is missing']],
-  ['reports a listed code that is left only in a comment', "// 'NO_POOL'", ['NO_POOL'], ['NO_POOL is in no package']],
-  ['reports a listed code that is only part of another', "'NO_PODS'", ['NO_POD', 'NO_PODS'], ['NO_POD is in no package']],
+  [
+    'reports a listed code that is left only in a comment',
+    "// 'NO_POOL'",
+    ['NO_POOL'],
+    ['NO_POOL is in no package'],
+  ],
+  [
+    'reports a listed code that is only part of another',
+    "'NO_PODS'",
+    ['NO_POD', 'NO_PODS'],
+    ['NO_POD is in no package'],
+  ],
 ])('the check of codes %s', (_, text, listed, problems) => {
-  expect(codeProblems(new Set(listed), [{ path: 'a.ts', text }])).toEqual(problems.map((each) => expect.stringContaining(each)));
+  expect(codeProblems(new Set(listed), [{ path: 'a.ts', text }])).toEqual(
+    problems.map((each) => expect.stringContaining(each)),
+  );
 });

@@ -16,7 +16,11 @@ const sourcesIn = (folder: string): readonly string[] =>
   readdirSync(join(root, folder))
     .map((name) => join(folder, name, 'src'))
     .filter((src) => existsSync(join(root, src)))
-    .flatMap((src) => readdirSync(join(root, src), { recursive: true, encoding: 'utf8' }).map((file) => join(src, file)))
+    .flatMap((src) =>
+      readdirSync(join(root, src), { recursive: true, encoding: 'utf8' }).map((file) =>
+        join(src, file),
+      ),
+    )
     .filter((path) => path.endsWith('.ts') && !path.endsWith('.generated.ts'));
 
 function stringsIn(node: ts.Node): readonly string[] {
@@ -29,7 +33,9 @@ it("messages use the manual's words", () => {
   const paths = ['packages', 'examples'].flatMap(sourcesIn);
   expect(paths.length).toBeGreaterThan(100);
   const found = paths.flatMap((path) =>
-    stringsIn(ts.createSourceFile(path, readFileSync(join(root, path), 'utf8'), ts.ScriptTarget.Latest))
+    stringsIn(
+      ts.createSourceFile(path, readFileSync(join(root, path), 'utf8'), ts.ScriptTarget.Latest),
+    )
       // A single word is a key or a value, and so is each word in a list of stored keys.
       .filter((text) => text.includes(' ') && !text.startsWith('tracked baselines'))
       .filter((text) => privateWords.test(text.replace(denial, '')))

@@ -2,7 +2,12 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import { join } from 'node:path';
 import { readSurface } from './programs/surface.js';
 import type { Surface } from './programs/compare-surfaces.js';
-import { type Declarations, packDeclarations, readDeclarations, unpackDeclarations } from './types/declarations.js';
+import {
+  type Declarations,
+  packDeclarations,
+  readDeclarations,
+  unpackDeclarations,
+} from './types/declarations.js';
 
 /** What programs and people could rely on at some commit. */
 export interface Baseline {
@@ -28,15 +33,30 @@ export function readBaselines(home: string): readonly Baseline[] {
 
 function readBaseline(directory: string): Baseline {
   const { declarations, surface } = files(directory);
-  const { commit, ...programs } = JSON.parse(readFileSync(surface, 'utf8')) as { readonly commit: string; readonly programs: Surface };
-  return { commit, surface: programs.programs, declarations: unpackDeclarations(readFileSync(declarations, 'utf8')) };
+  const { commit, ...programs } = JSON.parse(readFileSync(surface, 'utf8')) as {
+    readonly commit: string;
+    readonly programs: Surface;
+  };
+  return {
+    commit,
+    surface: programs.programs,
+    declarations: unpackDeclarations(readFileSync(declarations, 'utf8')),
+  };
 }
 
 /** Writes down what a built checkout offers. */
-export async function recordBaseline(directory: string, checkout: string, commit: string): Promise<void> {
+export async function recordBaseline(
+  directory: string,
+  checkout: string,
+  commit: string,
+): Promise<void> {
   const { declarations, surface } = files(directory);
   mkdirSync(join(directory, 'configurations'), { recursive: true });
-  if (!existsSync(join(directory, 'exceptions.json'))) writeFileSync(join(directory, 'exceptions.json'), '[]\n');
+  if (!existsSync(join(directory, 'exceptions.json')))
+    writeFileSync(join(directory, 'exceptions.json'), '[]\n');
   writeFileSync(declarations, packDeclarations(readDeclarations(checkout)));
-  writeFileSync(surface, `${JSON.stringify({ commit, programs: await readSurface(checkout) }, undefined, 1)}\n`);
+  writeFileSync(
+    surface,
+    `${JSON.stringify({ commit, programs: await readSurface(checkout) }, undefined, 1)}\n`,
+  );
 }

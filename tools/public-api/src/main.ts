@@ -24,7 +24,11 @@ const baselines = join(home, 'baselines');
 const written = ['controller: ControllerConfig', 'admission: AdmissionConfig'];
 
 async function check(): Promise<number> {
-  const [programs, readers, today] = [await readSurface(root), await readersOf(root), readDeclarations(root)];
+  const [programs, readers, today] = [
+    await readSurface(root),
+    await readersOf(root),
+    readDeclarations(root),
+  ];
   const misleading = misleadingNames(readDeclarations(root, String));
   for (const line of misleading) console.log(line);
   let open = misleading.length;
@@ -34,7 +38,10 @@ async function check(): Promise<number> {
       ...compareSurfaces(surface, programs),
       ...(await checkConfigurations(join(baselines, commit, 'configurations'), readers)),
     ];
-    const sorted = sortByExceptions(differences, readExceptions(join(baselines, commit, 'exceptions.json')));
+    const sorted = sortByExceptions(
+      differences,
+      readExceptions(join(baselines, commit, 'exceptions.json')),
+    );
     console.log(describe(sorted, commit));
     open += sorted.open.length;
   }
@@ -42,12 +49,19 @@ async function check(): Promise<number> {
 }
 
 async function record(checkout: string): Promise<number> {
-  const commit = execFileSync('git', ['rev-parse', '--short=7', 'HEAD'], { cwd: checkout, encoding: 'utf8' }).trim();
+  const commit = execFileSync('git', ['rev-parse', '--short=7', 'HEAD'], {
+    cwd: checkout,
+    encoding: 'utf8',
+  }).trim();
   await recordBaseline(join(baselines, commit), checkout, commit);
-  console.log(`${commit} is a baseline now; add its new configuration keys to baselines/${commit}/configurations`);
+  console.log(
+    `${commit} is a baseline now; add its new configuration keys to baselines/${commit}/configurations`,
+  );
   return 0;
 }
 
-const { values } = parseArgs({ options: { record: { type: 'string' }, help: { type: 'boolean', short: 'h' } } });
+const { values } = parseArgs({
+  options: { record: { type: 'string' }, help: { type: 'boolean', short: 'h' } },
+});
 if (values.help === true) console.log(usage);
 else process.exitCode = await (values.record === undefined ? check() : record(values.record));

@@ -7,9 +7,14 @@ default; keep a result as narrow as it was. Where the old answer was wrong, or a
 export function describe({ open, meant, idle }: Sorted, commit: string): string {
   const places = groupByPlace(open);
   const file = `tools/public-api/baselines/${commit}/exceptions.json`;
-  const unused = idle.map(({ place }) => `${file}: nothing needs the entry for ${place} any more; remove it\n`).join('');
-  if (open.length === 0) return `${unused}All that programs written against ${commit} rely on is there; ${meant.length} exceptions.`;
-  const list = [...places].map(([place, found]) => [place, ...found.map(({ what }) => `  ${what}`)].join('\n')).join('\n');
+  const unused = idle
+    .map(({ place }) => `${file}: nothing needs the entry for ${place} any more; remove it\n`)
+    .join('');
+  if (open.length === 0)
+    return `${unused}All that programs written against ${commit} rely on is there; ${meant.length} exceptions.`;
+  const list = [...places]
+    .map(([place, found]) => [place, ...found.map(({ what }) => `  ${what}`)].join('\n'))
+    .join('\n');
   const [{ place, what } = { place: '', what: '' }] = open;
   const entry = JSON.stringify({ place, what, reason: 'a corrected wrong result: …' });
   return `${unused}${open.length} differences break programs written against ${commit}:\n\n${list}\n\n${advice} ${file}:\n  ${entry}`;

@@ -134,14 +134,18 @@ export const breaking: readonly Case[] = [
   },
   {
     title: 'a method of a port takes less',
-    before: 'export interface Client { get(name: string, limit?: number): void }\nexport declare function client(): Client;',
-    after: 'export interface Client { get(name: string, limit: number): void }\nexport declare function client(): Client;',
+    before:
+      'export interface Client { get(name: string, limit?: number): void }\nexport declare function client(): Client;',
+    after:
+      'export interface Client { get(name: string, limit: number): void }\nexport declare function client(): Client;',
     told: ['Client.get(limit): must be given now'],
   },
   {
     title: 'a port that users write needs more',
-    before: 'export interface Store { read(): string }\nexport declare function use(store: Store): void;',
-    after: 'export interface Store { read(): string; write(text: string): void }\nexport declare function use(store: Store): void;',
+    before:
+      'export interface Store { read(): string }\nexport declare function use(store: Store): void;',
+    after:
+      'export interface Store { read(): string; write(text: string): void }\nexport declare function use(store: Store): void;',
     told: ['Store.write: is new and must be given'],
   },
   {
@@ -152,9 +156,13 @@ export const breaking: readonly Case[] = [
   },
   {
     title: 'an alternative of a result is new',
-    before: 'export declare function f(): { readonly do: "wait" } | { readonly do: "go"; readonly to: string };',
-    after: 'export declare function f(): { readonly do: "wait" } | { readonly do: "go"; readonly to: string } | { readonly do: "stop" };',
-    told: ['f(): may be { readonly do: "stop"; } now; it was { readonly do: "wait"; } | { readonly do: "go"; readonly to: string; }'],
+    before:
+      'export declare function f(): { readonly do: "wait" } | { readonly do: "go"; readonly to: string };',
+    after:
+      'export declare function f(): { readonly do: "wait" } | { readonly do: "go"; readonly to: string } | { readonly do: "stop" };',
+    told: [
+      'f(): may be { readonly do: "stop"; } now; it was { readonly do: "wait"; } | { readonly do: "go"; readonly to: string; }',
+    ],
   },
   {
     title: 'a type that no function speaks of loses a field',
@@ -165,7 +173,11 @@ export const breaking: readonly Case[] = [
 ];
 
 export const harmless: readonly Omit<Case, 'told'>[] = [
-  { title: 'an export is new', before: 'export declare const a: 1;', after: 'export declare const a: 1, b: 2;' },
+  {
+    title: 'an export is new',
+    before: 'export declare const a: 1;',
+    after: 'export declare const a: 1, b: 2;',
+  },
   {
     title: 'a parameter is new and may be left out',
     before: 'export declare function f(a: string): void;',
@@ -173,17 +185,31 @@ export const harmless: readonly Omit<Case, 'told'>[] = [
   },
   {
     title: 'a parameter is new beside one whose type depends on a type parameter',
-    before: 'interface Kinds { a: 1 }\nexport declare function f<K extends keyof Kinds>(found: Kinds[K] | undefined): void;',
-    after: 'interface Kinds { a: 1 }\nexport declare function f<K extends keyof Kinds>(found: Kinds[K] | undefined, b?: 1): void;',
+    before:
+      'interface Kinds { a: 1 }\nexport declare function f<K extends keyof Kinds>(found: Kinds[K] | undefined): void;',
+    after:
+      'interface Kinds { a: 1 }\nexport declare function f<K extends keyof Kinds>(found: Kinds[K] | undefined, b?: 1): void;',
   },
-  { title: 'an option is new', before: `${options}\n${act}`, after: `${options.replace(' }', '; readonly kind?: string }')}\n${act}` },
+  {
+    title: 'an option is new',
+    before: `${options}\n${act}`,
+    after: `${options.replace(' }', '; readonly kind?: string }')}\n${act}`,
+  },
   {
     title: 'a list of codes grows',
     before: 'export declare function f(): "NO_SLOT" | "PAUSED" | undefined;',
     after: 'export declare function f(): "NO_SLOT" | "PAUSED" | "MANUAL" | undefined;',
   },
-  { title: 'a result tells more', before: `${result}\n${run}`, after: `${result.replace(' }', '; readonly kind: string }')}\n${run}` },
-  { title: 'a result is narrower', before: 'export declare function f(): string | undefined;', after: 'export declare function f(): "a";' },
+  {
+    title: 'a result tells more',
+    before: `${result}\n${run}`,
+    after: `${result.replace(' }', '; readonly kind: string }')}\n${run}`,
+  },
+  {
+    title: 'a result is narrower',
+    before: 'export declare function f(): string | undefined;',
+    after: 'export declare function f(): "a";',
+  },
   {
     title: 'a class has other secrets',
     before: 'export declare class Box {\n  private a;\n  read(): string;\n}',
@@ -192,7 +218,8 @@ export const harmless: readonly Omit<Case, 'told'>[] = [
   {
     title: 'a function that is generic in another way',
     before: 'export declare function first<T>(list: readonly T[]): T | undefined;',
-    after: 'export declare function first<Item>(list: readonly Item[], from?: number): Item | undefined;',
+    after:
+      'export declare function first<Item>(list: readonly Item[], from?: number): Item | undefined;',
   },
   {
     title: 'a method of the language gives way to our own',
@@ -207,17 +234,22 @@ export const harmless: readonly Omit<Case, 'told'>[] = [
   {
     title: 'a type with a brand grows',
     before: 'declare const brand: unique symbol;\nexport interface Branded { readonly [brand]: 1 }',
-    after: 'declare const brand: unique symbol;\nexport interface Branded { readonly [brand]: 1; readonly note?: string }',
+    after:
+      'declare const brand: unique symbol;\nexport interface Branded { readonly [brand]: 1; readonly note?: string }',
   },
   {
     title: 'a type grows of which a union picks two parts',
-    before: "interface Pool { a: string; b: number }\nexport declare function f(part: Pick<Pool, 'a'> | Pick<Pool, 'b'>): void;",
-    after: "interface Pool { a: string; b: number; c?: 1 }\nexport declare function f(part: Pick<Pool, 'a'> | Pick<Pool, 'b'>): void;",
+    before:
+      "interface Pool { a: string; b: number }\nexport declare function f(part: Pick<Pool, 'a'> | Pick<Pool, 'b'>): void;",
+    after:
+      "interface Pool { a: string; b: number; c?: 1 }\nexport declare function f(part: Pick<Pool, 'a'> | Pick<Pool, 'b'>): void;",
   },
   {
     title: 'the members of a union differ only inside a field',
-    before: 'export declare function f(profile: { spec?: { regions: string } } | { spec?: { parent: string } }): void;',
-    after: 'export declare function f(profile: { spec?: { regions: string } } | { spec?: { parent: string } }, b?: 1): void;',
+    before:
+      'export declare function f(profile: { spec?: { regions: string } } | { spec?: { parent: string } }): void;',
+    after:
+      'export declare function f(profile: { spec?: { regions: string } } | { spec?: { parent: string } }, b?: 1): void;',
   },
   {
     title: 'a parameter is new beside a Date or an object with the keys of one',
@@ -226,7 +258,9 @@ export const harmless: readonly Omit<Case, 'told'>[] = [
   },
   {
     title: 'a type has moved',
-    before: 'export interface Options { readonly a: string }\nexport declare function f(options: Options): void;',
-    after: 'interface Base { readonly a: string }\nexport type Options = Base;\nexport declare function f(options: Base): void;',
+    before:
+      'export interface Options { readonly a: string }\nexport declare function f(options: Options): void;',
+    after:
+      'interface Base { readonly a: string }\nexport type Options = Base;\nexport declare function f(options: Base): void;',
   },
 ];

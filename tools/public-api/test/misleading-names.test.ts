@@ -16,5 +16,10 @@ export declare function hasRoom(node: object): object;`;
 
 it('finds the functions that would always hold in an if', () => {
   const found = misleadingNames(new Map([['sample/index.d.ts', declared]]));
-  expect(found.map((line) => line.split(' ')[1]).sort()).toEqual(['crossesMinor', 'hasRoom', 'isSame', 'needsDrain']);
+  expect(found.map((line) => line.split(' ')[1]).sort()).toEqual([
+    'crossesMinor',
+    'hasRoom',
+    'isSame',
+    'needsDrain',
+  ]);
 });

@@ -8,18 +8,27 @@ import { checkConfigurations } from '../src/programs/configurations.js';
 import { helpPages } from '../src/programs/help-pages.js';
 import { describe as tell } from '../src/report.js';
 import { comparePackages } from '../src/types/compare-packages.js';
-import { bare, type Declarations, packDeclarations, unpackDeclarations } from '../src/types/declarations.js';
+import {
+  bare,
+  type Declarations,
+  packDeclarations,
+  unpackDeclarations,
+} from '../src/types/declarations.js';
 import { breaking, type Case, harmless } from './cases.js';
 
 const all = [...breaking, ...harmless.map((each) => ({ ...each, told: [] }))];
 const treeOf = (side: 'before' | 'after'): Declarations =>
-  new Map(all.map((each, index) => [`case-${index}/index.d.ts`, bare(`${each[side]}\nexport {};\n`)]));
+  new Map(
+    all.map((each, index) => [`case-${index}/index.d.ts`, bare(`${each[side]}\nexport {};\n`)]),
+  );
 
 /** One compiler for all cases: starting it takes longer than they do. */
 const found = comparePackages(treeOf('before'), treeOf('after'));
 const toldOf = (wanted: Omit<Case, 'told'>): readonly string[] => {
   const name = `case-${all.findIndex(({ title }) => title === wanted.title)}: `;
-  return found.filter(({ place }) => place.startsWith(name)).map(({ place, what }) => `${place.slice(name.length)}: ${what}`);
+  return found
+    .filter(({ place }) => place.startsWith(name))
+    .map(({ place, what }) => `${place.slice(name.length)}: ${what}`);
 };
 
 describe('declarations that break programs', () => {
@@ -58,14 +67,38 @@ describe('programs', () => {
   });
 
   it.each([
-    ['a command is gone', help.replace(/## stop\n/, ''), ['kubectl inplace: no longer has stop', 'kubectl inplace stop: is gone']],
-    ['a flag is gone', help.replace(/.*--all.*\n/, ''), ['kubectl inplace show: no longer has --all']],
+    [
+      'a command is gone',
+      help.replace(/## stop\n/, ''),
+      ['kubectl inplace: no longer has stop', 'kubectl inplace stop: is gone'],
+    ],
+    [
+      'a flag is gone',
+      help.replace(/.*--all.*\n/, ''),
+      ['kubectl inplace show: no longer has --all'],
+    ],
     ['a short flag is gone', help.replace('-o, ', ''), ['kubectl inplace show: no longer has -o']],
-    ['a value is gone', help.replace('dot\\|svg', 'dot\\|png'), ['kubectl inplace show: no longer has --format=svg']],
-    ['a flag wants a value', help.replace('--all', '--all POOLS'), ['kubectl inplace show: no longer has --all']],
-    ['a command and a flag are new', `${help.replace('| `--all`', '| `--new` | x |\n| `--all`')}\n## more\n`, []],
+    [
+      'a value is gone',
+      help.replace('dot\\|svg', 'dot\\|png'),
+      ['kubectl inplace show: no longer has --format=svg'],
+    ],
+    [
+      'a flag wants a value',
+      help.replace('--all', '--all POOLS'),
+      ['kubectl inplace show: no longer has --all'],
+    ],
+    [
+      'a command and a flag are new',
+      `${help.replace('| `--all`', '| `--new` | x |\n| `--all`')}\n## more\n`,
+      [],
+    ],
   ])('%s', (_, after, told) => {
-    expect(compareSurfaces(helpPages(help), helpPages(after)).map(({ place, what }) => `${place}: ${what}`)).toEqual(told);
+    expect(
+      compareSurfaces(helpPages(help), helpPages(after)).map(
+        ({ place, what }) => `${place}: ${what}`,
+      ),
+    ).toEqual(told);
   });
 
   it('lose no path unnoticed', () => {
@@ -79,7 +112,8 @@ describe('programs', () => {
 it('configurations that a program refuses are told with its complaint', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'public-api-test-'));
   writeFileSync(join(directory, 'tool.yaml'), 'order: oldest\n---\nsize: 1\n');
-  const tool = async (text: string): Promise<string | undefined> => (text.includes('order') ? 'order: there is no such field' : undefined);
+  const tool = async (text: string): Promise<string | undefined> =>
+    text.includes('order') ? 'order: there is no such field' : undefined;
   try {
     expect(await checkConfigurations(directory, { tool })).toEqual([
       { place: 'configuration of tool', what: 'is no longer taken: order: there is no such field' },
@@ -102,17 +136,35 @@ describe('exceptions', () => {
   it.each([
     ['nothing is meant', [], 2, 0],
     ['one place is meant', [{ place: 'api: a', reason: 'it was wrong' }], 1, 0],
-    ['a kind of place is meant', [{ place: 'api: *.code', what: 'may be', reason: 'codes grow' }], 1, 0],
-    ['another difference there is meant', [{ place: 'api: a', what: 'may be', reason: 'it was wrong' }], 2, 1],
+    [
+      'a kind of place is meant',
+      [{ place: 'api: *.code', what: 'may be', reason: 'codes grow' }],
+      1,
+      0,
+    ],
+    [
+      'another difference there is meant',
+      [{ place: 'api: a', what: 'may be', reason: 'it was wrong' }],
+      2,
+      1,
+    ],
   ])('%s', (_, exceptions, open, idle) => {
     const sorted = sortByExceptions(differences, exceptions);
-    expect([sorted.open.length, sorted.meant.length, sorted.idle.length]).toEqual([open, 2 - open, idle]);
+    expect([sorted.open.length, sorted.meant.length, sorted.idle.length]).toEqual([
+      open,
+      2 - open,
+      idle,
+    ]);
   });
 
   it('are asked for by the line that would be added', () => {
     const text = tell(sortByExceptions(differences, []), 'abc1234');
-    expect(text).toContain('2 differences break programs written against abc1234:\n\napi: a\n  is gone\n');
-    expect(text).toContain('{"place":"api: a","what":"is gone","reason":"a corrected wrong result: …"}');
+    expect(text).toContain(
+      '2 differences break programs written against abc1234:\n\napi: a\n  is gone\n',
+    );
+    expect(text).toContain(
+      '{"place":"api: a","what":"is gone","reason":"a corrected wrong result: …"}',
+    );
   });
 });
 
@@ -123,10 +175,12 @@ it('every entry of a package counts, and is named as it is imported', () => {
       ['validation/index.d.ts', 'export {};\n'],
       ['validation/rules/all.d.ts', `export declare const rule: "${text}";\n`],
     ]);
-  expect(comparePackages(rules('a'), rules('b'))).toEqual([{ place: 'validation/rules: rule', what: 'may be "b" now; it was "a"' }]);
-  expect(comparePackages(rules('a'), new Map([['validation/index.d.ts', 'export {};\n']]))).toEqual([
-    { place: 'validation/rules', what: 'can no longer be imported' },
+  expect(comparePackages(rules('a'), rules('b'))).toEqual([
+    { place: 'validation/rules: rule', what: 'may be "b" now; it was "a"' },
   ]);
+  expect(comparePackages(rules('a'), new Map([['validation/index.d.ts', 'export {};\n']]))).toEqual(
+    [{ place: 'validation/rules', what: 'can no longer be imported' }],
+  );
 });
 
 it('declarations survive being written down', () => {

@@ -1,6 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type ApiField, gateDefault, readApiFields, readFeatures, type UpstreamFeature } from './go-source.js';
+import {
+  type ApiField,
+  gateDefault,
+  readApiFields,
+  readFeatures,
+  type UpstreamFeature,
+} from './go-source.js';
 import { logicDecisions, modules, readPorted, writePorted } from './ported-logic.js';
 import {
   download,
@@ -28,17 +34,31 @@ const typeFiles = ['packages/api/src/kinds/pod.ts', 'packages/api/src/kinds/node
 const libraryVersion = (kubernetes: string): string => kubernetes.replace(/^1/, 'v0');
 
 /** Replaces or appends one minor in the generated table. */
-export function withMinor(table: string, minor: string, features: readonly UpstreamFeature[], gatesOn: readonly string[]): string {
-  const rows = features.map(({ file: _file, code: _code, ...facts }) => `      ${JSON.stringify(facts)},\n`).join('');
+export function withMinor(
+  table: string,
+  minor: string,
+  features: readonly UpstreamFeature[],
+  gatesOn: readonly string[],
+): string {
+  const rows = features
+    .map(({ file: _file, code: _code, ...facts }) => `      ${JSON.stringify(facts)},\n`)
+    .join('');
   const block = `  '${minor}': {\n    gatesOn: ${JSON.stringify(gatesOn)},\n    features: [\n${rows}    ],\n  },\n`;
   const existing = new RegExp(`^  '${minor}': \\{\\n[^]*?^  \\},\\n`, 'm');
-  const updated = existing.test(table) ? table.replace(existing, block) : table.replace(/^\};/m, `${block}};`);
+  const updated = existing.test(table)
+    ? table.replace(existing, block)
+    : table.replace(/^\};/m, `${block}};`);
   const minors = updated.match(/(?<=^ {2})'1\.\d+'/gm) ?? [];
-  return updated.replace(/(?<=type Minor = ).*;/, `${minors.join(' | ')};`).replace(/(?<=type NewestMinor = ).*;/, `${minors.at(-1)};`);
+  return updated
+    .replace(/(?<=type Minor = ).*;/, `${minors.join(' | ')};`)
+    .replace(/(?<=type NewestMinor = ).*;/, `${minors.at(-1)};`);
 }
 
 /** Go code cannot be translated: lists the features that came or went. */
-export function featureDecisions(before: readonly UpstreamFeature[], after: readonly UpstreamFeature[]): readonly string[] {
+export function featureDecisions(
+  before: readonly UpstreamFeature[],
+  after: readonly UpstreamFeature[],
+): readonly string[] {
   const earlier = new Set(before.map(({ name }) => name));
   const added = after.filter(({ name }) => !earlier.has(name));
   return [
@@ -56,17 +76,31 @@ export function featureDecisions(before: readonly UpstreamFeature[], after: read
 }
 
 /** The source with the field in its interface; undefined if the interface is not there or the field is not a scalar. */
-export function withField(source: string, { struct, name, type }: ApiField, comment: string): string | undefined {
-  const members = new RegExp(`^export interface ${struct} \\{\\n[^]*?(?=^\\})`, 'm').exec(source)?.[0];
+export function withField(
+  source: string,
+  { struct, name, type }: ApiField,
+  comment: string,
+): string | undefined {
+  const members = new RegExp(`^export interface ${struct} \\{\\n[^]*?(?=^\\})`, 'm').exec(
+    source,
+  )?.[0];
   if (members === undefined || type === undefined) return undefined;
   if (new RegExp(`^  readonly ${name}\\b`, 'm').test(members)) return source;
-  return source.replace(members, () => `${members}  /** ${comment} */\n  readonly ${name}?: ${type};\n`);
+  return source.replace(
+    members,
+    () => `${members}  /** ${comment} */\n  readonly ${name}?: ${type};\n`,
+  );
 }
 
 /** Our types hold only the fields that we read, so they get the new fields that a feature reads. */
 function updateSchemas(from: string, to: string, features: readonly UpstreamFeature[]): Report {
   const fieldsIn = (version: string) =>
-    readApiFields(readFileSync(join(download('k8s.io/api', libraryVersion(version)), 'core/v1/types.go'), 'utf8'));
+    readApiFields(
+      readFileSync(
+        join(download('k8s.io/api', libraryVersion(version)), 'core/v1/types.go'),
+        'utf8',
+      ),
+    );
   const [before, after] = [fieldsIn(from), fieldsIn(to)];
   const structs = new Set([...before.values()].map(({ struct }) => struct));
   const ourTypes = typeFiles.map(read).join('');
@@ -80,17 +114,27 @@ function updateSchemas(from: string, to: string, features: readonly UpstreamFeat
       continue;
     }
     const comment = `Since Kubernetes ${minorOf(to)}. See the declared feature \`${reader.name}\`.`;
-    const edit = typeFiles.map((file) => ({ file, text: withField(read(file), field, comment) })).find(({ text }) => text);
+    const edit = typeFiles
+      .map((file) => ({ file, text: withField(read(file), field, comment) }))
+      .find(({ text }) => text);
     if (edit?.text) write(edit.file, edit.text);
     (edit ? added : needed).push(`${path} (${reader.name})`);
   }
   if (added.length > 0) runTool('tools/generators', 'main', 'sources');
-  const removed = [...before].filter(([path, field]) => !after.has(path) && isOurs(field)).map(([path]) => `${path} (removed)`);
+  const removed = [...before]
+    .filter(([path, field]) => !after.has(path) && isOurs(field))
+    .map(([path]) => `${path} (removed)`);
   return {
     done: listing('Added to the types and schemas of api:', added),
     decisions: [
-      ...listing('Features may read these new fields too. Add what you need to packages/api/src/kinds:', needed),
-      ...listing('Decide whether drains or updates depend on these fields:', [...others, ...removed]),
+      ...listing(
+        'Features may read these new fields too. Add what you need to packages/api/src/kinds:',
+        needed,
+      ),
+      ...listing('Decide whether drains or updates depend on these fields:', [
+        ...others,
+        ...removed,
+      ]),
     ],
   };
 }
@@ -98,11 +142,25 @@ function updateSchemas(from: string, to: string, features: readonly UpstreamFeat
 /** go.mod pins the newest minor; each older one has a module file of its own. */
 function updateOracle(version: string, newest: string): void {
   const order = compareVersions(minorOf(version), newest);
-  if (order > 0) for (const type of ['mod', 'sum']) write(`${oracle}/kubernetes-${newest}.${type}`, read(`${oracle}/go.${type}`));
+  if (order > 0)
+    for (const type of ['mod', 'sum'])
+      write(`${oracle}/kubernetes-${newest}.${type}`, read(`${oracle}/go.${type}`));
   const name = order < 0 ? `kubernetes-${minorOf(version)}` : 'go';
   remember(`${oracle}/${name}.mod`, `${oracle}/${name}.sum`);
-  const packages = ['k8s.io/api/core/v1', 'k8s.io/apimachinery/pkg/util/version', `${library}/nodedeclaredfeatures`];
-  run('go', ['get', `-modfile=${name}.mod`, ...packages.map((path) => `${path}@${libraryVersion(version)}`)], inRoot(oracle));
+  const packages = [
+    'k8s.io/api/core/v1',
+    'k8s.io/apimachinery/pkg/util/version',
+    `${library}/nodedeclaredfeatures`,
+  ];
+  run(
+    'go',
+    [
+      'get',
+      `-modfile=${name}.mod`,
+      ...packages.map((path) => `${path}@${libraryVersion(version)}`),
+    ],
+    inRoot(oracle),
+  );
 }
 
 /**
@@ -112,34 +170,55 @@ function updateOracle(version: string, newest: string): void {
  */
 export function addKubernetes(wanted: string, isPorted = false): Report {
   const [, number, patch = ''] = /^v?1\.([1-9]\d{0,2})(\.\d+)?$/.exec(wanted) ?? [];
-  if (number === undefined) throw new Error(`"${wanted}" is not a Kubernetes version. Example: npm run upkeep -- kubernetes 1.39`);
+  if (number === undefined)
+    throw new Error(
+      `"${wanted}" is not a Kubernetes version. Example: npm run upkeep -- kubernetes 1.39`,
+    );
   const minor = `1.${number}`;
   const support = readSupport();
   const minors = support.kubernetes.map(minorOf);
   const newest = minors.at(-1) ?? '';
-  const previous = support.kubernetes.findLast((each) => [minor, `1.${Number(number) - 1}`].includes(minorOf(each)));
+  const previous = support.kubernetes.findLast((each) =>
+    [minor, `1.${Number(number) - 1}`].includes(minorOf(each)),
+  );
   const ported = readPorted()[minor] ?? readPorted()[`1.${Number(number) - 1}`];
   if (previous === undefined || ported === undefined)
-    throw new Error(`Cannot add ${minor}. Name one of ${minors.join(', ')}, or the minor after ${newest}.`);
+    throw new Error(
+      `Cannot add ${minor}. Name one of ${minors.join(', ')}, or the minor after ${newest}.`,
+    );
 
   const version = resolveVersion(library, libraryVersion(minor + patch)).replace(/^v0/, '1');
-  const featuresOf = (each: string) => readFeatures(goFiles(join(download(library, each), featuresFolder)));
+  const featuresOf = (each: string) =>
+    readFeatures(goFiles(join(download(library, each), featuresFolder)));
   const features = featuresOf(libraryVersion(version));
   const server = resolveVersion(modules.server, `v${minor}`);
-  const gateSource = readFileSync(join(download(modules.server, server), 'pkg/features/kube_features.go'), 'utf8');
-  const gates = [...new Set(['NodeDeclaredFeatures', ...features.flatMap((feature) => feature.gates)])].sort();
-  const gatesWith = (value: boolean | undefined) => gates.filter((gate) => gateDefault(gateSource, gate, Number(number)) === value);
+  const gateSource = readFileSync(
+    join(download(modules.server, server), 'pkg/features/kube_features.go'),
+    'utf8',
+  );
+  const gates = [
+    ...new Set(['NodeDeclaredFeatures', ...features.flatMap((feature) => feature.gates)]),
+  ].sort();
+  const gatesWith = (value: boolean | undefined) =>
+    gates.filter((gate) => gateDefault(gateSource, gate, Number(number)) === value);
 
   write(minorsFile, withMinor(read(minorsFile), minor, features, gatesWith(true)));
   const schemas = updateSchemas(previous, version, features);
   if (version !== previous) updateOracle(version, newest);
   writeSupport({
     ...support,
-    kubernetes: [...support.kubernetes.filter((each) => minorOf(each) !== minor), version].sort(compareVersions),
+    kubernetes: [...support.kubernetes.filter((each) => minorOf(each) !== minor), version].sort(
+      compareVersions,
+    ),
   });
 
   const sources = { library: libraryVersion(version), server };
-  const toPort = isPorted ? [] : [...logicDecisions(ported, sources), ...featureDecisions(featuresOf(ported.library), features)];
+  const toPort = isPorted
+    ? []
+    : [
+        ...logicDecisions(ported, sources),
+        ...featureDecisions(featuresOf(ported.library), features),
+      ];
   if (toPort.length === 0) writePorted(minor, sources);
   const forNewMinor = [
     'Run `npm run check -- oracle features`, after teaching its src/features/pods.ts the new fields.',
@@ -147,7 +226,9 @@ export function addKubernetes(wanted: string, isPorted = false): Report {
     `Decide when the control plane of tests/cluster and the kubelets of tests/suites move to ${minor}.`,
     ...staleMentions(newest),
   ];
-  const ends = features.flatMap(({ name, maxVersion }) => (maxVersion === undefined ? [] : `${name}: ${maxVersion}`));
+  const ends = features.flatMap(({ name, maxVersion }) =>
+    maxVersion === undefined ? [] : `${name}: ${maxVersion}`,
+  );
   return {
     done: [
       `Recorded the ${features.length} declared features of Kubernetes ${version}; ${ends.length} have a last version.`,
@@ -159,9 +240,14 @@ export function addKubernetes(wanted: string, isPorted = false): Report {
     decisions: [
       ...listing(
         'These are pre-releases. Run this command again when the release is available:',
-        [`${library}@${libraryVersion(version)}`, `k8s.io/kubernetes@${server}`].filter((module) => /@.*-/.test(module)),
+        [`${library}@${libraryVersion(version)}`, `k8s.io/kubernetes@${server}`].filter((module) =>
+          /@.*-/.test(module),
+        ),
       ),
-      ...listing(`Kubernetes ${server} does not list these gates. They are recorded as off; check that:`, gatesWith(undefined)),
+      ...listing(
+        `Kubernetes ${server} does not list these gates. They are recorded as off; check that:`,
+        gatesWith(undefined),
+      ),
       ...toPort,
       ...schemas.decisions,
       ...(minors.includes(minor) ? [] : forNewMinor),

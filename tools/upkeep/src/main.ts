@@ -21,10 +21,16 @@ See docs/maintainers/upkeep.md.`;
 function perform(command: string | undefined, args: string[]): Report {
   const string = { type: 'string' } as const;
   if (command === 'support')
-    return changeSupport(parseArgs({ args, options: { node: string, 'oldest-node': string, 'oldest-typescript': string } }).values);
+    return changeSupport(
+      parseArgs({
+        args,
+        options: { node: string, 'oldest-node': string, 'oldest-typescript': string },
+      }).values,
+    );
   if (command === 'agent-node' && args.length === 0) return raiseAgentNode();
   const [version, ...rest] = args;
-  if (command === 'kubernetes' && version !== undefined && rest.join() === '--ported') return addKubernetes(version, true);
+  if (command === 'kubernetes' && version !== undefined && rest.join() === '--ported')
+    return addKubernetes(version, true);
   if (version !== undefined && rest.length === 0) {
     if (command === 'kubernetes') return addKubernetes(version);
     if (command === 'gardener') return addGardener(version);
@@ -32,7 +38,8 @@ function perform(command: string | undefined, args: string[]): Report {
   throw new Error(usage);
 }
 
-const bullets = (items: readonly string[]): string => items.map((item) => `- ${item.replaceAll('\n', '\n  ')}`).join('\n');
+const bullets = (items: readonly string[]): string =>
+  items.map((item) => `- ${item.replaceAll('\n', '\n  ')}`).join('\n');
 
 function reportCheck(problems: readonly string[]): number {
   console.log(problems.join('\n') || "The Node of the agent's executable is up to date.");
@@ -47,7 +54,9 @@ function main([command, ...args]: string[]): number {
   }
   const { done, decisions, unfinished } = perform(command, args);
   console.log(`\nDone:\n${bullets(done)}\n`);
-  console.log(decisions.length === 0 ? 'Nothing to decide.' : `For you to decide:\n${bullets(decisions)}`);
+  console.log(
+    decisions.length === 0 ? 'Nothing to decide.' : `For you to decide:\n${bullets(decisions)}`,
+  );
   if (unfinished === undefined) return 0;
   console.error(`\n${unfinished}`);
   return 1;
@@ -59,6 +68,8 @@ try {
   process.exitCode = main(process.argv.slice(2));
 } catch (error) {
   restore();
-  console.error(`${error instanceof Error ? error.message : String(error)}\nNo files were changed.`);
+  console.error(
+    `${error instanceof Error ? error.message : String(error)}\nNo files were changed.`,
+  );
   process.exitCode = 1;
 }

@@ -10,15 +10,20 @@ export interface Sources {
   readonly server: string;
 }
 
-export const modules: Sources = { library: 'k8s.io/component-helpers', server: 'k8s.io/kubernetes' };
+export const modules: Sources = {
+  library: 'k8s.io/component-helpers',
+  server: 'k8s.io/kubernetes',
+};
 export const portedFile = 'tools/upkeep/ported.json';
 
 /** By minor, the sources whose logic `declared-features` follows. */
-export const readPorted = (): Readonly<Record<string, Sources>> => JSON.parse(read(portedFile)) as Record<string, Sources>;
+export const readPorted = (): Readonly<Record<string, Sources>> =>
+  JSON.parse(read(portedFile)) as Record<string, Sources>;
 
 export function writePorted(minor: string, sources: Sources): void {
   const lines = Object.entries({ ...readPorted(), [minor]: sources }).map(
-    ([each, { library, server }]) => `  "${each}": { "library": "${library}", "server": "${server}" }`,
+    ([each, { library, server }]) =>
+      `  "${each}": { "library": "${library}", "server": "${server}" }`,
   );
   write(portedFile, `{\n${lines.join(',\n')}\n}\n`);
 }
@@ -38,15 +43,38 @@ const mention = /declaredfeature|\bndf\b/i;
 /** A declaration belongs to the first entry that covers it. The last ones also find code in places that we do not know yet. */
 const watched: readonly Watched[] = [
   { module: 'library', folder: 'nodedeclaredfeatures/features', ours: 'features/' },
-  { module: 'library', folder: 'nodedeclaredfeatures', ours: 'inference.ts, discover.ts, match.ts' },
-  { module: 'library', folder: 'resource', only: /^func IsPodResizeDeferred/, ours: 'scheduler/pre-filter.ts' },
+  {
+    module: 'library',
+    folder: 'nodedeclaredfeatures',
+    ours: 'inference.ts, discover.ts, match.ts',
+  },
+  {
+    module: 'library',
+    folder: 'resource',
+    only: /^func IsPodResizeDeferred/,
+    ours: 'scheduler/pre-filter.ts',
+  },
   { module: 'server', folder: 'plugin/pkg/admission/nodedeclaredfeatures', ours: 'admission/' },
-  { module: 'server', folder: 'pkg/scheduler/framework/plugins/nodedeclaredfeatures', ours: 'scheduler/' },
+  {
+    module: 'server',
+    folder: 'pkg/scheduler/framework/plugins/nodedeclaredfeatures',
+    ours: 'scheduler/',
+  },
   { module: 'server', folder: 'pkg/scheduler', only: mention, ours: 'scheduler/' },
-  { module: 'server', folder: 'pkg/kubelet/allocation', only: /^func copyPassthroughFields/, ours: 'kubelet/' },
+  {
+    module: 'server',
+    folder: 'pkg/kubelet/allocation',
+    only: /^func copyPassthroughFields/,
+    ours: 'kubelet/',
+  },
   { module: 'server', folder: 'pkg/kubelet', only: mention, ours: 'kubelet/' },
   { module: 'server', folder: 'pkg/registry', only: mention, ours: 'status/storage.ts' },
-  { module: 'server', folder: 'pkg/apis/core/validation', only: mention, ours: 'status/validation.ts' },
+  {
+    module: 'server',
+    folder: 'pkg/apis/core/validation',
+    only: mention,
+    ours: 'status/validation.ts',
+  },
   { module: 'server', folder: 'plugin', only: mention, ours: 'admission/' },
 ];
 
@@ -61,21 +89,37 @@ export function changedDeclarations(before: Files, after: Files, only?: RegExp):
     const [old, current] = [readDeclarations(oldSource), readDeclarations(source)];
     const names = [...new Set([...old.keys(), ...current.keys()])].filter((name) => {
       const codes = [old.get(name), current.get(name)];
-      return codes[0] !== codes[1] && codes.some((code) => code !== undefined && (only?.test(code) ?? true));
+      return (
+        codes[0] !== codes[1] &&
+        codes.some((code) => code !== undefined && (only?.test(code) ?? true))
+      );
     });
     if (names.length === 0) return [];
-    if (only === undefined && before.has(file) !== after.has(file)) return [`${file} (${after.has(file) ? 'new' : 'removed'})`];
-    return [`${file}: ${names.map((name) => name + (old.has(name) ? (current.has(name) ? '' : ' (removed)') : ' (new)')).join(', ')}`];
+    if (only === undefined && before.has(file) !== after.has(file))
+      return [`${file} (${after.has(file) ? 'new' : 'removed'})`];
+    return [
+      `${file}: ${names.map((name) => name + (old.has(name) ? (current.has(name) ? '' : ' (removed)') : ' (new)')).join(', ')}`,
+    ];
   });
 }
 
 function filesOf({ module, folder }: Watched, sources: Sources): Files {
   const path = join(download(modules[module], sources[module]), folder);
   const isCovered = (file: string): boolean =>
-    watched.some((other) => other.only === undefined && other.folder.startsWith(`${folder}/`) && file.startsWith(`${other.folder}/`));
-  if (!existsSync(path)) throw new Error(`${modules[module]}@${sources[module]} has no ${folder}. Correct upkeep/src/ported-logic.ts.`);
+    watched.some(
+      (other) =>
+        other.only === undefined &&
+        other.folder.startsWith(`${folder}/`) &&
+        file.startsWith(`${other.folder}/`),
+    );
+  if (!existsSync(path))
+    throw new Error(
+      `${modules[module]}@${sources[module]} has no ${folder}. Correct upkeep/src/ported-logic.ts.`,
+    );
   const files = [...goFiles(path)].map(([file, source]) => [join(folder, file), source] as const);
-  return new Map(files.filter(([file]) => !isCovered(file) && !dirname(file).split('/').includes('testing')));
+  return new Map(
+    files.filter(([file]) => !isCovered(file) && !dirname(file).split('/').includes('testing')),
+  );
 }
 
 /** What a person has to port or dismiss to get from the old sources to the new ones. Empty if no logic changed. */
@@ -84,7 +128,12 @@ export function logicDecisions(before: Sources, after: Sources): readonly string
     if (before[module] === after[module]) return [];
     const changes = watched
       .filter((each) => each.module === module)
-      .flatMap((each) => listing(`Ours: ${each.ours}`, changedDeclarations(filesOf(each, before), filesOf(each, after), each.only)));
+      .flatMap((each) =>
+        listing(
+          `Ours: ${each.ours}`,
+          changedDeclarations(filesOf(each, before), filesOf(each, after), each.only),
+        ),
+      );
     const folders = [before, after].map((sources) => download(modules[module], sources[module]));
     const title = `Logic changed in ${modules[module]}. Compare ${folders.join(' with ')}:`;
     return listing(title, changes.length === 0 ? [] : changes.join('\n').split('\n'));

@@ -21,7 +21,9 @@ const originals = new Map<string, string | undefined>();
 
 /** Lets `restore` undo what another program is about to write to these files. */
 export function remember(...paths: readonly string[]): void {
-  for (const path of paths) if (!originals.has(path)) originals.set(path, existsSync(inRoot(path)) ? read(path) : undefined);
+  for (const path of paths)
+    if (!originals.has(path))
+      originals.set(path, existsSync(inRoot(path)) ? read(path) : undefined);
 }
 
 export function write(path: string, text: string): void {
@@ -40,9 +42,17 @@ export function restore(): void {
 /** Returns the program's standard output. `auto` lets Go fetch the newer toolchain that a new release usually needs. */
 export function run(program: string, args: readonly string[], cwd = root): string {
   const env = { ...process.env, GOTOOLCHAIN: 'auto', GOWORK: 'off' };
-  const { error, status, stdout, stderr } = spawnSync(program, args, { cwd, env, encoding: 'utf8', maxBuffer: 2 ** 28 });
+  const { error, status, stdout, stderr } = spawnSync(program, args, {
+    cwd,
+    env,
+    encoding: 'utf8',
+    maxBuffer: 2 ** 28,
+  });
   if (error) throw new Error(`Cannot run ${program}; is it installed? (${error.message})`);
-  if (status !== 0) throw new Error(`\`${program} ${args.join(' ')}\` failed:\n${(stdout + stderr).trim().slice(-1500)}`);
+  if (status !== 0)
+    throw new Error(
+      `\`${program} ${args.join(' ')}\` failed:\n${(stdout + stderr).trim().slice(-1500)}`,
+    );
   return stdout;
 }
 
@@ -58,9 +68,12 @@ export function runTool(tool: string, script: string, ...args: readonly string[]
 /** The newest version of a Go module that is `wanted` or one of its patches. A pre-release counts only if there is no release. */
 export function resolveVersion(module: string, wanted: string): string {
   const listed = run('go', ['list', '-m', '-versions', module], tmpdir()).trim().split(' ');
-  const matching = listed.filter((version) => version === wanted || version.startsWith(`${wanted}.`));
+  const matching = listed.filter(
+    (version) => version === wanted || version.startsWith(`${wanted}.`),
+  );
   const found = matching.findLast((version) => !version.includes('-')) ?? matching.at(-1);
-  if (found === undefined) throw new Error(`${module} has no version ${wanted}. The newest is ${listed.at(-1)}.`);
+  if (found === undefined)
+    throw new Error(`${module} has no version ${wanted}. The newest is ${listed.at(-1)}.`);
   return found;
 }
 
@@ -71,7 +84,9 @@ export function download(module: string, version: string): string {
   const name = `${module}@${version}`;
   if (!announced.has(name)) console.log(`Reading ${name}`);
   announced.add(name);
-  return (JSON.parse(run('go', ['mod', 'download', '-json', name], tmpdir())) as { readonly Dir: string }).Dir;
+  return (
+    JSON.parse(run('go', ['mod', 'download', '-json', name], tmpdir())) as { readonly Dir: string }
+  ).Dir;
 }
 
 /** The hand-written Go files below a folder, without tests, by relative path. */
@@ -86,7 +101,9 @@ export const goFiles = (folder: string): ReadonlyMap<string, string> =>
 /** The version of a module that a go.mod of this repository requires. */
 export function pinnedVersion(goMod: string, module: string): string {
   const lines = read(goMod).split('\n');
-  const version = lines.map((line) => line.trim().split(' ')).find(([path]) => path === module)?.[1];
+  const version = lines
+    .map((line) => line.trim().split(' '))
+    .find(([path]) => path === module)?.[1];
   if (version === undefined) throw new Error(`${goMod} does not require ${module}.`);
   return version;
 }

@@ -22,48 +22,80 @@ export const machineControllerManager = 'github.com/gardener/machine-controller-
 
 export const readSupport = (): Support => JSON.parse(read(supportFile)) as Support;
 export const minorOf = (version: string): string => /\d+\.\d+/.exec(version)?.[0] ?? version;
-export const compareVersions = (a: string, b: string): number => a.localeCompare(b, 'en', { numeric: true });
+export const compareVersions = (a: string, b: string): number =>
+  a.localeCompare(b, 'en', { numeric: true });
 const majorOf = (version: string): number => Number.parseInt(version, 10);
-const range = (versions: readonly string[]): string => `${minorOf(versions[0] ?? '')} to ${minorOf(versions.at(-1) ?? '')}`;
+const range = (versions: readonly string[]): string =>
+  `${minorOf(versions[0] ?? '')} to ${minorOf(versions.at(-1) ?? '')}`;
 
-function renderTable({ kubernetes, gardener, node, oldestNode, oldestTypeScript }: Support): string {
+function renderTable({
+  kubernetes,
+  gardener,
+  node,
+  oldestNode,
+  oldestTypeScript,
+}: Support): string {
   const history = read('packages/validation/src/model/feature-history.generated.ts');
   const oldestMinor = Number(/oldestMinor = (\d+)/.exec(history)?.[1]);
   const newestMinor = Number(/newestMinor = (\d+)/.exec(history)?.[1]);
   // The history begins with the oldest version of a worker pool, which is three minors before that of a control plane.
   const controlPlanes = [`1.${oldestMinor + 3}`, `1.${newestMinor}`];
-  const server = pinnedVersion('tests/cluster/control-plane/go/go.mod', 'k8s.io/kubernetes').slice(1);
+  const server = pinnedVersion('tests/cluster/control-plane/go/go.mod', 'k8s.io/kubernetes').slice(
+    1,
+  );
   const manager = pinnedVersion(`${gardenerModule}/go.mod`, machineControllerManager).slice(1);
   const newestGardener = gardener.at(-1)?.slice(1) ?? '';
-  const { devDependencies } = JSON.parse(read('package.json')) as { readonly devDependencies: { readonly typescript: string } };
+  const { devDependencies } = JSON.parse(read('package.json')) as {
+    readonly devDependencies: { readonly typescript: string };
+  };
   const rows = [
     ['Component', 'Supported', 'Tested with'],
     ['---', '---', '---'],
-    ['Kubernetes, in Shoots', `${range(controlPlanes)}, worker pools from 1.${oldestMinor}`, `Gardener ${newestGardener}`],
+    [
+      'Kubernetes, in Shoots',
+      `${range(controlPlanes)}, worker pools from 1.${oldestMinor}`,
+      `Gardener ${newestGardener}`,
+    ],
     ['Kubernetes, API server', range([`1.${oldestMinor}`, server]), server],
     ['Kubernetes, declared features', range(kubernetes), kubernetes.join(', ')],
     ['Gardener', minorOf(newestGardener), newestGardener],
-    ['Gardener, only to validate Shoots', range(gardener), `schemas of ${gardener.length} releases`],
+    [
+      'Gardener, only to validate Shoots',
+      range(gardener),
+      `schemas of ${gardener.length} releases`,
+    ],
     ['machine-controller-manager', minorOf(manager), manager],
     ['Node', `${oldestNode} or newer`, node.map(majorOf).join(', ')],
-    ['TypeScript', `${oldestTypeScript} or newer`, `${oldestTypeScript}, ${minorOf(devDependencies.typescript)}`],
+    [
+      'TypeScript',
+      `${oldestTypeScript} or newer`,
+      `${oldestTypeScript}, ${minorOf(devDependencies.typescript)}`,
+    ],
   ];
   return `\n${rows.map((row) => `| ${row.join(' | ')} |\n`).join('')}\n`;
 }
 
 /** The files that follow from support.json. */
-export function supportFiles(support: Support): readonly { readonly path: string; readonly text: string }[] {
-  if (!tablePlace.test(read(page))) throw new Error(`${page} has lost the comments around its table.`);
+export function supportFiles(
+  support: Support,
+): readonly { readonly path: string; readonly text: string }[] {
+  if (!tablePlace.test(read(page)))
+    throw new Error(`${page} has lost the comments around its table.`);
   const packages = readdirSync(inRoot('packages')).filter((name) => !name.startsWith('.'));
   const manifests = ['package.json', ...packages.map((name) => `packages/${name}/package.json`)];
   return [
     { path: page, text: read(page).replace(tablePlace, renderTable(support)) },
-    ...manifests.map((path) => ({ path, text: read(path).replace(/(?<="node": ">=)[\d.]+/, support.oldestNode) })),
+    ...manifests.map((path) => ({
+      path,
+      text: read(path).replace(/(?<="node": ">=)[\d.]+/, support.oldestNode),
+    })),
   ];
 }
 
 export function writeSupport(support: Support): void {
-  const lines = Object.entries(support).map(([key, value]) => `  "${key}": ${JSON.stringify(value).replaceAll(',', ', ')}`);
+  const lines = Object.entries(support).map(
+    ([key, value]) => `  "${key}": ${JSON.stringify(value).replaceAll(',', ', ')}`,
+  );
   write(supportFile, `{\n${lines.join(',\n')}\n}\n`);
   for (const { path, text } of supportFiles(support)) if (read(path) !== text) write(path, text);
 }
@@ -72,12 +104,18 @@ export function writeSupport(support: Support): void {
 export function supportProblems(support: Support): readonly string[] {
   const pins = {
     gardener: pinnedVersion(`${gardenerModule}/go.mod`, 'github.com/gardener/gardener'),
-    kubernetes: pinnedVersion('tests/oracle/go/features/go.mod', 'k8s.io/component-helpers').replace(/^v0/, '1'),
+    kubernetes: pinnedVersion(
+      'tests/oracle/go/features/go.mod',
+      'k8s.io/component-helpers',
+    ).replace(/^v0/, '1'),
   };
   return [
     ...(['gardener', 'kubernetes'] as const)
       .filter((name) => support[name].at(-1) !== pins[name])
-      .map((name) => `the oracle uses ${name} ${pins[name]}, unlike ${supportFile}: run \`npm run upkeep -- ${name} ${pins[name]}\``),
+      .map(
+        (name) =>
+          `the oracle uses ${name} ${pins[name]}, unlike ${supportFile}: run \`npm run upkeep -- ${name} ${pins[name]}\``,
+      ),
     ...support.kubernetes
       .filter((version) => readPorted()[minorOf(version)]?.library !== version.replace(/^1/, 'v0'))
       .map(
@@ -87,18 +125,33 @@ export function supportProblems(support: Support): readonly string[] {
   ];
 }
 
-export type SupportFlags = Readonly<Partial<Record<'node' | 'oldest-node' | 'oldest-typescript', string>>>;
+export type SupportFlags = Readonly<
+  Partial<Record<'node' | 'oldest-node' | 'oldest-typescript', string>>
+>;
 
 export function withFlags(support: Support, flags: SupportFlags): Support {
   const { node: added, 'oldest-node': oldestNode = support.oldestNode } = flags;
   const oldestTypeScript = flags['oldest-typescript'] ?? support.oldestTypeScript;
-  if (added !== undefined && !/^\d+\.\d+\.\d+$/.test(added)) throw new Error(`--node needs a full version such as 24.1.0, not "${added}".`);
+  if (added !== undefined && !/^\d+\.\d+\.\d+$/.test(added))
+    throw new Error(`--node needs a full version such as 24.1.0, not "${added}".`);
   for (const value of [oldestNode, oldestTypeScript])
-    if (!/^\d+\.\d+$/.test(value)) throw new Error(`The oldest version needs a major and a minor such as 22.12, not "${value}".`);
-  if (added !== undefined && compareVersions(added, oldestNode) < 0) throw new Error(`Node ${added} is older than ${oldestNode}.`);
-  const byMajor = new Map([...support.node, ...(added === undefined ? [] : [added])].map((version) => [majorOf(version), version]));
-  const node = [...byMajor.values()].filter((version) => compareVersions(version, oldestNode) >= 0).sort(compareVersions);
-  if (majorOf(node[0] ?? '') !== majorOf(oldestNode)) throw new Error(`Node ${oldestNode} would be untested. Add a version with --node.`);
+    if (!/^\d+\.\d+$/.test(value))
+      throw new Error(
+        `The oldest version needs a major and a minor such as 22.12, not "${value}".`,
+      );
+  if (added !== undefined && compareVersions(added, oldestNode) < 0)
+    throw new Error(`Node ${added} is older than ${oldestNode}.`);
+  const byMajor = new Map(
+    [...support.node, ...(added === undefined ? [] : [added])].map((version) => [
+      majorOf(version),
+      version,
+    ]),
+  );
+  const node = [...byMajor.values()]
+    .filter((version) => compareVersions(version, oldestNode) >= 0)
+    .sort(compareVersions);
+  if (majorOf(node[0] ?? '') !== majorOf(oldestNode))
+    throw new Error(`Node ${oldestNode} would be untested. Add a version with --node.`);
   return { ...support, node, oldestNode, oldestTypeScript };
 }
 
@@ -107,14 +160,23 @@ export function changeSupport(flags: SupportFlags): Report {
   const before = readSupport();
   const after = withFlags(before, flags);
   writeSupport(after);
-  const dropped = (['oldestNode', 'oldestTypeScript'] as const).filter((key) => compareVersions(after[key], before[key]) > 0);
+  const dropped = (['oldestNode', 'oldestTypeScript'] as const).filter(
+    (key) => compareVersions(after[key], before[key]) > 0,
+  );
   return {
     done: [`${page} and the engines of all packages match ${supportFile}.`],
     decisions: [
-      ...(Object.keys(flags).length > 0 ? ['Run `npm run check -- node-matrix` and `npm run check -- release --all`.'] : []),
-      ...(dropped.length > 0 ? ['Dropping a version is a breaking change: add a changeset for every package.'] : []),
+      ...(Object.keys(flags).length > 0
+        ? ['Run `npm run check -- node-matrix` and `npm run check -- release --all`.']
+        : []),
+      ...(dropped.length > 0
+        ? ['Dropping a version is a breaking change: add a changeset for every package.']
+        : []),
       ...(dropped.includes('oldestNode')
-        ? ['Check the Node version in the Dockerfile, tsup.base.ts, scripts and .github.', ...staleMentions(before.oldestNode)]
+        ? [
+            'Check the Node version in the Dockerfile, tsup.base.ts, scripts and .github.',
+            ...staleMentions(before.oldestNode),
+          ]
         : []),
     ],
   };

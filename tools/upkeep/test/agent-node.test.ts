@@ -5,7 +5,8 @@ import { readSupport } from '../src/support.js';
 
 describe('npm run upkeep -- agent-node', () => {
   const pin = { version: '24.9.0', platforms: ['linux-x64', 'linux-arm64'] };
-  const check = (x64: readonly string[], arm64 = x64) => checkAgentNode(pin, (platform) => (platform === 'linux-x64' ? x64 : arm64));
+  const check = (x64: readonly string[], arm64 = x64) =>
+    checkAgentNode(pin, (platform) => (platform === 'linux-x64' ? x64 : arm64));
 
   it.each([
     ['a patch', ['24.9.0', '24.9.1'], undefined, '24.9.1'],
@@ -26,7 +27,9 @@ describe('npm run upkeep -- agent-node', () => {
   });
 
   it('replaces the version and every checksum in the real file', () => {
-    const raised = withPin(read(pinFile), '24.99.0', (platform) => (platform === 'linux-x64' ? 'a' : 'b').repeat(64));
+    const raised = withPin(read(pinFile), '24.99.0', (platform) =>
+      (platform === 'linux-x64' ? 'a' : 'b').repeat(64),
+    );
     expect(readPin(raised)).toEqual({ ...pin, version: '24.99.0' });
     expect(raised.match(/[0-9a-f]{64}/g)).toEqual(['a'.repeat(64), 'b'.repeat(64)]);
   });
@@ -36,6 +39,8 @@ describe('npm run upkeep -- agent-node', () => {
   });
 
   it('is checked every night', () => {
-    expect(read('.github/workflows/nightly.yaml')).toContain('run: npm run upkeep -- agent-node --check');
+    expect(read('.github/workflows/nightly.yaml')).toContain(
+      'run: npm run upkeep -- agent-node --check',
+    );
   });
 });

@@ -5,9 +5,15 @@ import { addKubernetes, featureDecisions, withField, withMinor } from '../src/ku
 import { changedDeclarations } from '../src/ported-logic.js';
 import { readSupport, supportFiles, supportProblems, withFlags } from '../src/support.js';
 
-const method = (name: string, result: string): string => `func (s *sample) ${name}() any {\n\t// A comment.\n\treturn ${result}\n}\n`;
+const method = (name: string, result: string): string =>
+  `func (s *sample) ${name}() any {\n\t// A comment.\n\treturn ${result}\n}\n`;
 
-const feature = ({ name = 'Gpu', run = 'usesGpu(pod)', end = 'nil', registry = '\tgpu.Feature,\n' } = {}) => {
+const feature = ({
+  name = 'Gpu',
+  run = 'usesGpu(pod)',
+  end = 'nil',
+  registry = '\tgpu.Feature,\n',
+} = {}) => {
   const source = [
     `const (\n\tdeclared = "${name}"\n\tgate     = "GpuGate"\n)\n`,
     method('Name', 'declared'),
@@ -16,7 +22,11 @@ const feature = ({ name = 'Gpu', run = 'usesGpu(pod)', end = 'nil', registry = '
     method('InferForUpdate', 'false'),
     method('MaxVersion', end),
   ];
-  return readFeatures(new Map(Object.entries({ 'gpu.go': source.join(''), 'registry.go': `var all = {\n${registry}}` })));
+  return readFeatures(
+    new Map(
+      Object.entries({ 'gpu.go': source.join(''), 'registry.go': `var all = {\n${registry}}` }),
+    ),
+  );
 };
 
 describe('npm run upkeep -- kubernetes', () => {
@@ -26,29 +36,47 @@ describe('npm run upkeep -- kubernetes', () => {
     ['version.MajorMinor(1, 41)', '1.41'],
   ])('reads a feature whose last version is %s', (end, maxVersion) => {
     expect(feature({ end })).toMatchObject([
-      { name: 'Gpu', gates: ['GpuGate'], runtimeFlags: ['gpuSlices'], predicates: ['isNeededToRun'], maxVersion },
+      {
+        name: 'Gpu',
+        gates: ['GpuGate'],
+        runtimeFlags: ['gpuSlices'],
+        predicates: ['isNeededToRun'],
+        maxVersion,
+      },
     ]);
   });
 
   it('refuses sources that it does not understand', () => {
     expect(() => feature({ end: 'computed()' })).toThrow('Cannot read the last version in gpu.go');
-    expect(() => feature({ registry: '\tgpu.Feature,\n\ttpu.Feature,\n' })).toThrow('registers 2 features, but 1');
+    expect(() => feature({ registry: '\tgpu.Feature,\n\ttpu.Feature,\n' })).toThrow(
+      'registers 2 features, but 1',
+    );
   });
 
   it("takes a gate's default from its latest stage up to the minor", () => {
-    const source = '\tGpu: {\n\t\t{at("1.36"), Default: false},\n\t\t{at("1.38"), Default: true},\n\t},\n';
-    expect([35, 37, 38].map((minor) => gateDefault(source, 'Gpu', minor))).toEqual([undefined, false, true]);
+    const source =
+      '\tGpu: {\n\t\t{at("1.36"), Default: false},\n\t\t{at("1.38"), Default: true},\n\t},\n';
+    expect([35, 37, 38].map((minor) => gateDefault(source, 'Gpu', minor))).toEqual([
+      undefined,
+      false,
+      true,
+    ]);
   });
 
   it.each([
     [{}, []],
     [{ name: 'Tpu' }, ['  Tpu: isNeededToRun (gpu.go)', '  Gpu']],
   ])('after the change %j, asks a person about %j', (change, items) => {
-    expect(featureDecisions(feature(), feature(change)).map((decision) => decision.split('\n')[1])).toEqual(items);
+    expect(
+      featureDecisions(feature(), feature(change)).map((decision) => decision.split('\n')[1]),
+    ).toEqual(items);
   });
 
   it('leaves a gate off whose default needs a minimum compatibility version of the same minor', () => {
-    const stages = ['{at("1.38"), Default: false}', '{at("1.38"), Default: true, MinCompatibilityVersion: at("1.38")}'];
+    const stages = [
+      '{at("1.38"), Default: false}',
+      '{at("1.38"), Default: true, MinCompatibilityVersion: at("1.38")}',
+    ];
     const source = `\tGpu: {\n${stages.map((stage) => `\t\t${stage},\n`).join('')}\t},\n`;
     expect([38, 39].map((minor) => gateDefault(source, 'Gpu', minor))).toEqual([false, true]);
   });
@@ -56,20 +84,47 @@ describe('npm run upkeep -- kubernetes', () => {
   const check = 'func (p *Plugin) check(a A) bool {\n\treturn a.ok\n}\n';
   const limit = 'const (\n\tlimit = 1\n)\n';
   it.each<[string, Readonly<Record<string, string>>, RegExp | undefined, readonly string[]]>([
-    ['comments, imports, layout and order', { 'a.go': `import "b"\n${limit.replace(' =', '   =')}// New.\n${check}` }, undefined, []],
-    ['a changed method', { 'a.go': check.replace('a.ok', '!a.ok') + limit }, undefined, ['a.go: Plugin.check']],
+    [
+      'comments, imports, layout and order',
+      { 'a.go': `import "b"\n${limit.replace(' =', '   =')}// New.\n${check}` },
+      undefined,
+      [],
+    ],
+    [
+      'a changed method',
+      { 'a.go': check.replace('a.ok', '!a.ok') + limit },
+      undefined,
+      ['a.go: Plugin.check'],
+    ],
     ['a changed constant', { 'a.go': check + limit.replace('1', '2') }, undefined, ['a.go: limit']],
-    ['a replaced function', { 'a.go': `${limit}func other() {\n}\n` }, undefined, ['a.go: Plugin.check (removed), other (new)']],
+    [
+      'a replaced function',
+      { 'a.go': `${limit}func other() {\n}\n` },
+      undefined,
+      ['a.go: Plugin.check (removed), other (new)'],
+    ],
     ['a renamed file', { 'b.go': check + limit }, undefined, ['a.go (removed)', 'b.go (new)']],
     ['a change to other subjects', { 'a.go': check + limit.replace('1', '2') }, /ok/, []],
-    ['code that no longer names the subject', { 'a.go': check.replace('a.ok', 'true') + limit }, /ok/, ['a.go: Plugin.check']],
+    [
+      'code that no longer names the subject',
+      { 'a.go': check.replace('a.ok', 'true') + limit },
+      /ok/,
+      ['a.go: Plugin.check'],
+    ],
   ])('points out changed logic: %s', (_, after, only, lines) => {
-    expect(changedDeclarations(new Map([['a.go', check + limit]]), new Map(Object.entries(after)), only)).toEqual(lines);
+    expect(
+      changedDeclarations(new Map([['a.go', check + limit]]), new Map(Object.entries(after)), only),
+    ).toEqual(lines);
   });
 
   it('appends a new minor and replaces a known one', () => {
     const table = withMinor(
-      withMinor('type Minor = never;\ntype NewestMinor = never;\nconst minors = {\n};\n', '1.37', [], ['Old']),
+      withMinor(
+        'type Minor = never;\ntype NewestMinor = never;\nconst minors = {\n};\n',
+        '1.37',
+        [],
+        ['Old'],
+      ),
       '1.38',
       feature(),
       [],
@@ -94,16 +149,37 @@ describe('npm run upkeep -- kubernetes', () => {
 });
 
 describe('npm run upkeep -- gardener', () => {
-  it('refuses a branch name', () => expect(() => addGardener('master')).toThrow('not a Gardener version'));
+  it('refuses a branch name', () =>
+    expect(() => addGardener('master')).toThrow('not a Gardener version'));
 
   it('lists changed, removed and added code about in-place updates', () => {
-    const before = { changed: 'InPlaceUpdate(1)', comment: 'InPlaceUpdate() // a', other: 'dns(1)', removed: 'InPlaceUpdate()' };
-    const after = { changed: 'InPlaceUpdate(2)', comment: 'InPlaceUpdate() // b', other: 'dns(2)', added: 'InPlaceUpdate()' };
-    expect(changedFiles(new Map(Object.entries(before)), new Map(Object.entries(after)))).toEqual(['changed', 'removed', 'added']);
+    const before = {
+      changed: 'InPlaceUpdate(1)',
+      comment: 'InPlaceUpdate() // a',
+      other: 'dns(1)',
+      removed: 'InPlaceUpdate()',
+    };
+    const after = {
+      changed: 'InPlaceUpdate(2)',
+      comment: 'InPlaceUpdate() // b',
+      other: 'dns(2)',
+      added: 'InPlaceUpdate()',
+    };
+    expect(changedFiles(new Map(Object.entries(before)), new Map(Object.entries(after)))).toEqual([
+      'changed',
+      'removed',
+      'added',
+    ]);
   });
 
   it('names fields by their paths', () => {
-    expect(fieldPaths('A:\n  b:\n    - c: string\n      d: string\n  e: time\n')).toEqual(['A', 'A.b', 'A.b.c', 'A.b.d', 'A.e']);
+    expect(fieldPaths('A:\n  b:\n    - c: string\n      d: string\n  e: time\n')).toEqual([
+      'A',
+      'A.b',
+      'A.b.c',
+      'A.b.d',
+      'A.e',
+    ]);
   });
 });
 
@@ -122,18 +198,26 @@ describe('npm run upkeep -- support', () => {
 
   it('notices a Kubernetes release whose logic is not ported', () => {
     const { kubernetes, ...others } = readSupport();
-    expect(supportProblems({ ...others, kubernetes: ['1.35.999', ...kubernetes.slice(1)] })).toContainEqual(
-      expect.stringContaining('lacks the logic of Kubernetes 1.35.999'),
-    );
+    expect(
+      supportProblems({ ...others, kubernetes: ['1.35.999', ...kubernetes.slice(1)] }),
+    ).toContainEqual(expect.stringContaining('lacks the logic of Kubernetes 1.35.999'));
   });
 
   it('notices a Go module that disagrees with support.json', () => {
-    expect(supportProblems({ ...readSupport(), gardener: ['v1.1.0'] })).toEqual([expect.stringContaining('the oracle uses gardener')]);
+    expect(supportProblems({ ...readSupport(), gardener: ['v1.1.0'] })).toEqual([
+      expect.stringContaining('the oracle uses gardener'),
+    ]);
   });
 
   it('writes the table and the engines from support.json', () => {
     const files = supportFiles({ ...readSupport(), oldestNode: '22.12' });
-    expect(files).toContainEqual({ path: 'docs/reference/support.md', text: expect.stringContaining('| Node | 22.12 or newer |') });
-    expect(files).toContainEqual({ path: 'packages/api/package.json', text: expect.stringContaining('"node": ">=22.12"') });
+    expect(files).toContainEqual({
+      path: 'docs/reference/support.md',
+      text: expect.stringContaining('| Node | 22.12 or newer |'),
+    });
+    expect(files).toContainEqual({
+      path: 'packages/api/package.json',
+      text: expect.stringContaining('"node": ">=22.12"'),
+    });
   });
 });

@@ -6,21 +6,33 @@ import { cloudProfile } from './objects.js';
 import { ProgressPanel } from './progress-panel.js';
 import { labelOf, VersionList, type Choice } from './version-list.js';
 
-const titles = { images: 'Machine image', controlPlane: 'Kubernetes of the cluster', kubernetes: 'Kubernetes of this pool' };
+const titles = {
+  images: 'Machine image',
+  controlPlane: 'Kubernetes of the cluster',
+  kubernetes: 'Kubernetes of this pool',
+};
 type Field = keyof typeof titles;
 
-const strategies = { AutoInPlaceUpdate: 'in place', ManualInPlaceUpdate: 'in place, manual', AutoRollingUpdate: 'rolling' };
+const strategies = {
+  AutoInPlaceUpdate: 'in place',
+  ManualInPlaceUpdate: 'in place, manual',
+  AutoRollingUpdate: 'rolling',
+};
 
 const pool = ref('workers');
 const pools = computed(() => shoot.value.spec.provider.workers ?? []);
-const choices = computed(() => versionChoices({ shoot: shoot.value, pool: pool.value, cloudProfile }, { now: new Date() }));
+const choices = computed(() =>
+  versionChoices({ shoot: shoot.value, pool: pool.value, cloudProfile }, { now: new Date() }),
+);
 
 /** Each answer holds for a change of one field, so the form has one selection. It lapses if the Shoot changes and forbids it. */
 const selection = ref<{ readonly field: Field; readonly label: string }>();
 const change = computed(() => {
   if (!selection.value) return undefined;
   const { field, label } = selection.value;
-  const choice = choices.value[field].find((each) => labelOf(each) === label && each.allowed && !each.current);
+  const choice = choices.value[field].find(
+    (each) => labelOf(each) === label && each.allowed && !each.current,
+  );
   return choice && { field, label, choice };
 });
 
@@ -28,9 +40,18 @@ function specWith(spec: ShootSpec, field: Field, { name = '', version }: Choice)
   if (field === 'controlPlane') return { ...spec, kubernetes: { ...spec.kubernetes, version } };
   const edit = (worker: ShootWorker): ShootWorker =>
     field === 'images'
-      ? { ...worker, machine: { ...worker.machine, image: { ...worker.machine.image, name, version } } }
+      ? {
+          ...worker,
+          machine: { ...worker.machine, image: { ...worker.machine.image, name, version } },
+        }
       : { ...worker, kubernetes: { ...worker.kubernetes, version } };
-  return { ...spec, provider: { ...spec.provider, workers: pools.value.map((each) => (each.name === pool.value ? edit(each) : each)) } };
+  return {
+    ...spec,
+    provider: {
+      ...spec.provider,
+      workers: pools.value.map((each) => (each.name === pool.value ? edit(each) : each)),
+    },
+  };
 }
 
 function submit(event: Event): void {
@@ -57,17 +78,32 @@ const option = ({ name, updateStrategy = 'AutoRollingUpdate' }: ShootWorker): VN
 
 function form(): VNode {
   const { problem } = choices.value;
-  const hasOwnVersion = pools.value.some(({ name, kubernetes }) => name === pool.value && kubernetes?.version !== undefined);
+  const hasOwnVersion = pools.value.some(
+    ({ name, kubernetes }) => name === pool.value && kubernetes?.version !== undefined,
+  );
   return h('form', { class: 'card', 'aria-labelledby': 'versions', onSubmit: submit }, [
     h('div', { class: 'bar' }, [
       h('h2', { id: 'versions' }, 'Versions'),
-      h('label', ['Pool ', h('select', { value: pool.value, onChange: choosePool }, pools.value.map(option))]),
+      h('label', [
+        'Pool ',
+        h('select', { value: pool.value, onChange: choosePool }, pools.value.map(option)),
+      ]),
     ]),
     problem
       ? h('p', { role: 'alert' }, problem.detail)
-      : h('div', { class: 'lists' }, [list('images'), list('controlPlane'), hasOwnVersion && list('kubernetes')]),
+      : h('div', { class: 'lists' }, [
+          list('images'),
+          list('controlPlane'),
+          hasOwnVersion && list('kubernetes'),
+        ]),
     h('div', { class: 'bar' }, [
-      h('p', { class: 'hint' }, change.value ? `${titles[change.value.field]}: ${change.value.label}` : 'Choose one version to update.'),
+      h(
+        'p',
+        { class: 'hint' },
+        change.value
+          ? `${titles[change.value.field]}: ${change.value.label}`
+          : 'Choose one version to update.',
+      ),
       h('button', { class: 'primary', disabled: !change.value }, 'Update'),
     ]),
   ]);

@@ -10,9 +10,19 @@ let progress = 100;
 let timer: ReturnType<typeof setTimeout> | undefined;
 
 function report(observedGeneration = shoot.value.status?.observedGeneration ?? 0): void {
-  const pendingWorkerUpdates = { autoInPlaceUpdate: [...pending.AutoInPlaceUpdate], manualInPlaceUpdate: [...pending.ManualInPlaceUpdate] };
-  const lastOperation = { type: 'Reconcile', state: progress < 100 ? 'Processing' : 'Succeeded', progress };
-  shoot.value = { ...shoot.value, status: { observedGeneration, lastOperation, inPlaceUpdates: { pendingWorkerUpdates } } };
+  const pendingWorkerUpdates = {
+    autoInPlaceUpdate: [...pending.AutoInPlaceUpdate],
+    manualInPlaceUpdate: [...pending.ManualInPlaceUpdate],
+  };
+  const lastOperation = {
+    type: 'Reconcile',
+    state: progress < 100 ? 'Processing' : 'Succeeded',
+    progress,
+  };
+  shoot.value = {
+    ...shoot.value,
+    status: { observedGeneration, lastOperation, inPlaceUpdates: { pendingWorkerUpdates } },
+  };
 }
 
 function reconcile(): void {
@@ -33,7 +43,11 @@ export function updateSpec(spec: ShootSpec): void {
     const hasChanged = versionsOf(spec, pool) !== versionsOf(old, old.provider.workers?.[index]);
     if (hasChanged && updateStrategy !== 'AutoRollingUpdate') pending[updateStrategy].add(name);
   }
-  shoot.value = { ...shoot.value, spec, metadata: { ...metadata, generation: (metadata?.generation ?? 0) + 1 } };
+  shoot.value = {
+    ...shoot.value,
+    spec,
+    metadata: { ...metadata, generation: (metadata?.generation ?? 0) + 1 },
+  };
   progress = 0;
   clearTimeout(timer);
   timer = setTimeout(reconcile, 1000);

@@ -1,6 +1,16 @@
-import type { CloudProfile, MachineImageVersion, Shoot, ShootWorker, UpdateStrategy } from '@gardener-inplace/api';
+import type {
+  CloudProfile,
+  MachineImageVersion,
+  Shoot,
+  ShootWorker,
+  UpdateStrategy,
+} from '@gardener-inplace/api';
 
-const imageVersion = (version: string, minVersionForUpdate: string, more: Partial<MachineImageVersion> = {}): MachineImageVersion => ({
+const imageVersion = (
+  version: string,
+  minVersionForUpdate: string,
+  more: Partial<MachineImageVersion> = {},
+): MachineImageVersion => ({
   version,
   architectures: ['amd64'],
   inPlaceUpdates: { supported: true, minVersionForUpdate },
@@ -34,7 +44,9 @@ export const cloudProfile: CloudProfile = {
       },
       { name: 'ubuntu', versions: [{ version: '24.4.2', architectures: ['amd64'] }] },
     ],
-    machineTypes: [{ name: 'metal.large', cpu: '64', gpu: '0', memory: '512Gi', architecture: 'amd64' }],
+    machineTypes: [
+      { name: 'metal.large', cpu: '64', gpu: '0', memory: '512Gi', architecture: 'amd64' },
+    ],
     regions: [{ name: 'dc-west' }],
   },
 };
@@ -44,7 +56,11 @@ const pool = (name: string, nodes: number, updateStrategy: UpdateStrategy): Shoo
   minimum: nodes,
   maximum: nodes,
   updateStrategy,
-  machine: { type: 'metal.large', architecture: 'amd64', image: { name: 'gardenlinux', version: '1443.8.0' } },
+  machine: {
+    type: 'metal.large',
+    architecture: 'amd64',
+    image: { name: 'gardenlinux', version: '1443.8.0' },
+  },
 });
 
 export const storedShoot: Shoot = {
@@ -67,5 +83,8 @@ export const storedShoot: Shoot = {
     },
     fieldOfANewerGardener: true,
   },
-  status: { observedGeneration: 1, lastOperation: { type: 'Reconcile', state: 'Succeeded', progress: 100 } },
+  status: {
+    observedGeneration: 1,
+    lastOperation: { type: 'Reconcile', state: 'Succeeded', progress: 100 },
+  },
 };

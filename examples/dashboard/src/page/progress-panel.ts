@@ -10,7 +10,8 @@ const poolRow = (pool: PoolProgress): VNode =>
     h('span', { class: 'version' }, pool.name),
     badge(pool),
     h('span', { class: 'hint' }, pool.detail),
-    pool.code === 'MANUAL_SELECTION' && h('button', { type: 'button', onClick: () => selectNodes(pool.name) }, 'Select all nodes'),
+    pool.code === 'MANUAL_SELECTION' &&
+      h('button', { type: 'button', onClick: () => selectNodes(pool.name) }, 'Select all nodes'),
   ]);
 
 /** The progress of a Shoot and its pools. */
@@ -19,7 +20,8 @@ export function ProgressPanel({ shoot }: { readonly shoot: Shoot }): VNode {
   return h('section', { class: 'card', 'aria-labelledby': 'progress' }, [
     h('h2', { id: 'progress' }, 'Progress'),
     h('p', { role: 'status' }, [badge(progress), ' ', progress.detail]),
-    progress.percent !== undefined && h('progress', { max: 100, value: progress.percent, 'aria-labelledby': 'progress' }),
+    progress.percent !== undefined &&
+      h('progress', { max: 100, value: progress.percent, 'aria-labelledby': 'progress' }),
     h('ul', progress.pools.map(poolRow)),
   ]);
 }

@@ -4,7 +4,8 @@ import { h, type VNode } from 'vue';
 /** A version of Kubernetes or, with a name, of an image. */
 export type Choice = VersionChoice & { readonly name?: string };
 
-export const labelOf = ({ name, version }: Choice): string => (name === undefined ? version : `${name} ${version}`);
+export const labelOf = ({ name, version }: Choice): string =>
+  name === undefined ? version : `${name} ${version}`;
 
 /** Our own wording for the usual reasons. The others show the rule's message. */
 const wording: Partial<Record<ChoiceReasonCode, string>> = {
@@ -19,8 +20,11 @@ const wording: Partial<Record<ChoiceReasonCode, string>> = {
 function hintOf({ path, reasons }: Choice): string {
   if (path.length > 0) return `Takes ${path.length} updates: ${path.join(' → ')}.`;
   // Waiting does not help a version that is also refused for another reason.
-  const reason = reasons.find(({ code }) => code in wording && code !== 'UPDATE_IN_PROGRESS') ?? reasons[0];
-  return reason ? (wording[reason.code] ?? `${reason.detail.replace(/^./, (letter) => letter.toUpperCase())}.`) : '';
+  const reason =
+    reasons.find(({ code }) => code in wording && code !== 'UPDATE_IN_PROGRESS') ?? reasons[0];
+  return reason
+    ? (wording[reason.code] ?? `${reason.detail.replace(/^./, (letter) => letter.toUpperCase())}.`)
+    : '';
 }
 
 interface Props {
@@ -37,11 +41,18 @@ export function VersionList({ title, choices, selected, onSelect }: Props): VNod
     const label = labelOf(choice);
     const checked = selected === undefined ? choice.current : selected === label;
     return h('label', { key: label, class: 'choice' }, [
-      h('input', { type: 'radio', name: title, checked, disabled: !choice.allowed, onChange: () => onSelect(label) }),
+      h('input', {
+        type: 'radio',
+        name: title,
+        checked,
+        disabled: !choice.allowed,
+        onChange: () => onSelect(label),
+      }),
       h('span', { class: 'version' }, label),
       h('span', { class: 'badges' }, [
         choice.current && h('span', { class: 'badge current' }, 'current'),
-        choice.classification !== 'supported' && h('span', { class: 'badge' }, choice.classification),
+        choice.classification !== 'supported' &&
+          h('span', { class: 'badge' }, choice.classification),
       ]),
       !choice.allowed && h('span', { class: 'hint' }, hintOf(choice)),
     ]);

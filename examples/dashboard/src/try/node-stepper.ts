@@ -1,6 +1,14 @@
 import type { Node } from '@gardener-inplace/api';
 import { stringifyYaml } from '@gardener-inplace/kube-runtime/yaml';
-import { decodeNode, type NodeEvent, type PatchWrite, type Phase, phases, transitionNode, transitions } from '@gardener-inplace/node-state';
+import {
+  decodeNode,
+  type NodeEvent,
+  type PatchWrite,
+  type Phase,
+  phases,
+  transitionNode,
+  transitions,
+} from '@gardener-inplace/node-state';
 import { computed, defineComponent, h, ref, shallowRef, type VNode } from 'vue';
 import { badge, button, hint, panel } from './elements.js';
 
@@ -12,7 +20,11 @@ interface Step {
   readonly node: Node;
 }
 
-const firstNode: Node = { apiVersion: 'v1', kind: 'Node', metadata: { name: 'metal-1', resourceVersion: '1' } };
+const firstNode: Node = {
+  apiVersion: 'v1',
+  kind: 'Node',
+  metadata: { name: 'metal-1', resourceVersion: '1' },
+};
 
 /** The events that get a button, in the order of the buttons. The first one that a phase allows is the usual one. */
 const commonEvents: readonly (readonly [NodeEvent, string])[] = [
@@ -34,7 +46,9 @@ const allEvents = [...new Set(transitions.map(({ on }) => on))].toSorted();
 const yaml = (value: unknown): VNode => h('pre', { tabindex: 0 }, stringifyYaml(value));
 
 const patch = ({ type, subresource, body }: PatchWrite): VNode[] => [
-  hint(`${type === 'merge' ? 'Merge patch' : 'Strategic merge patch'} of the ${subresource ? "Node's status" : 'Node'}:`),
+  hint(
+    `${type === 'merge' ? 'Merge patch' : 'Strategic merge patch'} of the ${subresource ? "Node's status" : 'Node'}:`,
+  ),
   yaml(body),
 ];
 
@@ -51,7 +65,13 @@ function history(steps: readonly Step[]): VNode[] {
 
 /** An API server gives the node a new resourceVersion with each write. */
 function asStored(node: Node, writes: number): Node {
-  return { ...node, metadata: { ...node.metadata, resourceVersion: String(Number(node.metadata?.resourceVersion) + writes) } };
+  return {
+    ...node,
+    metadata: {
+      ...node.metadata,
+      resourceVersion: String(Number(node.metadata?.resourceVersion) + writes),
+    },
+  };
 }
 
 /** Takes one node through the label state machine, and shows the patches of each event. */
@@ -74,7 +94,11 @@ export const NodeStepper = defineComponent(() => {
   function send(event: NodeEvent): void {
     try {
       const next = transitionNode(node.value, event, { now: new Date(), target: target.value });
-      if (next.ok) show([...steps.value, { ...next, event, from: phase.value, node: asStored(next.node, next.patches.length) }]);
+      if (next.ok)
+        show([
+          ...steps.value,
+          { ...next, event, from: phase.value, node: asStored(next.node, next.patches.length) },
+        ]);
       else refusal.value = `${next.error.code}: ${next.error.detail}; ${next.error.help}`;
     } catch (error) {
       // The library throws for a target that is empty or too long.
@@ -83,15 +107,22 @@ export const NodeStepper = defineComponent(() => {
     }
   }
 
-  const phaseItem = (each: Phase): VNode => h('li', { 'aria-current': each === phase.value ? 'step' : undefined }, each);
+  const phaseItem = (each: Phase): VNode =>
+    h('li', { 'aria-current': each === phase.value ? 'step' : undefined }, each);
 
   const eventButtons = (): VNode[] =>
     commonEvents
       .filter(([event]) => transitions.some(({ from, on }) => from === phase.value && on === event))
-      .map(([event, meaning], index) => h('div', [button(event, () => send(event), { class: { primary: index === 0 } }), hint(meaning)]));
+      .map(([event, meaning], index) =>
+        h('div', [
+          button(event, () => send(event), { class: { primary: index === 0 } }),
+          hint(meaning),
+        ]),
+      );
 
   function anyEvent(): VNode {
-    const onChange = (event: Event) => (chosen.value = (event.target as HTMLSelectElement).value as NodeEvent);
+    const onChange = (event: Event) =>
+      (chosen.value = (event.target as HTMLSelectElement).value as NodeEvent);
     const options = allEvents.map((event) => h('option', event));
     return h('div', { class: 'row' }, [
       h('label', ['Any event ', h('select', { value: chosen.value, onChange }, options)]),
@@ -103,7 +134,10 @@ export const NodeStepper = defineComponent(() => {
     const onInput = (event: Event) => (target.value = (event.target as HTMLInputElement).value);
     const disabled = steps.value.length === 0;
     return h('div', { class: 'row wide' }, [
-      h('label', ['Target version ', h('input', { value: target.value, onInput, size: 8, spellcheck: false })]),
+      h('label', [
+        'Target version ',
+        h('input', { value: target.value, onInput, size: 8, spellcheck: false }),
+      ]),
       button('Undo', () => show(steps.value.slice(0, -1)), { disabled }),
       button('Start over', () => show([]), { disabled }),
     ]);
@@ -116,7 +150,9 @@ export const NodeStepper = defineComponent(() => {
       panel('Next event', [
         h('p', { role: 'status' }, [
           `The node's phase is ${phase.value}. `,
-          node.value.spec?.unschedulable ? badge('cordoned', 'warning') : badge('schedulable', 'good'),
+          node.value.spec?.unschedulable
+            ? badge('cordoned', 'warning')
+            : badge('schedulable', 'good'),
         ]),
         h('div', { class: 'column', ref: buttons }, eventButtons()),
         anyEvent(),

@@ -16,7 +16,11 @@ const fates: Readonly<Record<PoolFate, string>> = {
 
 function headline({ errors, notes }: Review): (VNode | string)[] {
   if (errors.length > 0) return [badge('Refused', 'bad'), ' The Shoot breaks these rules:'];
-  if (notes.length > 0) return [badge('Partly checked', 'warning'), ' The Shoot breaks none of the rules that could be checked.'];
+  if (notes.length > 0)
+    return [
+      badge('Partly checked', 'warning'),
+      ' The Shoot breaks none of the rules that could be checked.',
+    ];
   return [badge('Allowed', 'good'), ' The change breaks no rule.'];
 }
 
@@ -33,7 +37,9 @@ const describeTrigger = ({ item, path, before = 'not set', after = 'not set' }: 
 
 function describeNote({ code, path, detail }: ImpactNote): VNode {
   const text = `${path}: ${detail}`;
-  return code === 'other' || code === 'unknown' ? hint(text) : h('p', [badge('Warning', 'warning'), ` ${text}`]);
+  return code === 'other' || code === 'unknown'
+    ? hint(text)
+    : h('p', [badge('Warning', 'warning'), ` ${text}`]);
 }
 
 const poolImpact = ({
@@ -48,12 +54,22 @@ const poolImpact = ({
   notes = [],
   error,
 }: PoolImpact) => [
-  h('p', [h('strong', pool), ' ', badge(fate), ` ${fates[fate]}`, drains && ' Each node is drained first.']),
+  h('p', [
+    h('strong', pool),
+    ' ',
+    badge(fate),
+    ` ${fates[fate]}`,
+    drains && ' Each node is drained first.',
+  ]),
   ...triggers.map((each) => hint(describeTrigger(each))),
   ...atOnce.map((each) => hint(`Applied without a drain: ${describeTrigger(each)}`)),
   ...unreached.map((each) => hint(`Applied to new machines only: ${describeTrigger(each)}`)),
-  ...shrinks.filter((path) => !notes.some((note) => note.path === path)).map((path) => hint(`May delete machines: ${path}`)),
-  ...providerDecides.map((path) => hint(`May replace machines, depending on the provider: ${path}`)),
+  ...shrinks
+    .filter((path) => !notes.some((note) => note.path === path))
+    .map((path) => hint(`May delete machines: ${path}`)),
+  ...providerDecides.map((path) =>
+    hint(`May replace machines, depending on the provider: ${path}`),
+  ),
   ...notes.map(describeNote),
   error && hint(`${JSON.stringify(error.value)} ${error.detail}`),
 ];
@@ -74,9 +90,16 @@ const step = ({ kubernetes, image, expired, controlPlane }: UpdateStep): VNode =
 function poolPath({ pool, possible, steps, reasons }: PoolPath): VNode[] {
   const title = (text: string): VNode => h('p', [h('strong', pool), ` ${text}`]);
   if (!possible)
-    return [title('cannot reach these versions in place, as the current Shoot is:'), ...reasons.map((each) => hint(describeError(each)))];
+    return [
+      title('cannot reach these versions in place, as the current Shoot is:'),
+      ...reasons.map((each) => hint(describeError(each))),
+    ];
   return [
-    title(steps.length === 1 ? 'needs one update:' : `needs ${steps.length} updates, one after the other:`),
+    title(
+      steps.length === 1
+        ? 'needs one update:'
+        : `needs ${steps.length} updates, one after the other:`,
+    ),
     h('ol', steps.map(step)),
   ];
 }
@@ -88,4 +111,8 @@ function updatePaths({ paths }: Review): VNode[] {
   return [items, hint('A path assumes that nothing else changes in the current Shoot.')];
 }
 
-export const reviewPanels = (review: Review): VNode[] => [verdict(review), impact(review), panel('Update path', updatePaths(review))];
+export const reviewPanels = (review: Review): VNode[] => [
+  verdict(review),
+  impact(review),
+  panel('Update path', updatePaths(review)),
+];

@@ -1,5 +1,10 @@
 // From the three YAML fields of the page to the libraries' answers.
-import { type CloudProfile, effectiveKubernetesVersion, isInPlace, type Shoot } from '@gardener-inplace/api';
+import {
+  type CloudProfile,
+  effectiveKubernetesVersion,
+  isInPlace,
+  type Shoot,
+} from '@gardener-inplace/api';
 import { parseYaml, YamlError } from '@gardener-inplace/kube-runtime/yaml';
 import {
   checkStructure,
@@ -48,15 +53,28 @@ const maxVersions = 100;
 export const describeError = ({ field = '', detail, rule }: FieldError | PathReason): string =>
   `${field === '' ? '' : `${field}: `}${detail} (${rule})`;
 
-function read<T>(field: Field, text: string): { readonly value?: T; readonly problems: readonly InputProblem[] } {
-  const refuse = (...messages: readonly string[]) => ({ problems: messages.map((message) => ({ field, message })) });
-  if (text.length > maxLength) return refuse('more than 2 million characters: paste one object only');
+function read<T>(
+  field: Field,
+  text: string,
+): { readonly value?: T; readonly problems: readonly InputProblem[] } {
+  const refuse = (...messages: readonly string[]) => ({
+    problems: messages.map((message) => ({ field, message })),
+  });
+  if (text.length > maxLength)
+    return refuse('more than 2 million characters: paste one object only');
   try {
     const value = parseYaml(text);
-    if (value === null) return field === 'shoot' ? refuse('the field is empty: paste a Shoot, or choose an example') : { problems: [] };
+    if (value === null)
+      return field === 'shoot'
+        ? refuse('the field is empty: paste a Shoot, or choose an example')
+        : { problems: [] };
     // The other two come from a server, which may be newer than the library. The verdict names unknown fields of the changed Shoot.
-    const errors = checkStructure(field === 'cloudProfile' ? 'CloudProfile' : 'Shoot', value, { unknownFields: 'ignore' });
-    return errors.length > 0 ? refuse(...errors.map(describeError)) : { value: value as T, problems: [] };
+    const errors = checkStructure(field === 'cloudProfile' ? 'CloudProfile' : 'Shoot', value, {
+      unknownFields: 'ignore',
+    });
+    return errors.length > 0
+      ? refuse(...errors.map(describeError))
+      : { value: value as T, problems: [] };
   } catch (error) {
     if (error instanceof YamlError) return refuse(error.message);
     throw error;
@@ -64,13 +82,18 @@ function read<T>(field: Field, text: string): { readonly value?: T; readonly pro
 }
 
 const hasTooManyVersions = ({ spec }: CloudProfile): boolean =>
-  [spec?.kubernetes, ...(spec?.machineImages ?? [])].some((list) => (list?.versions?.length ?? 0) > maxVersions);
+  [spec?.kubernetes, ...(spec?.machineImages ?? [])].some(
+    (list) => (list?.versions?.length ?? 0) > maxVersions,
+  );
 
 function inPlaceVersions(shoot: Shoot, name: string): PoolVersions | undefined {
   const pool = shoot.spec?.provider?.workers?.find((each) => each?.name === name);
   const image = pool?.machine?.image;
   if (!pool || !isInPlace(pool.updateStrategy) || !image?.name || !image.version) return undefined;
-  return { kubernetes: effectiveKubernetesVersion(shoot, pool), image: { name: image.name, version: image.version } };
+  return {
+    kubernetes: effectiveKubernetesVersion(shoot, pool),
+    image: { name: image.name, version: image.version },
+  };
 }
 
 function pathsOf(
@@ -79,19 +102,32 @@ function pathsOf(
   cloudProfile: CloudProfile | undefined,
   now: Date,
 ): Review['paths'] {
-  if (!old || !cloudProfile) return 'To see a path, fill in the current Shoot and its CloudProfile.';
+  if (!old || !cloudProfile)
+    return 'To see a path, fill in the current Shoot and its CloudProfile.';
   if (hasTooManyVersions(cloudProfile))
     return `The CloudProfile has more than ${maxVersions} versions of Kubernetes or of one image. Use kubectl inplace path instead.`;
-  const inPlace = (old.spec?.provider?.workers ?? []).filter((pool) => isInPlace(pool?.updateStrategy));
+  const inPlace = (old.spec?.provider?.workers ?? []).filter((pool) =>
+    isInPlace(pool?.updateStrategy),
+  );
   const moves = inPlace.map((pool) =>
-    JSON.stringify([effectiveKubernetesVersion(old, pool), pool.machine?.image, inPlaceVersions(shoot, pool.name)]),
+    JSON.stringify([
+      effectiveKubernetesVersion(old, pool),
+      pool.machine?.image,
+      inPlaceVersions(shoot, pool.name),
+    ]),
   );
   // Planned one by one, each would find the old image of the others in its way.
   const moveTogether = new Set(moves).size === 1;
   return pools.flatMap(({ pool }) => {
     const target = inPlaceVersions(shoot, pool);
     if (!target || !inPlaceVersions(old, pool)) return [];
-    const path = planUpdatePath({ shoot: old, ...(!moveTogether && { pool }), target, cloudProfile, now: now.toISOString() });
+    const path = planUpdatePath({
+      shoot: old,
+      ...(!moveTogether && { pool }),
+      target,
+      cloudProfile,
+      now: now.toISOString(),
+    });
     if (path.steps.length === 0) return [];
     // A path changes only this pool's versions. The changed Shoot may also remove what is in their way.
     const direct = { possible: true, steps: path.steps.slice(-1), reasons: [] };
@@ -106,21 +142,34 @@ function usesProfile({ spec }: Shoot, { metadata }: CloudProfile): boolean {
 
 /** A manifest may leave out its namespace. */
 function isSameShoot({ metadata: changed }: Shoot, { metadata: current }: Shoot): boolean {
-  return changed?.name === current?.name && (changed?.namespace ?? current?.namespace) === current?.namespace;
+  return (
+    changed?.name === current?.name &&
+    (changed?.namespace ?? current?.namespace) === current?.namespace
+  );
 }
 
 /** After a reader has pasted their own Shoot, the other two fields still hold the example. A verdict against those would be wrong. */
 function belongingTo(shoot: Shoot, current: Shoot | undefined, profile: CloudProfile | undefined) {
   const old = current && isSameShoot(shoot, current) ? current : undefined;
   // The profile of the current Shoot is needed to refuse a move to another profile.
-  const cloudProfile = profile && [shoot, old].some((each) => each && usesProfile(each, profile)) ? profile : undefined;
+  const cloudProfile =
+    profile && [shoot, old].some((each) => each && usesProfile(each, profile))
+      ? profile
+      : undefined;
   const notes: string[] = [];
-  if (!old) notes.push(`the current Shoot ${current ? 'has another name or namespace' : 'is empty'}, so this was checked as a new cluster`);
-  if (profile && !usesProfile(shoot, profile)) notes.push('the CloudProfile is not the one that the changed Shoot names');
+  if (!old)
+    notes.push(
+      `the current Shoot ${current ? 'has another name or namespace' : 'is empty'}, so this was checked as a new cluster`,
+    );
+  if (profile && !usesProfile(shoot, profile))
+    notes.push('the CloudProfile is not the one that the changed Shoot names');
   return { old, cloudProfile, notes };
 }
 
-export function reviewTexts(texts: Texts, now: Date): Review | { readonly problems: readonly InputProblem[] } {
+export function reviewTexts(
+  texts: Texts,
+  now: Date,
+): Review | { readonly problems: readonly InputProblem[] } {
   const changed = read<Shoot>('shoot', texts.shoot);
   const current = read<Shoot>('old', texts.old);
   const profile = read<CloudProfile>('cloudProfile', texts.cloudProfile);
@@ -128,10 +177,15 @@ export function reviewTexts(texts: Texts, now: Date): Review | { readonly proble
   if (changed.value === undefined || problems.length > 0) return { problems };
 
   const { old, cloudProfile, notes } = belongingTo(changed.value, current.value, profile.value);
-  const review = reviewShoot({ shoot: changed.value, old, cloudProfile }, { now, featureGates: { InPlaceNodeUpdates: true } });
+  const review = reviewShoot(
+    { shoot: changed.value, old, cloudProfile },
+    { now, featureGates: { InPlaceNodeUpdates: true } },
+  );
   // A misspelt field reads as absent, so an impact would mislead.
   if (review.refusedBy === 'structure')
-    return { problems: review.errors.map((each) => ({ field: 'shoot', message: describeError(each) })) };
+    return {
+      problems: review.errors.map((each) => ({ field: 'shoot', message: describeError(each) })),
+    };
   const { pools } = review.impact();
   return {
     errors: review.errors,

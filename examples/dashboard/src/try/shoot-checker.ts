@@ -6,7 +6,11 @@ import { shootExamples } from './shoot-examples.js';
 
 const fields: readonly Field[] = ['shoot', 'old', 'cloudProfile'];
 
-const titles: Readonly<Record<Field, string>> = { shoot: 'Changed Shoot', old: 'Current Shoot', cloudProfile: 'CloudProfile' };
+const titles: Readonly<Record<Field, string>> = {
+  shoot: 'Changed Shoot',
+  old: 'Current Shoot',
+  cloudProfile: 'CloudProfile',
+};
 
 /** Outside the component, so that a reader who follows a link and comes back finds what they pasted. */
 const texts = reactive({ ...shootExamples['New OS version'] });
@@ -15,13 +19,18 @@ const texts = reactive({ ...shootExamples['New OS version'] });
 const ownTexts = ref<Texts>();
 
 function load(next: Texts): void {
-  const isExample = Object.values(shootExamples).some((example) => fields.every((field) => example[field] === texts[field]));
+  const isExample = Object.values(shootExamples).some((example) =>
+    fields.every((field) => example[field] === texts[field]),
+  );
   if (!isExample) ownTexts.value = { ...texts };
   Object.assign(texts, next);
 }
 
 function loadButtons(): VNode[] {
-  const choices = { ...shootExamples, ...(ownTexts.value && { 'Back to my input': ownTexts.value }) };
+  const choices = {
+    ...shootExamples,
+    ...(ownTexts.value && { 'Back to my input': ownTexts.value }),
+  };
   return Object.entries(choices).map(([label, choice]) => button(label, () => load(choice)));
 }
 
@@ -36,7 +45,8 @@ export const ShootChecker = defineComponent(() => {
   const shown = ref<Field>('shoot');
   const result = computed(() => reviewTexts(texts, new Date()));
 
-  const tab = (field: Field): VNode => button(titles[field], () => (shown.value = field), { 'aria-pressed': shown.value === field });
+  const tab = (field: Field): VNode =>
+    button(titles[field], () => (shown.value = field), { 'aria-pressed': shown.value === field });
 
   const editor = (field: Field): VNode =>
     h('textarea', {
@@ -57,8 +67,15 @@ export const ShootChecker = defineComponent(() => {
       h('div', { class: 'column' }, [
         h('div', { class: 'row tabs' }, fields.map(tab)),
         ...fields.map(editor),
-        shown.value === 'shoot' && h('div', [button('Copy to the current Shoot', () => (texts.old = texts.shoot))]),
+        shown.value === 'shoot' &&
+          h('div', [button('Copy to the current Shoot', () => (texts.old = texts.shoot))]),
       ]),
-      h('div', { class: 'column' }, 'problems' in result.value ? [problemPanel(result.value.problems)] : reviewPanels(result.value)),
+      h(
+        'div',
+        { class: 'column' },
+        'problems' in result.value
+          ? [problemPanel(result.value.problems)]
+          : reviewPanels(result.value),
+      ),
     ]);
 });

@@ -4,9 +4,18 @@ import type { Texts } from './review-texts.js';
 
 const { fieldOfANewerGardener: _, ...spec } = storedShoot.spec;
 
-const old = stringifyYaml({ ...storedShoot, metadata: { name: 'demo', namespace: 'garden-dev' }, spec, status: undefined });
+const old = stringifyYaml({
+  ...storedShoot,
+  metadata: { name: 'demo', namespace: 'garden-dev' },
+  spec,
+  status: undefined,
+});
 
-const example = (shoot: string): Texts => ({ shoot, old, cloudProfile: stringifyYaml(cloudProfile) });
+const example = (shoot: string): Texts => ({
+  shoot,
+  old,
+  cloudProfile: stringifyYaml(cloudProfile),
+});
 
 /** Changes to the dashboard's Shoot, by the label of their button. */
 export const shootExamples = {

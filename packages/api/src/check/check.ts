@@ -14,10 +14,13 @@ const essential: readonly unknown[] = ['spec', 'provider', 'machine', 'name', 'v
 
 /** A compatible API change may add an allowed value or make a field optional. It can't change a type, `apiVersion` or `kind`. */
 const mayBeNewer = ({ problem, path }: StructureProblem): boolean =>
-  (problem === 'enum' && path.length > 1) || (problem === 'missing' && !essential.includes(path.at(-1)));
+  (problem === 'enum' && path.length > 1) ||
+  (problem === 'missing' && !essential.includes(path.at(-1)));
 
 const walkFor = (kind: Kind, unknownFields: UnknownFields): Walk =>
-  unknownFields === 'error' ? new Walk(true) : new Walk(false, gardenKinds.includes(kind) ? mayBeNewer : undefined);
+  unknownFields === 'error'
+    ? new Walk(true)
+    : new Walk(false, gardenKinds.includes(kind) ? mayBeNewer : undefined);
 
 /**
  * Checks a value against the schema of its kind and returns up to 1000 problems. `checkStructure` in the validation package turns them
@@ -29,7 +32,11 @@ const walkFor = (kind: Kind, unknownFields: UnknownFields): Walk =>
  * ```
  * @param unknownFields `ignore` accepts unknown fields, and in Shoots and profiles also new enum values and fields that became optional.
  */
-export const check = (kind: Kind, value: unknown, unknownFields: UnknownFields = 'error'): readonly StructureProblem[] =>
+export const check = (
+  kind: Kind,
+  value: unknown,
+  unknownFields: UnknownFields = 'error',
+): readonly StructureProblem[] =>
   typeof kind === 'string' && Object.hasOwn(validators, kind)
     ? walkFor(kind, unknownFields).run(validators[kind], value)
     : [{ problem: 'enum', path: ['kind'], value: kind, expected: Object.keys(validators) }];
@@ -38,5 +45,7 @@ export const check = (kind: Kind, value: unknown, unknownFields: UnknownFields =
  * {@link check} for a Shoot. A bundle that uses only this leaves out the code of the other kinds. For messages, use `checkStructure` of the
  * validation package.
  */
-export const checkShoot = (value: unknown, unknownFields: UnknownFields = 'error'): readonly StructureProblem[] =>
-  walkFor('Shoot', unknownFields).run(Shoot, value);
+export const checkShoot = (
+  value: unknown,
+  unknownFields: UnknownFields = 'error',
+): readonly StructureProblem[] => walkFor('Shoot', unknownFields).run(Shoot, value);

@@ -10,7 +10,10 @@ type AjvError =
   | { readonly keyword: 'type'; readonly params: { readonly type: string | readonly string[] } }
   | { readonly keyword: 'format'; readonly params: { readonly format: string } }
   | { readonly keyword: 'enum'; readonly params: { readonly allowedValues: readonly string[] } }
-  | { readonly keyword: 'minimum' | 'maximum'; readonly params: { readonly comparison: string; readonly limit: number } };
+  | {
+      readonly keyword: 'minimum' | 'maximum';
+      readonly params: { readonly comparison: string; readonly limit: number };
+    };
 
 /** A function written by ajv. It checks one value and hands the values inside it back to the walk. */
 export interface Validator {
@@ -22,7 +25,8 @@ export interface Validator {
 const rfc3339 = /^\d{4}-\d\d-\d\dT(?!24)\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[+-]\d\d:\d\d)$/;
 
 export const formats = {
-  time: (text: string): boolean => text.length <= longestText && rfc3339.test(text) && timeOf(text) !== undefined,
+  time: (text: string): boolean =>
+    text.length <= longestText && rfc3339.test(text) && timeOf(text) !== undefined,
   duration: (text: string): boolean => parseDuration(text).ok,
   quantity: (text: string): boolean => parseQuantity(text.trim()).ok,
 };
@@ -48,7 +52,9 @@ export class Walk {
 
   run(validator: Validator, value: unknown): readonly StructureProblem[] {
     this.validate(validator, value);
-    return this.values > maxValues ? [...this.problems, { problem: 'size', path: [], limit: maxValues }] : this.problems;
+    return this.values > maxValues
+      ? [...this.problems, { problem: 'size', path: [], limit: maxValues }]
+      : this.problems;
   }
 
   /** A required field or a list item. */
@@ -59,7 +65,8 @@ export class Walk {
   /** An optional field. As for an API server, `null` counts as absent. */
   optional(validator: Validator, parent: Parent, key: string | number, step: PathStep = key): void {
     const value = own(parent, key);
-    if (this.advance() && value !== undefined && value !== null) this.descend(validator, value, step);
+    if (this.advance() && value !== undefined && value !== null)
+      this.descend(validator, value, step);
   }
 
   /** An entry of a map. */
@@ -100,14 +107,18 @@ export class Walk {
 
   private problemOf({ keyword, params }: AjvError, value: unknown): StructureProblem {
     const path = [...this.path];
-    if (keyword === 'required') return { problem: 'missing', path: [...path, params.missingProperty] };
-    if (keyword === 'type') return { problem: 'type', path, value, expected: [this.format ?? params.type].flat() };
+    if (keyword === 'required')
+      return { problem: 'missing', path: [...path, params.missingProperty] };
+    if (keyword === 'type')
+      return { problem: 'type', path, value, expected: [this.format ?? params.type].flat() };
     if (keyword === 'format') return { problem: 'type', path, value, expected: [params.format] };
-    if (keyword === 'enum') return { problem: 'enum', path, value, expected: [...params.allowedValues] };
+    if (keyword === 'enum')
+      return { problem: 'enum', path, value, expected: [...params.allowedValues] };
     return { problem: 'range', path, value, limit: params.limit };
   }
 
   private report(problem: StructureProblem): void {
-    if (this.problems.length < maxProblems && this.tolerates?.(problem) !== true) this.problems.push(problem);
+    if (this.problems.length < maxProblems && this.tolerates?.(problem) !== true)
+      this.problems.push(problem);
   }
 }

@@ -1,5 +1,8 @@
 /** Groups items by key, in order of first appearance. Items whose key is undefined are left out. */
-export function groupBy<T, Key>(items: Iterable<T>, keyOf: (item: T) => Key | undefined): ReadonlyMap<Key, readonly [T, ...T[]]> {
+export function groupBy<T, Key>(
+  items: Iterable<T>,
+  keyOf: (item: T) => Key | undefined,
+): ReadonlyMap<Key, readonly [T, ...T[]]> {
   const groups = new Map<Key, [T, ...T[]]>();
   for (const item of items) {
     const key = keyOf(item);
@@ -17,4 +20,6 @@ export function groupBy<T, Key>(items: Iterable<T>, keyOf: (item: T) => Key | un
  * @example listed(['a', 'b', 'c'], 2) // 'a, b and 1 more'
  */
 export const listed = (names: readonly string[], most = 5): string =>
-  names.length > most ? `${names.slice(0, most).join(', ')} and ${names.length - most} more` : names.join(', ');
+  names.length > most
+    ? `${names.slice(0, most).join(', ')} and ${names.length - most} more`
+    : names.join(', ');

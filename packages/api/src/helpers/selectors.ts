@@ -3,7 +3,10 @@ import { marks } from '../marks.js';
 import { own } from './json.js';
 
 /** Whether labels satisfy a selector. An empty selector matches all, and an unknown operator nothing. */
-export const matches = (selector: LabelSelector, labels: Readonly<Record<string, string>>): boolean =>
+export const matches = (
+  selector: LabelSelector,
+  labels: Readonly<Record<string, string>>,
+): boolean =>
   Object.entries(selector.matchLabels ?? {}).every(([key, value]) => own(labels, key) === value) &&
   (selector.matchExpressions ?? []).every(({ key, operator, values = [] }) => {
     const value = own(labels, key);
@@ -16,8 +19,12 @@ export const matches = (selector: LabelSelector, labels: Readonly<Record<string,
 type Labelled = { readonly metadata?: Pick<ObjectMeta, 'labels'> };
 
 /** Whether an InPlacePool selects a node. None selects a node of a Gardener pool, because Gardener would update it a second time. */
-export const selectsNode = ({ spec }: { readonly spec: { readonly nodeSelector: LabelSelector } }, { metadata }: Labelled): boolean =>
-  metadata?.labels?.[marks.pool] === undefined && matches(spec.nodeSelector, metadata?.labels ?? {});
+export const selectsNode = (
+  { spec }: { readonly spec: { readonly nodeSelector: LabelSelector } },
+  { metadata }: Labelled,
+): boolean =>
+  metadata?.labels?.[marks.pool] === undefined &&
+  matches(spec.nodeSelector, metadata?.labels ?? {});
 
 /** The labels of nodes that vote or serve the API: as kubeadm, older kubeadm, k3s and RKE2, and MicroK8s show them. */
 export const controlPlaneLabels: readonly string[] = [

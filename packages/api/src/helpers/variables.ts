@@ -8,11 +8,17 @@ const ofCalls = [...ofPools, 'WHEN', 'OUTCOME', 'OTHERS_AWAY', 'TEXT'];
 const olderPrefix = 'INPLACE_';
 
 const nameOf = (written: string): string =>
-  written.slice(written.startsWith(olderPrefix) ? olderPrefix.length : 0).replace(/^NODE$/, 'NODE_NAME');
+  written
+    .slice(written.startsWith(olderPrefix) ? olderPrefix.length : 0)
+    .replace(/^NODE$/, 'NODE_NAME');
 
 /** The environment of a command: the variables, and the same under their older names. */
-export function withOlderNames(values: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
-  const older = Object.entries({ NODE: values['NODE_NAME'] ?? '', ...values }).map(([name, value]) => [olderPrefix + name, value] as const);
+export function withOlderNames(
+  values: Readonly<Record<string, string>>,
+): Readonly<Record<string, string>> {
+  const older = Object.entries({ NODE: values['NODE_NAME'] ?? '', ...values }).map(
+    ([name, value]) => [olderPrefix + name, value] as const,
+  );
   return { ...values, ...Object.fromEntries(older) };
 }
 
@@ -23,12 +29,16 @@ type Values = (name: string, written: string) => string | undefined;
 export const replaceVariables = (text: string, valueOf: Values): string =>
   text.replaceAll(
     /\$\((\w+)\)/g,
-    (all, written: string) => (ofCalls.includes(nameOf(written)) ? valueOf(nameOf(written), written) : undefined) ?? all,
+    (all, written: string) =>
+      (ofCalls.includes(nameOf(written)) ? valueOf(nameOf(written), written) : undefined) ?? all,
   );
 
 /** Programs that run the word after an option as code. The number is how many other words may come first, such as a user. */
 const interpreters: readonly (readonly [RegExp, RegExp, number?])[] = [
-  [/^((r?ba|da|a|z|k|mk|fi|t?c)?sh|python[\d.]*|pwsh|script|npx)$/, /^-((?=[a-zA-Z]*$).*c|Command$)/],
+  [
+    /^((r?ba|da|a|z|k|mk|fi|t?c)?sh|python[\d.]*|pwsh|script|npx)$/,
+    /^-((?=[a-zA-Z]*$).*c|Command$)/,
+  ],
   [/^(perl|ruby)$/, /^-[a-z]*[eE]$/],
   [/^node$/, /^(-p?e|-p|--eval|--print)$/],
   [/^env$/, /^-S$/],
@@ -42,7 +52,8 @@ const takesValue = /^([-+][a-zA-Z]*[oO]|-[WX]|--(rcfile|init-file|require|import
 /** The index of the word that a shell or another interpreter runs as code, or -1. */
 export function scriptIndex(command: readonly string[]): number {
   for (const [start, word] of command.entries()) {
-    const [, option, operands = 0] = interpreters.find(([program]) => program.test(word.slice(word.lastIndexOf('/') + 1))) ?? [];
+    const [, option, operands = 0] =
+      interpreters.find(([program]) => program.test(word.slice(word.lastIndexOf('/') + 1))) ?? [];
     let [isCode, left] = [false, operands];
     for (let at = start + 1; option !== undefined && at < command.length; at += 1) {
       const isOption = /^[-+]/.test(command[at]!) || takesValue.test(command[at - 1]!);
@@ -56,7 +67,8 @@ export function scriptIndex(command: readonly string[]): number {
 
 /** Whether a program may run a word as code although it is no known script: ssh and watch join their arguments for a shell. */
 export const mayBeCode = (command: readonly string[], at: number): boolean =>
-  /\s|^--command=/.test(command[at]!) || command.slice(0, at).some((word) => /^(\S*\/)?(ssh|watch)$/.test(word));
+  /\s|^--command=/.test(command[at]!) ||
+  command.slice(0, at).some((word) => /^(\S*\/)?(ssh|watch)$/.test(word));
 
 /** Whether a value has only characters that a shell takes for text, so that it can be put into a word that may be code. */
 export const isSafeInCode = (value: string): boolean => !/[^\w .,:+=@/-]/.test(value);
@@ -91,57 +103,89 @@ const definitions = [
 
 /** The variables of a shell, of jq or a template, and the named groups of `label_replace`. A script that reads a file may get any. */
 function definedIn(text: string): (name: string) => boolean {
-  const names = new Set(definitions.flatMap((pattern) => [...text.matchAll(pattern)].flatMap(([, found = '']) => found.split(' '))));
+  const names = new Set(
+    definitions.flatMap((pattern) =>
+      [...text.matchAll(pattern)].flatMap(([, found = '']) => found.split(' ')),
+    ),
+  );
   const readsFile = /(?:^|[;&\n]|-c) ?(?:\.|source) \S/.test(text);
   return (name) => names.has(name) || (readsFile && name === 'NODE');
 }
 
-function unreplacedIn(text: string, place: Place, names: readonly string[], isDefined: (name: string) => boolean): string | undefined {
+function unreplacedIn(
+  text: string,
+  place: Place,
+  names: readonly string[],
+  isDefined: (name: string) => boolean,
+): string | undefined {
   for (const [pattern, upper, any] of lookAlikes)
-    for (const [all, written = ''] of [...upper, ...any].includes(place) ? text.matchAll(pattern) : []) {
+    for (const [all, written = ''] of [...upper, ...any].includes(place)
+      ? text.matchAll(pattern)
+      : []) {
       const name = bySqueezed.get(squeezed(written));
-      if (name === undefined || (written !== written.toUpperCase() && !(any.includes(place) && ofPools.includes(name)))) continue;
+      if (
+        name === undefined ||
+        (written !== written.toUpperCase() && !(any.includes(place) && ofPools.includes(name)))
+      )
+        continue;
       const isPlaceholder = all === `$(${written})` && nameOf(written) === name;
       if (!names.includes(name)) {
         if (isPlaceholder) return `has ${all}, which only checks and hooks get`;
       } else if (!all.startsWith('$(') && isDefined(written)) continue;
       // Any program may hand such a word to a shell, and these names were never meant for anything else.
-      else if (place === 'argument' && /^\$\{?\w/.test(all) && written.startsWith(olderPrefix) && text.includes(' ')) continue;
+      else if (
+        place === 'argument' &&
+        /^\$\{?\w/.test(all) &&
+        written.startsWith(olderPrefix) &&
+        text.includes(' ')
+      )
+        continue;
       else if (place === 'script') {
         if (names !== ofCalls || (all !== '$(NODE)' && all !== '$(POOL)'))
           return `has ${all} in a script, where it is not replaced; write "$${name}"`;
-      } else if (place === 'program') return `has ${all} in its program, where it is not replaced; make it an argument`;
+      } else if (place === 'program')
+        return `has ${all} in its program, where it is not replaced; make it an argument`;
       else if (!isPlaceholder) return `has ${all}, which is not replaced; write $(${name})`;
     }
   return undefined;
 }
 
 /** What other tools call the node: kured's `$NODE_ID`, a shell's `$HOSTNAME`, a dashboard's `$instance`. */
-const namesNode = (name: string): boolean => /^(?:(?:my|k8s|kube|kured)_?)?(?:node|host|instance|machine)(?:_?(?:id|name))?$/i.test(name);
+const namesNode = (name: string): boolean =>
+  /^(?:(?:my|k8s|kube|kured)_?)?(?:node|host|instance|machine)(?:_?(?:id|name))?$/i.test(name);
 
 /** With its opening bracket and its name. `$1` and a `$` that ends a pattern have no name. */
 const dollarVariable = /(?<!\\)\$(?:([{(]) *)?([A-Za-z_]\w{0,29})\w*(?: *[})](?<=[{(] *\w+ *.))?/g;
 /** These spellings are also ordinary text, so they count only with a name for the node. */
-const nodeTemplate = /\{\{-? {0,9}[$.\w]{0,30}?\b(\w{1,30}) {0,9}-?\}\}|%24(?:%28|%7B)?(\w{1,30})(?:%29|%7D)?/g;
+const nodeTemplate =
+  /\{\{-? {0,9}[$.\w]{0,30}?\b(\w{1,30}) {0,9}-?\}\}|%24(?:%28|%7B)?(\w{1,30})(?:%29|%7D)?/g;
 
 /**
  * A variable of another tool in a check or hook. Nothing replaces it. A `$` within a word is text, as in the Windows service
  * `MSSQL$EXPRESS`, and so is one before a word in lower case in an address, as in OData's `$filter`.
  */
-function foreignIn(text: string, field: string, isDefined: (name: string) => boolean): string | undefined {
+function foreignIn(
+  text: string,
+  field: string,
+  isDefined: (name: string) => boolean,
+): string | undefined {
   const isRequest = field !== 'body' && field !== 'command';
   for (const { 0: all, 1: bracket, 2: name = '', index } of text.matchAll(dollarVariable)) {
     if (bracket !== '(' && isDefined(name)) continue;
     const isUpper = name === name.toUpperCase();
     const startsWord = !/\w\$?$/.test(text.slice(Math.max(0, index - 2), index));
-    const isForNode = namesNode(name) && (isUpper ? startsWord || name.startsWith('NODE') : isRequest && startsWord);
+    const isForNode =
+      namesNode(name) &&
+      (isUpper ? startsWord || name.startsWith('NODE') : isRequest && startsWord);
     if (isForNode) return `has ${all}, which is not replaced; write $(NODE_NAME)`;
     const isVariable = bracket !== undefined || (startsWord && (isUpper || field === 'query'));
     const literal = { query: ', or [$] in a pattern', url: ', or %24 for a $' }[field] ?? '';
     if (isRequest && isVariable) return `has ${all}, which is unknown; write its value${literal}`;
   }
   const [template] =
-    [...text.matchAll(nodeTemplate)].find(([, a, b]) => isRequest && /^node/i.test(a ?? b ?? '') && namesNode(a ?? b ?? '')) ?? [];
+    [...text.matchAll(nodeTemplate)].find(
+      ([, a, b]) => isRequest && /^node/i.test(a ?? b ?? '') && namesNode(a ?? b ?? ''),
+    ) ?? [];
   return template && `has ${template}, which is not replaced; write $(NODE_NAME)`;
 }
 
@@ -157,7 +201,9 @@ const stringsIn = (value: unknown, depth = 0): readonly string[] =>
  * write instead. Such a query would match nothing, and so pass. The variables of other tools count too, except in code, which may have
  * its own, and in a notification, which is better sent with a flaw than not at all.
  */
-export function unreplacedVariables(subject: unknown): readonly (readonly [field: string, detail: string])[] {
+export function unreplacedVariables(
+  subject: unknown,
+): readonly (readonly [field: string, detail: string])[] {
   const fields = isRecord(subject) ? subject : {};
   return Object.entries(fields).flatMap(([field, value]) => {
     const isCommand = ['command', 'upToDate', 'prepare', 'apply'].includes(field);
@@ -165,11 +211,24 @@ export function unreplacedVariables(subject: unknown): readonly (readonly [field
     const [words, names] = [stringsIn(value), isCommand && field !== 'command' ? ofPools : ofCalls];
     const script = isCommand ? scriptIndex(words) : -1;
     const placeOf = (at: number) =>
-      field === 'body' ? field : !isCommand ? 'request' : at === 0 ? 'program' : at === script ? 'script' : 'argument';
+      field === 'body'
+        ? field
+        : !isCommand
+          ? 'request'
+          : at === 0
+            ? 'program'
+            : at === script
+              ? 'script'
+              : 'argument';
     // In a request, `node=` is a label or a parameter.
-    const isDefined = definedIn(words.join(' ').replaceAll('=', isCommand || field === 'body' ? '=' : ''));
+    const isDefined = definedIn(
+      words.join(' ').replaceAll('=', isCommand || field === 'body' ? '=' : ''),
+    );
     const isCode = (at: number): boolean => isCommand && (at === script || mayBeCode(words, at));
-    const texts = names === ofCalls && fields['notification'] !== true ? words.filter((_, at) => !isCode(at)) : [];
+    const texts =
+      names === ofCalls && fields['notification'] !== true
+        ? words.filter((_, at) => !isCode(at))
+        : [];
     const detail = [
       ...words.map((word, at) => unreplacedIn(word, placeOf(at), names, isDefined)),
       ...texts.map((text) =>
@@ -188,6 +247,8 @@ export function unreplacedVariables(subject: unknown): readonly (readonly [field
 export const versionsText = (kubelet: unknown, os: unknown): string | undefined =>
   Object.entries({ kubelet, OS: os })
     .flatMap(([label, version]) =>
-      typeof version === 'string' && /^\w[\w.+-]{0,62}$/.test(version) ? `${label} ${version.replace(/^v/, '')}` : [],
+      typeof version === 'string' && /^\w[\w.+-]{0,62}$/.test(version)
+        ? `${label} ${version.replace(/^v/, '')}`
+        : [],
     )
     .join(', ') || undefined;

@@ -11,7 +11,9 @@ interface ClientClass {
 export function fieldsOfClass(object: object): Fields | undefined {
   const made: unknown = object.constructor;
   // JSON may have a member of that name.
-  return made !== Object && typeof made === 'function' ? (made as ClientClass).getAttributeTypeMap?.() : undefined;
+  return made !== Object && typeof made === 'function'
+    ? (made as ClientClass).getAttributeTypeMap?.()
+    : undefined;
 }
 
 /** Each class is asked once for each field, which also keeps a list of thousands to one warning. */
@@ -30,7 +32,9 @@ function dropsPath(value: unknown, [field, ...rest]: readonly string[]): boolean
   if (field === undefined || typeof value !== 'object' || value === null) return false;
   const member = (value as Readonly<Record<string, unknown>>)[field];
   if (member === undefined) return isNewlyDropped(value, field);
-  return Array.isArray(member) ? member.some((entry) => dropsPath(entry, rest)) : dropsPath(member, rest);
+  return Array.isArray(member)
+    ? member.some((entry) => dropsPath(entry, rest))
+    : dropsPath(member, rest);
 }
 
 /**

@@ -1,18 +1,33 @@
 import { formatDate } from './time.js';
 
 /** Names of the members that hold a time, or a map of times. */
-type TimeMember = `${string}${'Time' | 'Timestamp' | 'Date' | 'At'}` | 'timeAdded' | 'disruptedPods' | 'now' | 'since';
+type TimeMember =
+  | `${string}${'Time' | 'Timestamp' | 'Date' | 'At'}`
+  | 'timeAdded'
+  | 'disruptedPods'
+  | 'now'
+  | 'since';
 
-type TimeInput<T> = T extends string ? string | Date : T extends object ? { readonly [Key in keyof T]: TimeInput<T[Key]> } : T;
+type TimeInput<T> = T extends string
+  ? string | Date
+  : T extends object
+    ? { readonly [Key in keyof T]: TimeInput<T[Key]> }
+    : T;
 
 type Members<T> = {
-  readonly [Key in keyof T]: (Key extends TimeMember ? TimeInput<T[Key]> : Input<T[Key]>) | (undefined extends T[Key] ? undefined : never);
+  readonly [Key in keyof T]:
+    | (Key extends TimeMember ? TimeInput<T[Key]> : Input<T[Key]>)
+    | (undefined extends T[Key] ? undefined : never);
 };
 
 /** A class never fits a type with an index signature, so such a type is also accepted without it. */
 type NamedMembers<T> = { [Key in keyof T as string extends Key ? never : Key]: T[Key] };
 
-type NotData = ((...parameters: never[]) => unknown) | Date | ReadonlyMap<unknown, unknown> | ReadonlySet<unknown>;
+type NotData =
+  | ((...parameters: never[]) => unknown)
+  | Date
+  | ReadonlyMap<unknown, unknown>
+  | ReadonlySet<unknown>;
 
 /**
  * `T` as Kubernetes clients and YAML parsers provide it: times may be Dates, enumerations are any string, optional members may be
@@ -42,11 +57,18 @@ const maxObjects = 200_000;
 
 function isPlain(value: object, depth: number, budget: { objects: number }): boolean {
   if (depth === 0 || (budget.objects -= 1) < 0) return false;
-  if (Array.isArray(value)) return value.every((entry) => typeof entry !== 'object' || entry === null || isPlain(entry, depth - 1, budget));
+  if (Array.isArray(value))
+    return value.every(
+      (entry) => typeof entry !== 'object' || entry === null || isPlain(entry, depth - 1, budget),
+    );
   let isEmpty = true;
   for (const name in value) {
     const member = (value as Record<string, unknown>)[name];
-    if (member === undefined || (typeof member === 'object' && member !== null && !isPlain(member, depth - 1, budget))) return false;
+    if (
+      member === undefined ||
+      (typeof member === 'object' && member !== null && !isPlain(member, depth - 1, budget))
+    )
+      return false;
     isEmpty = false;
   }
   return !isEmpty || formatDate(value) === undefined;
@@ -56,21 +78,31 @@ function plainCopy(root: object): unknown {
   const copies = new Map<object, object>();
   const copyOf = (value: unknown): unknown => {
     if (typeof value !== 'object' || value === null) return value;
-    if (!Array.isArray(value) && Object.prototype.toString.call(value) !== '[object Object]') return formatDate(value) ?? value;
+    if (!Array.isArray(value) && Object.prototype.toString.call(value) !== '[object Object]')
+      return formatDate(value) ?? value;
     if (!copies.has(value)) copies.set(value, Array.isArray(value) ? [] : {});
     return copies.get(value);
   };
   const result = copyOf(root);
   // The loop also visits the entries that it adds, so no depth overflows the stack.
   for (const [original, copy] of copies) {
-    if (Array.isArray(copy)) for (const entry of original as readonly unknown[]) copy.push(copyOf(entry));
-    else for (const [name, member] of Object.entries(original)) if (member !== undefined) setMember(copy, name, copyOf(member));
+    if (Array.isArray(copy))
+      for (const entry of original as readonly unknown[]) copy.push(copyOf(entry));
+    else
+      for (const [name, member] of Object.entries(original))
+        if (member !== undefined) setMember(copy, name, copyOf(member));
   }
   return result;
 }
 
 function setMember(target: object, name: string, value: unknown): void {
-  if (name in target) Object.defineProperty(target, name, { value, enumerable: true, writable: true, configurable: true });
+  if (name in target)
+    Object.defineProperty(target, name, {
+      value,
+      enumerable: true,
+      writable: true,
+      configurable: true,
+    });
   else (target as Record<string, unknown>)[name] = value;
 }
 
@@ -85,5 +117,9 @@ function setMember(target: object, name: string, value: unknown): void {
  */
 export function toPlain<T = unknown>(value: Input<T> | T): T;
 export function toPlain(value: unknown): unknown {
-  return typeof value !== 'object' || value === null || isPlain(value, maxDepth, { objects: maxObjects }) ? value : plainCopy(value);
+  return typeof value !== 'object' ||
+    value === null ||
+    isPlain(value, maxDepth, { objects: maxObjects })
+    ? value
+    : plainCopy(value);
 }

@@ -16,7 +16,9 @@ interface Unchecked {
 /** The items of a Kubernetes list have no `kind`, but a client's class is named after it. */
 function kindOf(object: Unchecked): string | undefined {
   if (typeof object.kind === 'string' && object.kind !== '') return object.kind;
-  return fieldsOfClass(object)?.some(({ name }) => name === 'kind') ? /^V1(\D+)$/.exec(object.constructor.name)?.[1] : undefined;
+  return fieldsOfClass(object)?.some(({ name }) => name === 'kind')
+    ? /^V1(\D+)$/.exec(object.constructor.name)?.[1]
+    : undefined;
 }
 
 function mistakeIn(value: unknown, kind: string): string | undefined {

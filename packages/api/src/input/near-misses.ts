@@ -6,7 +6,14 @@ export function editDistance(a: string, b: string): number {
     const row = [i + 1];
     for (let j = 0; j < b.length; j += 1) {
       const swap = a[i] === b[j - 1] && a[i - 1] === b[j] ? (twoAbove[j - 1] ?? 0) + 1 : Infinity;
-      row.push(Math.min((row[j] ?? 0) + 1, (above[j + 1] ?? 0) + 1, (above[j] ?? 0) + Number(a[i] !== b[j]), swap));
+      row.push(
+        Math.min(
+          (row[j] ?? 0) + 1,
+          (above[j + 1] ?? 0) + 1,
+          (above[j] ?? 0) + Number(a[i] !== b[j]),
+          swap,
+        ),
+      );
     }
     [twoAbove, above] = [above, row];
   }
@@ -27,7 +34,8 @@ export function nearestName(name: string, known: readonly string[]): string | un
 
 /** Short words have many neighbors that are words of their own: `new` is not a typo of `now`, nor `string` of `strict`. */
 function isTypo(written: string, meant: string): boolean {
-  if (meant.length < 4) return sorted(written) === sorted(meant) && editDistance(written, meant) <= 1;
+  if (meant.length < 4)
+    return sorted(written) === sorted(meant) && editDistance(written, meant) <= 1;
   return meant.length > 6 || editDistance(written, meant) <= 1;
 }
 
@@ -39,10 +47,16 @@ function isTypo(written: string, meant: string): boolean {
  * ```
  * @param noun what the messages call a key
  */
-export function nearMisses(object: unknown, known: readonly string[], noun: string): readonly string[] {
+export function nearMisses(
+  object: unknown,
+  known: readonly string[],
+  noun: string,
+): readonly string[] {
   const unknown = Object.keys(object ?? {}).filter((key) => !known.includes(key));
   return unknown.flatMap((key) => {
     const meant = nearestName(key, known);
-    return meant !== undefined && isTypo(letters(key), letters(meant)) ? [`unknown ${noun} "${key}": did you mean "${meant}"?`] : [];
+    return meant !== undefined && isTypo(letters(key), letters(meant))
+      ? [`unknown ${noun} "${key}": did you mean "${meant}"?`]
+      : [];
   });
 }

@@ -1,7 +1,8 @@
 import type { Input } from './input.js';
 
 /** Options whose members `Key` hold objects or times from a client. The other options keep their exact types. */
-export type InputOptions<Options, Key extends keyof Options> = Omit<Options, Key> & Input<Pick<Options, Key>>;
+export type InputOptions<Options, Key extends keyof Options> = Omit<Options, Key> &
+  Input<Pick<Options, Key>>;
 
 /**
  * Checks that a caller passed the required options. A misspelt option shows as the missing one; unknown options are ignored.
@@ -18,10 +19,16 @@ export function requireOptions<Options extends object>(
   fromObjects: readonly (keyof Options & string)[] = [],
 ): void {
   const given: Partial<Options> = typeof options === 'object' && options !== null ? options : {};
-  const isUnset = (name: keyof Options): boolean => given[name] === undefined || given[name] === null;
+  const isUnset = (name: keyof Options): boolean =>
+    given[name] === undefined || given[name] === null;
   const isUnnamed = (name: keyof Options): boolean => !(name in given);
   if (!required.some(isUnset) && !fromObjects.some(isUnnamed)) return;
-  const missing = [...fromObjects.filter(isUnnamed), ...required.filter(isUnset)].map((name) => `"${name}"`);
-  const subject = missing.length === 1 ? `option ${missing.join()} is` : `options ${missing.join(', ')} are`;
-  throw new TypeError(`${caller}: the ${subject} required. Got: ${Object.keys(given).slice(0, 20).join(', ') || 'no options'}.`);
+  const missing = [...fromObjects.filter(isUnnamed), ...required.filter(isUnset)].map(
+    (name) => `"${name}"`,
+  );
+  const subject =
+    missing.length === 1 ? `option ${missing.join()} is` : `options ${missing.join(', ')} are`;
+  throw new TypeError(
+    `${caller}: the ${subject} required. Got: ${Object.keys(given).slice(0, 20).join(', ') || 'no options'}.`,
+  );
 }

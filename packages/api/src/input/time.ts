@@ -1,6 +1,7 @@
 /** The milliseconds in a Date of any realm, NaN for an invalid one. `instanceof` misses the Dates of iframes and of jest's sandbox. */
 function millisecondsIn(value: unknown): number | undefined {
-  if (typeof value !== 'object' || typeof (value as Partial<Date> | null)?.getTime !== 'function') return undefined;
+  if (typeof value !== 'object' || typeof (value as Partial<Date> | null)?.getTime !== 'function')
+    return undefined;
   try {
     return Date.prototype.getTime.call(value);
   } catch {
@@ -17,7 +18,8 @@ export function formatDate(value: unknown): string | undefined {
 
 const formatTime = (time: number): string => new Date(time).toISOString().replace('.000Z', 'Z');
 
-const isoTime = /^(\d{4}-\d\d-(\d\d))(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?) ?(Z|[+-]\d\d:?\d\d)?)?$/i;
+const isoTime =
+  /^(\d{4}-\d\d-(\d\d))(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?) ?(Z|[+-]\d\d:?\d\d)?)?$/i;
 const printedDate = /^\w{3},? \w{2,3} \w{2,3} \d{4} \d\d:\d\d:\d\d GMT/;
 
 /** `Date.parse` alone finds a time in `1.5` and `never 2030`, and takes February 30 for a day in March. */
@@ -52,9 +54,15 @@ export function timeOf(value: unknown): number | undefined {
 export function requireTime(value: unknown, name: string): number {
   const time = timeOf(value);
   if (time !== undefined) return time;
-  const found = typeof value === 'string' ? JSON.stringify(value.slice(0, 60)) : (formatDate(value) ?? typeof value);
-  const problem = value === undefined || value === null ? 'is required' : `is not a time (got ${found})`;
-  throw new TypeError(`${name} ${problem}. Pass a Date or an RFC 3339 string such as "2026-03-01T12:00:00Z".`);
+  const found =
+    typeof value === 'string'
+      ? JSON.stringify(value.slice(0, 60))
+      : (formatDate(value) ?? typeof value);
+  const problem =
+    value === undefined || value === null ? 'is required' : `is not a time (got ${found})`;
+  throw new TypeError(
+    `${name} ${problem}. Pass a Date or an RFC 3339 string such as "2026-03-01T12:00:00Z".`,
+  );
 }
 
 const rfc3339 = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[+-]\d\d:\d\d)$/;
@@ -66,4 +74,5 @@ export function requireTimestamp(value: unknown, name: string): string {
 }
 
 /** Whether `Date.parse` reads a string, and it has at most 40 characters. The limit keeps what a node wrote from filling a record. */
-export const isMoment = (text: string): boolean => text.length <= 40 && !Number.isNaN(Date.parse(text));
+export const isMoment = (text: string): boolean =>
+  text.length <= 40 && !Number.isNaN(Date.parse(text));

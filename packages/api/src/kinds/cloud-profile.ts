@@ -1,4 +1,10 @@
-import type { Integer, KubernetesObject, LabelSelector, QuantityString, Timestamp } from './meta.js';
+import type {
+  Integer,
+  KubernetesObject,
+  LabelSelector,
+  QuantityString,
+  Timestamp,
+} from './meta.js';
 
 /** Stage of an expirable version in its life cycle. */
 export type VersionClassification = 'preview' | 'supported' | 'deprecated';
@@ -166,7 +172,10 @@ export interface ExpirableVersionStatus {
 }
 
 /** What a landscape offers: Kubernetes versions, machine images, machine types. */
-export interface CloudProfile extends KubernetesObject<'core.gardener.cloud/v1beta1', 'CloudProfile'> {
+export interface CloudProfile extends KubernetesObject<
+  'core.gardener.cloud/v1beta1',
+  'CloudProfile'
+> {
   /** What it offers. */
   readonly spec?: CloudProfileSpec;
   /** The current stage of each version. */
@@ -198,7 +207,10 @@ export interface NamespacedCloudProfileSpec extends CloudProfileSpec {
 }
 
 /** A project's own additions to a CloudProfile. Image versions that the parent has can only be extended in time (V-NCP-01). */
-export interface NamespacedCloudProfile extends KubernetesObject<'core.gardener.cloud/v1beta1', 'NamespacedCloudProfile'> {
+export interface NamespacedCloudProfile extends KubernetesObject<
+  'core.gardener.cloud/v1beta1',
+  'NamespacedCloudProfile'
+> {
   /** What it adds. */
   readonly spec?: NamespacedCloudProfileSpec;
   /** The parent with the additions. */

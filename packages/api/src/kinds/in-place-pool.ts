@@ -1,7 +1,16 @@
-import type { DurationString, Integer, KubernetesObject, LabelSelector, Timestamp } from './meta.js';
+import type {
+  DurationString,
+  Integer,
+  KubernetesObject,
+  LabelSelector,
+  Timestamp,
+} from './meta.js';
 
 /** A group of nodes that are updated in place by commands on their hosts. Anyone who may write it can run commands as root there. */
-export interface InPlacePool extends KubernetesObject<'inplace.gardener.cloud/v1alpha1', 'InPlacePool'> {
+export interface InPlacePool extends KubernetesObject<
+  'inplace.gardener.cloud/v1alpha1',
+  'InPlacePool'
+> {
   /**
    * The nodes to update, and the commands that update them. Commands are a program and its arguments, run as root without a shell.
    * Every node can read the spec, so it must hold no secrets.

@@ -90,7 +90,10 @@ export interface MachineDeploymentStatus {
 }
 
 /** The machines of one pool in one zone. */
-export interface MachineDeployment extends KubernetesObject<'machine.sapcloud.io/v1alpha1', 'MachineDeployment'> {
+export interface MachineDeployment extends KubernetesObject<
+  'machine.sapcloud.io/v1alpha1',
+  'MachineDeployment'
+> {
   /** Desired state. */
   readonly spec: MachineDeploymentSpec;
   /** Observed state. */

@@ -1,4 +1,12 @@
-import type { Condition, DurationString, Integer, KubernetesObject, ObjectMeta, SecretReference, Timestamp } from './meta.js';
+import type {
+  Condition,
+  DurationString,
+  Integer,
+  KubernetesObject,
+  ObjectMeta,
+  SecretReference,
+  Timestamp,
+} from './meta.js';
 import type { Taint } from './shoot-worker.js';
 
 /** Reference to a MachineClass. */
@@ -154,7 +162,10 @@ export interface FailedMachine {
 }
 
 /** Provider settings for creating machines. Pointing a deployment to a new class starts an update. */
-export interface MachineClass extends KubernetesObject<'machine.sapcloud.io/v1alpha1', 'MachineClass'> {
+export interface MachineClass extends KubernetesObject<
+  'machine.sapcloud.io/v1alpha1',
+  'MachineClass'
+> {
   /** Name of the provider driver. */
   readonly provider?: string;
   /** The provider driver's own section. */

@@ -1,5 +1,13 @@
 import type { ContainerdConfig } from './containerd.js';
-import type { Condition, GardenerLastError, GardenerLastOperation, Integer, KubernetesObject, SecretReference, Timestamp } from './meta.js';
+import type {
+  Condition,
+  GardenerLastError,
+  GardenerLastOperation,
+  Integer,
+  KubernetesObject,
+  SecretReference,
+  Timestamp,
+} from './meta.js';
 
 /**
  * When the pool's credentials were last asked to rotate. A changed time makes the node agent take the new ones. Both sections are
@@ -185,7 +193,10 @@ export interface OperatingSystemConfigStatus {
 }
 
 /** What a node runs: files, units, and for in-place pools the versions it must reach. */
-export interface OperatingSystemConfig extends KubernetesObject<'extensions.gardener.cloud/v1alpha1', 'OperatingSystemConfig'> {
+export interface OperatingSystemConfig extends KubernetesObject<
+  'extensions.gardener.cloud/v1alpha1',
+  'OperatingSystemConfig'
+> {
   /** Desired state. */
   readonly spec: OperatingSystemConfigSpec;
   /** Status reported by the OS extension. */

@@ -1,4 +1,11 @@
-import type { Condition, IntOrString, Integer, KubernetesObject, LabelSelector, Timestamp } from './meta.js';
+import type {
+  Condition,
+  IntOrString,
+  Integer,
+  KubernetesObject,
+  LabelSelector,
+  Timestamp,
+} from './meta.js';
 
 /** How many pods of an application may be missing at once through evictions. */
 export interface PodDisruptionBudget extends KubernetesObject<'policy/v1', 'PodDisruptionBudget'> {

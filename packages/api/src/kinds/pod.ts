@@ -1,4 +1,11 @@
-import type { Condition, Integer, KubernetesObject, QuantityString, StringMap, Timestamp } from './meta.js';
+import type {
+  Condition,
+  Integer,
+  KubernetesObject,
+  QuantityString,
+  StringMap,
+  Timestamp,
+} from './meta.js';
 
 /** An object of which only some optional fields are typed. It may have any others, and may be an instance of a client's class. */
 type Partly<Fields> = (Fields & { readonly [field: string]: unknown }) | (Fields & object);

@@ -1,5 +1,12 @@
 import type { KubeletConfig } from './kubelet.js';
-import type { Condition, GardenerLastOperation, Integer, KubernetesObject, StringMap, Timestamp } from './meta.js';
+import type {
+  Condition,
+  GardenerLastOperation,
+  Integer,
+  KubernetesObject,
+  StringMap,
+  Timestamp,
+} from './meta.js';
 import type { ShootWorker } from './shoot-worker.js';
 
 /** Versions and settings of Kubernetes in a Shoot. */

@@ -10,7 +10,12 @@ import type {
   StringMap,
   Timestamp,
 } from './meta.js';
-import type { MachineControllerManagerSettings, Taint, UpdateStrategy, Volume } from './shoot-worker.js';
+import type {
+  MachineControllerManagerSettings,
+  Taint,
+  UpdateStrategy,
+  Volume,
+} from './shoot-worker.js';
 
 /**
  * A pool as the provider extension sees it: every inherited value filled in.

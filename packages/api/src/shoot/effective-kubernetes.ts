@@ -8,8 +8,10 @@ import type { ShootWorker } from '../kinds/shoot-worker.js';
  *
  * @source Gardener, `CalculateEffectiveKubernetesVersion`
  */
-export const effectiveKubernetesVersion = (shoot: Input<Shoot>, worker: Input<ShootWorker>): string =>
-  worker?.kubernetes?.version ?? shoot?.spec?.kubernetes?.version ?? '';
+export const effectiveKubernetesVersion = (
+  shoot: Input<Shoot>,
+  worker: Input<ShootWorker>,
+): string => worker?.kubernetes?.version ?? shoot?.spec?.kubernetes?.version ?? '';
 
 /**
  * The kubelet settings that a pool runs with: its own section as a whole, even an empty one, or else that of the Shoot. Sections
@@ -17,5 +19,10 @@ export const effectiveKubernetesVersion = (shoot: Input<Shoot>, worker: Input<Sh
  *
  * @source Gardener, `CalculateEffectiveKubeletConfiguration`
  */
-export const effectiveKubelet = (shoot: Input<Shoot>, worker: Input<ShootWorker>): KubeletConfig | undefined =>
-  toPlain<KubeletConfig | undefined>(worker?.kubernetes?.kubelet ?? shoot?.spec?.kubernetes?.kubelet ?? undefined);
+export const effectiveKubelet = (
+  shoot: Input<Shoot>,
+  worker: Input<ShootWorker>,
+): KubeletConfig | undefined =>
+  toPlain<KubeletConfig | undefined>(
+    worker?.kubernetes?.kubelet ?? shoot?.spec?.kubernetes?.kubelet ?? undefined,
+  );

@@ -11,10 +11,14 @@ export function offeredProfile(profile: unknown): unknown {
   if (!isRecord(profile)) return profile;
   const { kind, metadata, spec, status } = profile as Partial<NamespacedCloudProfile>;
   // The items of a list have no kind.
-  const isNamespaced = kind ? kind === 'NamespacedCloudProfile' : Boolean(spec?.parent ?? status?.cloudProfileSpec);
+  const isNamespaced = kind
+    ? kind === 'NamespacedCloudProfile'
+    : Boolean(spec?.parent ?? status?.cloudProfileSpec);
   if (!isNamespaced) return profile;
   const merged = status?.cloudProfileSpec;
   // The server sends an empty spec until the merge.
   const isMerged = Boolean(merged?.kubernetes?.versions?.length || merged?.machineImages?.length);
-  return isMerged ? { kind: 'CloudProfile', metadata, spec: merged } : { ...profile, kind: 'NamespacedCloudProfile' };
+  return isMerged
+    ? { kind: 'CloudProfile', metadata, spec: merged }
+    : { ...profile, kind: 'NamespacedCloudProfile' };
 }

@@ -3,7 +3,9 @@
  *
  * @source Gardener, `IsUpdateStrategyInPlace`
  */
-export const isInPlace = (strategy: string | null | undefined): strategy is 'AutoInPlaceUpdate' | 'ManualInPlaceUpdate' =>
+export const isInPlace = (
+  strategy: string | null | undefined,
+): strategy is 'AutoInPlaceUpdate' | 'ManualInPlaceUpdate' =>
   strategy === 'AutoInPlaceUpdate' || strategy === 'ManualInPlaceUpdate';
 
 /**
@@ -11,5 +13,6 @@ export const isInPlace = (strategy: string | null | undefined): strategy is 'Aut
  *
  * @source Gardener, `IsUpdateStrategyManualInPlace`
  */
-export const isManualInPlace = (strategy: string | null | undefined): strategy is 'ManualInPlaceUpdate' =>
-  strategy === 'ManualInPlaceUpdate';
+export const isManualInPlace = (
+  strategy: string | null | undefined,
+): strategy is 'ManualInPlaceUpdate' => strategy === 'ManualInPlaceUpdate';

@@ -35,8 +35,12 @@ export function parseDuration(text: string): Result<bigint> {
   if (typeof text === 'string' && text.length > longestText)
     return fail('DURATION_OUT_OF_RANGE', text, `is longer than ${longestText} characters`);
   const match = typeof text === 'string' ? syntax.exec(text) : null;
-  if (!match) return fail('DURATION_UNPARSABLE', text, 'is not a duration such as 20m, 1h30m or 1.5s');
-  const amount = [...(match[2] ?? '').matchAll(segment)].reduce((sum, [, number = '', unit = '']) => sum + amountOf(number, unit), 0n);
+  if (!match)
+    return fail('DURATION_UNPARSABLE', text, 'is not a duration such as 20m, 1h30m or 1.5s');
+  const amount = [...(match[2] ?? '').matchAll(segment)].reduce(
+    (sum, [, number = '', unit = '']) => sum + amountOf(number, unit),
+    0n,
+  );
   const signed = match[1] === '-' ? -amount : amount;
   return signed >= -limit && signed < limit
     ? ok(signed)
@@ -46,7 +50,10 @@ export function parseDuration(text: string): Result<bigint> {
 /** The milliseconds of the usual form, such as `20m`. Plans read many of those, and need no big integers for them. */
 export function simpleDuration(text: string): number | undefined {
   if (typeof text !== 'string' || !/^\d{1,5}[hms]$/.test(text)) return undefined;
-  return Number.parseInt(text, 10) * (text.endsWith('h') ? 3_600_000 : text.endsWith('m') ? 60_000 : 1000);
+  return (
+    Number.parseInt(text, 10) *
+    (text.endsWith('h') ? 3_600_000 : text.endsWith('m') ? 60_000 : 1000)
+  );
 }
 
 /**

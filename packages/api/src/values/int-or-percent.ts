@@ -3,7 +3,8 @@ import { longestText } from './longest-text.js';
 import { fail, ok, type Result } from './result.js';
 
 /** Without repetition in the pattern: on megabytes of digits, `\d+` can overflow the stack. */
-const isPercent = (text: string): boolean => text.length > 1 && text.endsWith('%') && text.search(/\D/) === text.length - 1;
+const isPercent = (text: string): boolean =>
+  text.length > 1 && text.endsWith('%') && text.search(/\D/) === text.length - 1;
 
 /** Whether a value is an integer or a string of digits and `%`. The range is not checked. */
 export const isIntOrPercent = (value: unknown): value is IntOrString =>
@@ -19,12 +20,25 @@ export const isIntOrPercent = (value: unknown): value is IntOrString =>
  * ```
  * @param total what 100% stands for: a non-negative integer
  */
-export function resolveIntOrPercent(value: IntOrString, total: number, round: 'up' | 'down'): Result<number> {
-  if (!isIntOrPercent(value)) return fail('INT_OR_PERCENT_UNPARSABLE', value, 'is neither an integer nor digits followed by %');
+export function resolveIntOrPercent(
+  value: IntOrString,
+  total: number,
+  round: 'up' | 'down',
+): Result<number> {
+  if (!isIntOrPercent(value))
+    return fail(
+      'INT_OR_PERCENT_UNPARSABLE',
+      value,
+      'is neither an integer nor digits followed by %',
+    );
   if (typeof value === 'number') return ok(value);
-  if (value.length > longestText) return fail('INT_OR_PERCENT_OUT_OF_RANGE', value, `is longer than ${longestText} characters`);
-  if (!Number.isSafeInteger(total) || total < 0) return fail('TOTAL_INVALID', total, 'is not a non-negative integer');
+  if (value.length > longestText)
+    return fail('INT_OR_PERCENT_OUT_OF_RANGE', value, `is longer than ${longestText} characters`);
+  if (!Number.isSafeInteger(total) || total < 0)
+    return fail('TOTAL_INVALID', total, 'is not a non-negative integer');
   const hundredths = BigInt(value.slice(0, -1)) * BigInt(total);
   const resolved = Number((hundredths + (round === 'up' ? 99n : 0n)) / 100n);
-  return Number.isSafeInteger(resolved) ? ok(resolved) : fail('INT_OR_PERCENT_OUT_OF_RANGE', value, 'resolves to more than 2^53 - 1');
+  return Number.isSafeInteger(resolved)
+    ? ok(resolved)
+    : fail('INT_OR_PERCENT_OUT_OF_RANGE', value, 'resolves to more than 2^53 - 1');
 }

@@ -46,19 +46,32 @@ const scale = (digits: bigint, power: number): bigint =>
 export function parseQuantity(text: string | number): Result<Quantity> {
   if (typeof text === 'string' && text.length > longestText)
     return fail('QUANTITY_OUT_OF_RANGE', text, `is longer than ${longestText} characters`);
-  const match = syntax.exec(typeof text === 'number' ? String(text) : typeof text === 'string' ? text : '');
+  const match = syntax.exec(
+    typeof text === 'number' ? String(text) : typeof text === 'string' ? text : '',
+  );
   if (!match)
-    return fail('QUANTITY_UNPARSABLE', text, 'is not a number followed by one of n u m k M G T P E Ki Mi Gi Ti Pi Ei or an exponent');
+    return fail(
+      'QUANTITY_UNPARSABLE',
+      text,
+      'is not a number followed by one of n u m k M G T P E Ki Mi Gi Ti Pi Ei or an exponent',
+    );
   const [, sign, number = '', exponentMark, exponentText, suffix = ''] = match;
   const [whole = '', fraction = ''] = number.split('.');
   const digits = BigInt(`${sign === '-' ? '-' : ''}1`) * BigInt(whole + fraction);
 
   if (suffix.endsWith('i')) {
-    return ok({ nano: scale(digits * 1024n ** BigInt(binarySuffixes.indexOf(suffix)), -fraction.length), format: 'binary' });
+    return ok({
+      nano: scale(digits * 1024n ** BigInt(binarySuffixes.indexOf(suffix)), -fraction.length),
+      format: 'binary',
+    });
   }
   const exponent = exponentMark ? Number(exponentText) : 3 * decimalSuffixes.indexOf(suffix) - 9;
-  if (Math.abs(exponent) > maximumExponent) return fail('QUANTITY_OUT_OF_RANGE', text, `has an exponent beyond ${maximumExponent}`);
-  return ok({ nano: scale(digits, exponent - fraction.length), format: exponentMark ? 'exponent' : 'decimal' });
+  if (Math.abs(exponent) > maximumExponent)
+    return fail('QUANTITY_OUT_OF_RANGE', text, `has an exponent beyond ${maximumExponent}`);
+  return ok({
+    nano: scale(digits, exponent - fraction.length),
+    format: exponentMark ? 'exponent' : 'decimal',
+  });
 }
 
 /**
@@ -94,7 +107,11 @@ export function formatQuantity({ nano, format }: Quantity): string {
     const times = timesDivisible(whole, 1024n, binarySuffixes.length - 1);
     return `${whole / 1024n ** BigInt(times)}${binarySuffixes[times]}`;
   }
-  const times = timesDivisible(nano, 1000n, format === 'exponent' ? Number.POSITIVE_INFINITY : decimalSuffixes.length - 1);
+  const times = timesDivisible(
+    nano,
+    1000n,
+    format === 'exponent' ? Number.POSITIVE_INFINITY : decimalSuffixes.length - 1,
+  );
   const power = 3 * times - 9;
   const suffix = format === 'exponent' ? (power === 0 ? '' : `e${power}`) : decimalSuffixes[times];
   return `${nano / 1000n ** BigInt(times)}${suffix}`;

@@ -35,7 +35,11 @@ export interface ValueError {
 export const ok = <T>(value: T): Result<T> => ({ ok: true, value });
 
 /** @internal */
-export const fail = (code: string, value: unknown, detail: string): { readonly ok: false; readonly error: ValueError } => ({
+export const fail = (
+  code: string,
+  value: unknown,
+  detail: string,
+): { readonly ok: false; readonly error: ValueError } => ({
   ok: false,
   error: { code, value, detail },
 });
@@ -44,4 +48,5 @@ export const fail = (code: string, value: unknown, detail: string): { readonly o
 export type Order = -1 | 0 | 1;
 
 /** @internal */
-export const orderOf = <T extends number | bigint>(a: T, b: T): Order => (a < b ? -1 : a > b ? 1 : 0);
+export const orderOf = <T extends number | bigint>(a: T, b: T): Order =>
+  a < b ? -1 : a > b ? 1 : 0;

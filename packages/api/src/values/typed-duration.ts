@@ -20,7 +20,10 @@ export function readDuration(text: string): number | undefined {
       /(?<=[\d.]) ?(?:(sec(?:ond)?|min(?:ute)?|h(?:ou)?r|day|week)s?|([a-zµμ]+)) ?/g,
       (_, word?: string, unit?: string) => word?.[0] ?? unit!,
     )
-    .replace(/(?<![\d.])(\d+\.?\d*|\.\d+)([dw])/g, (_, count: string, unit: string) => `${(Number(count) * hoursIn[unit]!).toFixed(10)}h`);
+    .replace(
+      /(?<![\d.])(\d+\.?\d*|\.\d+)([dw])/g,
+      (_, count: string, unit: string) => `${(Number(count) * hoursIn[unit]!).toFixed(10)}h`,
+    );
   const duration = durationMilliseconds(inGoSyntax);
   return duration.ok && duration.value >= 0 ? duration.value : undefined;
 }
@@ -32,7 +35,16 @@ export function readDuration(text: string): number | undefined {
  */
 export function durationText(milliseconds: number): string {
   const seconds = Math.max(0, Math.round(milliseconds / 1000));
-  const [step, steps, large, small] = seconds < 3600 ? [1, 60, 'm', 's'] : seconds < 48 * 3600 ? [60, 60, 'h', 'm'] : [3600, 24, 'd', 'h'];
+  const [step, steps, large, small] =
+    seconds < 3600
+      ? [1, 60, 'm', 's']
+      : seconds < 48 * 3600
+        ? [60, 60, 'h', 'm']
+        : [3600, 24, 'd', 'h'];
   const count = Math.round(seconds / step);
-  return [`${Math.floor(count / steps)}${large}`, `${count % steps}${small}`].filter((part) => !part.startsWith('0')).join('') || '0s';
+  return (
+    [`${Math.floor(count / steps)}${large}`, `${count % steps}${small}`]
+      .filter((part) => !part.startsWith('0'))
+      .join('') || '0s'
+  );
 }

@@ -27,7 +27,8 @@ interface Bound {
 const number = /^\d+$/;
 const wildcard = /^[xX*]$/;
 
-const isSpace = (character: string | undefined): boolean => character !== undefined && ' \t\n\f\r'.includes(character);
+const isSpace = (character: string | undefined): boolean =>
+  character !== undefined && ' \t\n\f\r'.includes(character);
 
 /** Spaces around the right side are ignored; around the left side they make it no version. */
 const trimmed = (text: string): string => {
@@ -45,22 +46,29 @@ const parseBound = cached((text): Result<Bound> => {
   const firstWildcard = parts.findIndex((part) => wildcard.test(part));
   const numbers = firstWildcard < 0 ? parts : parts.slice(0, firstWildcard);
   const floor = toSemVer(numbers.join('.') || '0');
-  return floor.ok ? ok({ floor: floor.value, given: numbers.length as Bound['given'] }) : unparsable(text, floor.error.detail);
+  return floor.ok
+    ? ok({ floor: floor.value, given: numbers.length as Bound['given'] })
+    : unparsable(text, floor.error.detail);
 });
 
 /** Whether the leading parts that the bound gives are those of the version. */
 const isInRange = (version: SemVer, { floor, given }: Bound): boolean =>
   given === 0 ||
-  (version.major === floor.major && (given < 2 || version.minor === floor.minor) && (given < 3 || version.patch === floor.patch));
+  (version.major === floor.major &&
+    (given < 2 || version.minor === floor.minor) &&
+    (given < 3 || version.patch === floor.patch));
 
 /** A lone wildcard bounds `<=` at 0.0 and `>` at 0.0.0: an accident upstream, kept because answers must agree. */
-const precise = (bound: Bound, given: 2 | 3): Bound => (bound.given === 0 ? { ...bound, given } : bound);
+const precise = (bound: Bound, given: 2 | 3): Bound =>
+  bound.given === 0 ? { ...bound, given } : bound;
 
 const holds: Readonly<Record<VersionOperator, (version: SemVer, bound: Bound) => boolean>> = {
   '<': (version, { floor }) => version.compareMain(floor) < 0,
   '>=': (version, { floor }) => version.compareMain(floor) >= 0,
-  '<=': (version, bound) => version.compareMain(bound.floor) < 0 || isInRange(version, precise(bound, 2)),
-  '>': (version, bound) => version.compareMain(bound.floor) > 0 && !isInRange(version, precise(bound, 3)),
+  '<=': (version, bound) =>
+    version.compareMain(bound.floor) < 0 || isInRange(version, precise(bound, 2)),
+  '>': (version, bound) =>
+    version.compareMain(bound.floor) > 0 && !isInRange(version, precise(bound, 3)),
   '=': isInRange,
 };
 

@@ -14,12 +14,14 @@ export interface Version {
   readonly build: string;
 }
 
-const loose = /^v?(\d+)(?:\.(\d+))?(?:\.(\d+))?(?:-([0-9A-Za-z-]+(?:\.[0-9A-Za-z-]+)*))?(?:\+([0-9A-Za-z-]+(?:\.[0-9A-Za-z-]+)*))?$/;
+const loose =
+  /^v?(\d+)(?:\.(\d+))?(?:\.(\d+))?(?:-([0-9A-Za-z-]+(?:\.[0-9A-Za-z-]+)*))?(?:\+([0-9A-Za-z-]+(?:\.[0-9A-Za-z-]+)*))?$/;
 const zeroLed = /^0\d+$/;
 const longest = 256;
 
 /** @internal */
-export const unparsable = (text: unknown, detail: string) => fail('VERSION_UNPARSABLE', text, detail);
+export const unparsable = (text: unknown, detail: string) =>
+  fail('VERSION_UNPARSABLE', text, detail);
 
 const cacheSize = 4_096;
 
@@ -37,11 +39,17 @@ export function cached<T>(read: (text: string) => Result<T>): (text: string) => 
 }
 
 const readVersion = cached((text): Result<Version> => {
-  if (typeof text === 'string' && text.length > longest) return unparsable(text, `is longer than ${longest} characters`);
+  if (typeof text === 'string' && text.length > longest)
+    return unparsable(text, `is longer than ${longest} characters`);
   const match = typeof text === 'string' ? loose.exec(text) : null;
-  if (!match) return unparsable(text, 'is not a version: one to three numbers, then optionally -prerelease and +build');
+  if (!match)
+    return unparsable(
+      text,
+      'is not a version: one to three numbers, then optionally -prerelease and +build',
+    );
   const [major, minor, patch] = [Number(match[1]), Number(match[2] ?? 0), Number(match[3] ?? 0)];
-  if (![major, minor, patch].every(Number.isSafeInteger)) return unparsable(text, 'has a number above 9007199254740991');
+  if (![major, minor, patch].every(Number.isSafeInteger))
+    return unparsable(text, 'has a number above 9007199254740991');
   const prerelease = match[4] ?? '';
   if (prerelease.split('.').some((identifier) => zeroLed.test(identifier))) {
     return unparsable(text, 'has a numeric pre-release identifier that starts with 0');

@@ -30,11 +30,28 @@ export function forceReading(shoot: Input<Shoot>): Reading<boolean> {
 }
 
 /** Turns force on or off, in one spelling only. In the shipped one, turning it on replaces other operations; turning it off keeps them. */
-export function writeForce(shootInput: Input<Shoot>, forced: boolean, vocabulary: Vocabulary): Shoot {
+export function writeForce(
+  shootInput: Input<Shoot>,
+  forced: boolean,
+  vocabulary: Vocabulary,
+): Shoot {
   const shoot = toPlain<Shoot>(shootInput);
-  const { [operations.gepForceAnnotation]: _gep, [operations.annotation]: operation, ...rest } = shoot?.metadata?.annotations ?? {};
-  const kept = operation === undefined || operation === operations.force ? rest : { ...rest, [operations.annotation]: operation };
-  const force = vocabulary === 'gep' ? { [operations.gepForceAnnotation]: 'true' } : { [operations.annotation]: operations.force };
+  const {
+    [operations.gepForceAnnotation]: _gep,
+    [operations.annotation]: operation,
+    ...rest
+  } = shoot?.metadata?.annotations ?? {};
+  const kept =
+    operation === undefined || operation === operations.force
+      ? rest
+      : { ...rest, [operations.annotation]: operation };
+  const force =
+    vocabulary === 'gep'
+      ? { [operations.gepForceAnnotation]: 'true' }
+      : { [operations.annotation]: operations.force };
   if (!forced && !shoot?.metadata?.annotations) return { ...shoot };
-  return { ...shoot, metadata: { ...shoot?.metadata, annotations: forced ? { ...kept, ...force } : kept } };
+  return {
+    ...shoot,
+    metadata: { ...shoot?.metadata, annotations: forced ? { ...kept, ...force } : kept },
+  };
 }

@@ -1,7 +1,12 @@
 import { toPlain, type Input } from '../input/input.js';
 import type { ImageInPlaceUpdates, MachineImageVersion } from '../kinds/cloud-profile.js';
 import { shown } from './shown.js';
-import { disagreement, type Reading, type Vocabulary, type VocabularyConflict } from './vocabulary.js';
+import {
+  disagreement,
+  type Reading,
+  type Vocabulary,
+  type VocabularyConflict,
+} from './vocabulary.js';
 
 /** What GEP-0031 calls `inPlaceUpdateConfig`, and Gardener `inPlaceUpdates`. `inPlaceConfigOf` reads either from an image version. */
 export type InPlaceUpdateConfig = ImageInPlaceUpdates;
@@ -17,12 +22,17 @@ const readSection = (given: ImageInPlaceUpdates): ImageInPlaceUpdates => {
 /** What a field that is left out means. */
 const unset = { supported: false, minVersionForUpdate: undefined } as const;
 
-const minimaDisagree = (path: string, section: ImageInPlaceUpdates | undefined): readonly VocabularyConflict[] => {
+const minimaDisagree = (
+  path: string,
+  section: ImageInPlaceUpdates | undefined,
+): readonly VocabularyConflict[] => {
   const comment = section?.minVersionForInPlaceUpdate ?? undefined;
   const field = section?.minVersionForUpdate ?? undefined;
   if (comment === undefined || field === undefined || comment === field) return [];
   const detail = `${path} sets two different minimums: ${shown(comment)} and ${shown(field)}`;
-  return [disagreement(`${path}.minVersionForInPlaceUpdate`, `${path}.minVersionForUpdate`, detail)];
+  return [
+    disagreement(`${path}.minVersionForInPlaceUpdate`, `${path}.minVersionForUpdate`, detail),
+  ];
 };
 
 /**
@@ -34,14 +44,19 @@ const minimaDisagree = (path: string, section: ImageInPlaceUpdates | undefined):
  * ```
  * @source GEP-0031 "CloudProfile API"; a section is a whole, so a minimum that only one of the two sections names is a conflict
  */
-export function inPlaceConfigOf(imageVersion: Input<MachineImageVersion>): Reading<ImageInPlaceUpdates | undefined> {
+export function inPlaceConfigOf(
+  imageVersion: Input<MachineImageVersion>,
+): Reading<ImageInPlaceUpdates | undefined> {
   const { inPlaceUpdateConfig, inPlaceUpdates } = (imageVersion ?? {}) as MachineImageVersion;
   const gepSection = inPlaceUpdateConfig ?? undefined;
   const shippedSection = inPlaceUpdates ?? undefined;
   const gep = gepSection && readSection(gepSection);
   const shipped = shippedSection && readSection(shippedSection);
   const between = (['supported', 'minVersionForUpdate'] as const)
-    .filter((field) => gep && shipped && (gep[field] ?? unset[field]) !== (shipped[field] ?? unset[field]))
+    .filter(
+      (field) =>
+        gep && shipped && (gep[field] ?? unset[field]) !== (shipped[field] ?? unset[field]),
+    )
     .map((field) =>
       disagreement(
         `inPlaceUpdateConfig.${field}`,
@@ -51,7 +66,11 @@ export function inPlaceConfigOf(imageVersion: Input<MachineImageVersion>): Readi
     );
   return {
     value: shipped ?? gep,
-    conflicts: [...minimaDisagree('inPlaceUpdateConfig', gepSection), ...minimaDisagree('inPlaceUpdates', shippedSection), ...between],
+    conflicts: [
+      ...minimaDisagree('inPlaceUpdateConfig', gepSection),
+      ...minimaDisagree('inPlaceUpdates', shippedSection),
+      ...between,
+    ],
   };
 }
 
@@ -65,5 +84,7 @@ export function writeInPlaceConfig(
   const { inPlaceUpdateConfig: _gep, inPlaceUpdates: _shipped, ...rest } = imageVersion ?? {};
   if (value === undefined || value === null) return rest;
   const section = readSection(value);
-  return vocabulary === 'gep' ? { ...rest, inPlaceUpdateConfig: section } : { ...rest, inPlaceUpdates: section };
+  return vocabulary === 'gep'
+    ? { ...rest, inPlaceUpdateConfig: section }
+    : { ...rest, inPlaceUpdates: section };
 }

@@ -14,12 +14,18 @@ export function kubeletConfigOf(poolInput: Input<WorkerPool>): Reading<KubeletCo
   const gep = pool?.kubelet ?? undefined;
   const shipped = pool?.kubeletConfig ?? undefined;
   const conflicts =
-    gep && shipped && !sameContent(gep, shipped) ? [disagreement('kubelet', 'kubeletConfig', 'kubelet and kubeletConfig disagree')] : [];
+    gep && shipped && !sameContent(gep, shipped)
+      ? [disagreement('kubelet', 'kubeletConfig', 'kubelet and kubeletConfig disagree')]
+      : [];
   return { value: shipped ?? gep, conflicts };
 }
 
 /** Sets a pool's kubelet settings, in one spelling only. Undefined removes them. */
-export function writeKubeletConfig(poolInput: Input<WorkerPool>, value: KubeletConfig | undefined, vocabulary: Vocabulary): WorkerPool {
+export function writeKubeletConfig(
+  poolInput: Input<WorkerPool>,
+  value: KubeletConfig | undefined,
+  vocabulary: Vocabulary,
+): WorkerPool {
   const pool = toPlain<WorkerPool>(poolInput);
   const { kubelet: _gep, kubeletConfig: _shipped, ...rest } = pool ?? {};
   if (value === undefined || value === null) return rest;

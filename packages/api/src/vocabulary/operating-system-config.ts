@@ -13,11 +13,17 @@ const fields = [
   ['osVersion', 'operatingSystemVersion'],
   ['kubeletVersion', 'kubelet'],
   ['credentialsRotation', 'credentialsRotation'],
-] as const satisfies readonly (readonly [keyof OperatingSystemConfigSpec, keyof OperatingSystemConfigInPlaceUpdates])[];
+] as const satisfies readonly (readonly [
+  keyof OperatingSystemConfigSpec,
+  keyof OperatingSystemConfigInPlaceUpdates,
+])[];
 
-const readGepFields = (spec: OperatingSystemConfigSpec): OperatingSystemConfigInPlaceUpdates | undefined => {
+const readGepFields = (
+  spec: OperatingSystemConfigSpec,
+): OperatingSystemConfigInPlaceUpdates | undefined => {
   const { osVersion, kubeletVersion, credentialsRotation } = spec;
-  if ((osVersion ?? kubeletVersion ?? credentialsRotation ?? undefined) === undefined) return undefined;
+  if ((osVersion ?? kubeletVersion ?? credentialsRotation ?? undefined) === undefined)
+    return undefined;
   const versions = { operatingSystemVersion: osVersion ?? '', kubelet: kubeletVersion ?? '' };
   return credentialsRotation ? { ...versions, credentialsRotation } : versions;
 };
@@ -32,15 +38,24 @@ const readGepFields = (spec: OperatingSystemConfigSpec): OperatingSystemConfigIn
  * ```
  * @source GEP-0031 "OperatingSystemConfig API"; shipped as `spec.inPlaceUpdates`. An absent GEP-0031 field is ignored
  */
-export function inPlaceSpecOf(configInput: Input<OperatingSystemConfig>): Reading<OperatingSystemConfigInPlaceUpdates | undefined> {
+export function inPlaceSpecOf(
+  configInput: Input<OperatingSystemConfig>,
+): Reading<OperatingSystemConfigInPlaceUpdates | undefined> {
   const config = toPlain<OperatingSystemConfig>(configInput);
   const spec: OperatingSystemConfigSpec = config?.spec ?? {};
   const shipped = spec.inPlaceUpdates ?? undefined;
   if (!shipped) return { value: readGepFields(spec), conflicts: [] };
   const conflicts = fields
-    .filter(([gep, field]) => (spec[gep] ?? undefined) !== undefined && !sameContent(spec[gep], shipped[field]))
+    .filter(
+      ([gep, field]) =>
+        (spec[gep] ?? undefined) !== undefined && !sameContent(spec[gep], shipped[field]),
+    )
     .map(([gep, field]) =>
-      disagreement(`spec.${gep}`, `spec.inPlaceUpdates.${field}`, `spec.${gep} and spec.inPlaceUpdates.${field} disagree`),
+      disagreement(
+        `spec.${gep}`,
+        `spec.inPlaceUpdates.${field}`,
+        `spec.${gep} and spec.inPlaceUpdates.${field} disagree`,
+      ),
     );
   return { value: shipped, conflicts };
 }
@@ -67,13 +82,17 @@ export function writeInPlaceSpec(
   return { ...config, spec: { ...spec, ...versions, ...rotation } };
 }
 
-const isList = (update: OSUpdate | readonly OSUpdate[] | undefined): update is readonly OSUpdate[] => Array.isArray(update);
+const isList = (
+  update: OSUpdate | readonly OSUpdate[] | undefined,
+): update is readonly OSUpdate[] => Array.isArray(update);
 
 /**
  * Returns the command that updates the operating system. If the GEP-0031 list has different entries, the first is used and a conflict
  * is reported.
  */
-export function osUpdateOf(configInput: Input<OperatingSystemConfig>): Reading<OSUpdate | undefined> {
+export function osUpdateOf(
+  configInput: Input<OperatingSystemConfig>,
+): Reading<OSUpdate | undefined> {
   const config = toPlain<OperatingSystemConfig>(configInput);
   const update = config?.status?.inPlaceUpdates?.osUpdate ?? undefined;
   if (!isList(update)) return { value: update, conflicts: [] };
@@ -105,5 +124,8 @@ export function writeOsUpdate(
     return { ...config, status: { ...status, inPlaceUpdates: { ...others, osUpdate } } };
   }
   if (!config?.status) return { ...config };
-  return { ...config, status: Object.keys(others).length > 0 ? { ...status, inPlaceUpdates: others } : status };
+  return {
+    ...config,
+    status: Object.keys(others).length > 0 ? { ...status, inPlaceUpdates: others } : status,
+  };
 }

@@ -1,11 +1,17 @@
 import { toPlain, type Input } from '../input/input.js';
-import type { MachineDeployment, MachineDeploymentStrategy, OrchestrationType } from '../kinds/machine-deployment.js';
+import type {
+  MachineDeployment,
+  MachineDeploymentStrategy,
+  OrchestrationType,
+} from '../kinds/machine-deployment.js';
 import type { Reading, Vocabulary } from './vocabulary.js';
 
-const shippedSpelling = { auto: 'Auto', manual: 'Manual', Auto: 'Auto', Manual: 'Manual' } as const satisfies Record<
-  OrchestrationType,
-  'Auto' | 'Manual'
->;
+const shippedSpelling = {
+  auto: 'Auto',
+  manual: 'Manual',
+  Auto: 'Auto',
+  Manual: 'Manual',
+} as const satisfies Record<OrchestrationType, 'Auto' | 'Manual'>;
 const gepSpelling = { Auto: 'auto', Manual: 'manual' } as const;
 
 /**
@@ -14,10 +20,14 @@ const gepSpelling = { Auto: 'auto', Manual: 'manual' } as const;
  *
  * @source GEP-0031 "MachineDeployment API" (`auto`, `manual`); shipped as `Auto`, `Manual`
  */
-export function orchestrationTypeOf(deployment: Input<MachineDeployment>): Reading<'Auto' | 'Manual' | undefined> {
+export function orchestrationTypeOf(
+  deployment: Input<MachineDeployment>,
+): Reading<'Auto' | 'Manual' | undefined> {
   const written: unknown = deployment?.spec?.strategy?.inPlaceUpdate?.orchestrationType;
   const value =
-    typeof written === 'string' && Object.hasOwn(shippedSpelling, written) ? shippedSpelling[written as OrchestrationType] : undefined;
+    typeof written === 'string' && Object.hasOwn(shippedSpelling, written)
+      ? shippedSpelling[written as OrchestrationType]
+      : undefined;
   return { value, conflicts: [] };
 }
 
@@ -34,7 +44,10 @@ export function writeOrchestrationType(
     const orchestrationType = vocabulary === 'gep' ? gepSpelling[value] : value;
     return {
       ...deployment,
-      spec: { ...deployment?.spec, strategy: { ...strategy, inPlaceUpdate: { ...inPlaceUpdate, orchestrationType } } },
+      spec: {
+        ...deployment?.spec,
+        strategy: { ...strategy, inPlaceUpdate: { ...inPlaceUpdate, orchestrationType } },
+      },
     };
   }
   if (!strategy.inPlaceUpdate) return { ...deployment };

@@ -11,7 +11,9 @@ import {
 it('replaces known names once, under their former names too', () => {
   const values: Record<string, string> = { NODE_NAME: 'a', TARGET: '$(POOL) $&', POOL: 'b' };
   const text = '$(NODE_NAME) $(NODE) $(INPLACE_NODE) $(TARGET) $(WHEN) $(date) $(constructor)';
-  expect(replaceVariables(text, (name) => values[name])).toBe('a a a $(POOL) $& $(WHEN) $(date) $(constructor)');
+  expect(replaceVariables(text, (name) => values[name])).toBe(
+    'a a a $(POOL) $& $(WHEN) $(date) $(constructor)',
+  );
 });
 
 it('gives an environment the older names too', () => {
@@ -76,7 +78,11 @@ describe('a variable that would not be replaced', () => {
     '$$(NODE_NAME)',
   ])('is named if it is written %s', (spelling) => {
     const detail = `has ${spelling}, which is not replaced; write $(NODE_NAME)`;
-    const check = { url: `http://a/${spelling}`, query: `up{node="${spelling}"}`, headers: { a: spelling } };
+    const check = {
+      url: `http://a/${spelling}`,
+      query: `up{node="${spelling}"}`,
+      headers: { a: spelling },
+    };
     expect(unreplacedVariables(check)).toEqual(Object.keys(check).map((field) => [field, detail]));
   });
 
@@ -96,17 +102,33 @@ describe('a variable that would not be replaced', () => {
     [{ apply: ['/opt/$(TARGET)/flash'] }, 'make it an argument'],
     [{ apply: ['flash', '$(OUTCOME)'] }, 'only checks and hooks get'],
   ])('is named in %j', (subject, advice) => {
-    expect(unreplacedVariables(subject)).toEqual([[Object.keys(subject)[0], expect.stringContaining(advice)]]);
+    expect(unreplacedVariables(subject)).toEqual([
+      [Object.keys(subject)[0], expect.stringContaining(advice)],
+    ]);
   });
 
   it.each([
     { query: 'up{node="$(NODE_NAME)", pool=~"^$(POOL)$", old="$(NODE)"}' },
     { query: 'label_replace(up, "a", "$1 ${2} $node", "instance", "(?P<node>.*):(.*)")' },
     { url: 'https://a/?$filter=a&$text=b', body: { $schema: 'a', price: '$5' } },
-    { apply: ['sh', '-c', 'v=${KUBERNETES_VERSION#v}; NODE=a; echo "$TARGET" $NODE $(node --version) $(date)', 'sh', '$(TARGET)'] },
+    {
+      apply: [
+        'sh',
+        '-c',
+        'v=${KUBERNETES_VERSION#v}; NODE=a; echo "$TARGET" $NODE $(node --version) $(date)',
+        'sh',
+        '$(TARGET)',
+      ],
+    },
     { command: ['sh', '-c', 'echo $(NODE) $(POOL) "$INPLACE_NODE"'] },
     { upToDate: ['jq', '--arg', 'node', '$(NODE_NAME)', '.[$node]', '--format={{.Target}}'] },
-    { command: ['ssh', '$(NODE)', 'for POOL in $(ceph osd pool ls); do ceph osd pool set $POOL; done'] },
+    {
+      command: [
+        'ssh',
+        '$(NODE)',
+        'for POOL in $(ceph osd pool ls); do ceph osd pool set $POOL; done',
+      ],
+    },
     { body: { query: 'mutation($node: String!) { a(node: $node) }' } },
     { command: ['watch', './check "$INPLACE_NODE"'] },
     { command: ['sh', '-c', '. ./env.sh; echo $NODE'] },
@@ -121,31 +143,65 @@ describe('a variable that would not be replaced', () => {
 });
 
 describe('a variable of another tool', () => {
-  it.each(['$NODE_ID', '${NODE_ID}', '$(NODE_ID)', '$node_id', '$HOSTNAME', '$instance', '{{ .NodeID }}', '%24%7BNODE_ID%7D'])(
-    'is taken for the node if it is written %s',
-    (spelling) => {
-      const detail = `has ${spelling}, which is not replaced; write $(NODE_NAME)`;
-      const check = { url: `http://a/${spelling}`, query: `count(up{node="${spelling}"})`, headers: { a: spelling } };
-      expect(unreplacedVariables(check)).toEqual(Object.keys(check).map((field) => [field, detail]));
-    },
-  );
+  it.each([
+    '$NODE_ID',
+    '${NODE_ID}',
+    '$(NODE_ID)',
+    '$node_id',
+    '$HOSTNAME',
+    '$instance',
+    '{{ .NodeID }}',
+    '%24%7BNODE_ID%7D',
+  ])('is taken for the node if it is written %s', (spelling) => {
+    const detail = `has ${spelling}, which is not replaced; write $(NODE_NAME)`;
+    const check = {
+      url: `http://a/${spelling}`,
+      query: `count(up{node="${spelling}"})`,
+      headers: { a: spelling },
+    };
+    expect(unreplacedVariables(check)).toEqual(Object.keys(check).map((field) => [field, detail]));
+  });
 
   it.each([
-    [{ query: 'up{cluster="$cluster"}' }, 'has $cluster, which is unknown; write its value, or [$] in a pattern'],
-    [{ query: 'up{node="$(NODE_NAME)", zone="eu${ZONE}"}' }, 'has ${ZONE}, which is unknown; write its value, or [$] in a pattern'],
-    [{ query: 'up{node=~"^ip$NODE_ID$"}' }, 'has $NODE_ID, which is not replaced; write $(NODE_NAME)'],
-    [{ url: 'http://a/?rack=$RACK' }, 'has $RACK, which is unknown; write its value, or %24 for a $'],
-    [{ headers: { 'X-Scope-OrgID': '${tenant}' } }, 'has ${tenant}, which is unknown; write its value'],
+    [
+      { query: 'up{cluster="$cluster"}' },
+      'has $cluster, which is unknown; write its value, or [$] in a pattern',
+    ],
+    [
+      { query: 'up{node="$(NODE_NAME)", zone="eu${ZONE}"}' },
+      'has ${ZONE}, which is unknown; write its value, or [$] in a pattern',
+    ],
+    [
+      { query: 'up{node=~"^ip$NODE_ID$"}' },
+      'has $NODE_ID, which is not replaced; write $(NODE_NAME)',
+    ],
+    [
+      { url: 'http://a/?rack=$RACK' },
+      'has $RACK, which is unknown; write its value, or %24 for a $',
+    ],
+    [
+      { headers: { 'X-Scope-OrgID': '${tenant}' } },
+      'has ${tenant}, which is unknown; write its value',
+    ],
     [{ body: { silence: '$NODE_ID' } }, 'has $NODE_ID, which is not replaced; write $(NODE_NAME)'],
-    [{ command: ['./idle', '--node=$NODE_ID'] }, 'has $NODE_ID, which is not replaced; write $(NODE_NAME)'],
+    [
+      { command: ['./idle', '--node=$NODE_ID'] },
+      'has $NODE_ID, which is not replaced; write $(NODE_NAME)',
+    ],
   ])('is named in %j', (subject, detail) => {
     expect(unreplacedVariables(subject)).toEqual([[Object.keys(subject)[0], detail]]);
   });
 
   it.each([
     { query: 'up{job=~"^(a|b)$", pod=~"a$|b$", node=~"$(NODE_NAME)$"}' },
-    { query: 'label_replace(up, "a", "$1_x ${1}y $HOST ${port}", "instance", "(?P<HOST>.*):(?<port>.*)")' },
-    { query: 'windows_service_state{name="MSSQL$SQLEXPRESS", class="Outer$Host", lambda="Outer$$Lambda", volume="C$"}' },
+    {
+      query:
+        'label_replace(up, "a", "$1_x ${1}y $HOST ${port}", "instance", "(?P<HOST>.*):(?<port>.*)")',
+    },
+    {
+      query:
+        'windows_service_state{name="MSSQL$SQLEXPRESS", class="Outer$Host", lambda="Outer$$Lambda", volume="C$"}',
+    },
     { query: 'up{topic=~"[$]SYS/.*|\\\\$JS"}' },
     { url: 'https://a/$metadata/%24LATEST?$filter=a&$top=1', headers: { a: 'k$EY' } },
     { body: { text: 'costs $USD 5, see $HOME' } },
@@ -160,5 +216,8 @@ describe('a variable of another tool', () => {
 });
 
 it('describes only what looks like a version', () => {
-  expect([versionsText('v1.36.2', '1592.4.0'), versionsText(1, '$(reboot)')]).toEqual(['kubelet 1.36.2, OS 1592.4.0', undefined]);
+  expect([versionsText('v1.36.2', '1592.4.0'), versionsText(1, '$(reboot)')]).toEqual([
+    'kubelet 1.36.2, OS 1592.4.0',
+    undefined,
+  ]);
 });

@@ -64,7 +64,12 @@ describe('toPlain', () => {
     class Security {
       runAsUser = 1;
     }
-    const pod = { spec: { securityContext: { fsGroup: 1 }, containers: [{ name: 'a', securityContext: new Security() }] } };
+    const pod = {
+      spec: {
+        securityContext: { fsGroup: 1 },
+        containers: [{ name: 'a', securityContext: new Security() }],
+      },
+    };
     const input: Input<Pod> = pod satisfies Pod;
     expect(toPlain<Pod>(input).spec?.containers?.[0]?.securityContext).toEqual({ runAsUser: 1 });
   });
@@ -75,7 +80,9 @@ describe('toPlain', () => {
   });
 
   test('keeps a member called __proto__ as a member', () => {
-    expect(JSON.stringify(toPlain({ ['__proto__']: { a: 1 }, b: undefined }))).toBe('{"__proto__":{"a":1}}');
+    expect(JSON.stringify(toPlain({ ['__proto__']: { a: 1 }, b: undefined }))).toBe(
+      '{"__proto__":{"a":1}}',
+    );
   });
 
   test('keeps cycles and shared parts, at any depth', () => {

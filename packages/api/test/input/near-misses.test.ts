@@ -14,11 +14,24 @@ describe('nearMisses', () => {
     ['feature_gates', 'featureGates'],
     ['featurGate', 'featureGates'],
   ])('takes %s for %s', (given, meant) => {
-    expect(nearMisses({ [given]: 1 }, known, 'option')).toEqual([`unknown option "${given}": did you mean "${meant}"?`]);
+    expect(nearMisses({ [given]: 1 }, known, 'option')).toEqual([
+      `unknown option "${given}": did you mean "${meant}"?`,
+    ]);
   });
 
   it.each(
-    ['strict', 'new', 'row', 'own', 'string', 'script', 'files', 'logger', '', 'x'.repeat(10_000)].map((key) => [key.slice(0, 10), key]),
+    [
+      'strict',
+      'new',
+      'row',
+      'own',
+      'string',
+      'script',
+      'files',
+      'logger',
+      '',
+      'x'.repeat(10_000),
+    ].map((key) => [key.slice(0, 10), key]),
   )('leaves "%s" alone', (_, key) => {
     expect(nearMisses({ [key]: 1 }, known, 'option')).toEqual([]);
   });

@@ -33,7 +33,13 @@ const shoot = {
 /** The Shoot with something put beside its first pool's fields. */
 const withPool = (fields: object): object => ({
   ...shoot,
-  spec: { ...shoot.spec, provider: { ...shoot.spec.provider, workers: [{ ...shoot.spec.provider.workers[0], ...fields }] } },
+  spec: {
+    ...shoot.spec,
+    provider: {
+      ...shoot.spec.provider,
+      workers: [{ ...shoot.spec.provider.workers[0], ...fields }],
+    },
+  },
 });
 
 describe('every schema', () => {
@@ -50,8 +56,13 @@ describe('every schema', () => {
   });
 
   it('has a document beside it that says what a field means', () => {
-    const document = readFileSync(join(import.meta.dirname, '../../manifests/json-schemas/cloud-profile.generated.json'), 'utf8');
-    expect(document).toContain('Lowest current image version from which an existing pool may move to this one.');
+    const document = readFileSync(
+      join(import.meta.dirname, '../../manifests/json-schemas/cloud-profile.generated.json'),
+      'utf8',
+    );
+    expect(document).toContain(
+      'Lowest current image version from which an existing pool may move to this one.',
+    );
   });
 });
 
@@ -62,11 +73,21 @@ describe('objects of this project pass', () => {
 
   it('an OperatingSystemConfig in either vocabulary', () => {
     const shipped: OperatingSystemConfig = {
-      spec: { type: 'gardenlinux', purpose: 'reconcile', inPlaceUpdates: { operatingSystemVersion: '', kubelet: '1.31.1' } },
-      status: { inPlaceUpdates: { osUpdate: { command: '/bin/update', args: ['--version', '1'] } } },
+      spec: {
+        type: 'gardenlinux',
+        purpose: 'reconcile',
+        inPlaceUpdates: { operatingSystemVersion: '', kubelet: '1.31.1' },
+      },
+      status: {
+        inPlaceUpdates: { osUpdate: { command: '/bin/update', args: ['--version', '1'] } },
+      },
     };
     const gep: OperatingSystemConfig = {
-      spec: { osVersion: '1631.0', kubeletVersion: '1.30.4', credentialsRotation: { serviceAccountKey: { lastInitiationTime: null } } },
+      spec: {
+        osVersion: '1631.0',
+        kubeletVersion: '1.30.4',
+        credentialsRotation: { serviceAccountKey: { lastInitiationTime: null } },
+      },
       status: { inPlaceUpdates: { osUpdate: [{ command: '/bin/update' }] } },
     };
     expect(problemsOf('OperatingSystemConfig', shipped)).toEqual([]);
@@ -78,15 +99,27 @@ describe('objects of this project pass', () => {
       spec: {
         replicas: 3,
         template: { spec: { class: { kind: 'MachineClass', name: 'pool-a-1' } } },
-        strategy: { type: 'InPlaceUpdate', inPlaceUpdate: { maxSurge: 0, maxUnavailable: 1, orchestrationType: 'Auto' } },
+        strategy: {
+          type: 'InPlaceUpdate',
+          inPlaceUpdate: { maxSurge: 0, maxUnavailable: 1, orchestrationType: 'Auto' },
+        },
       },
     };
     expect(problemsOf('MachineDeployment', deployment)).toEqual([]);
   });
 
   it('a Node, whose other fields are passed through', () => {
-    const node: Node = { metadata: { name: 'node-1' }, spec: { unschedulable: true }, status: { declaredFeatures: ['A'] } };
-    expect(problemsOf('Node', { ...node, status: { ...node.status, runtimeHandlers: [{ name: 'runc' }] } })).toEqual([]);
+    const node: Node = {
+      metadata: { name: 'node-1' },
+      spec: { unschedulable: true },
+      status: { declaredFeatures: ['A'] },
+    };
+    expect(
+      problemsOf('Node', {
+        ...node,
+        status: { ...node.status, runtimeHandlers: [{ name: 'runc' }] },
+      }),
+    ).toEqual([]);
   });
 });
 
@@ -95,16 +128,37 @@ describe('a misspelt field is found', () => {
 
   it.each([
     ['a pool', { updateStratgy: 'AutoInPlaceUpdate' }, pool, 'updateStratgy'],
-    ['kubelet settings', { kubernetes: { kubelet: { evictionhard: {} } } }, `${pool}/kubernetes/kubelet`, 'evictionhard'],
-    ['timeouts', { machineControllerManager: { inPlaceTimeout: '1m' } }, `${pool}/machineControllerManager`, 'inPlaceTimeout'],
-    ['the image', { machine: { type: 'large', image: { name: 'a', vesion: '1' } } }, `${pool}/machine/image`, 'vesion'],
+    [
+      'kubelet settings',
+      { kubernetes: { kubelet: { evictionhard: {} } } },
+      `${pool}/kubernetes/kubelet`,
+      'evictionhard',
+    ],
+    [
+      'timeouts',
+      { machineControllerManager: { inPlaceTimeout: '1m' } },
+      `${pool}/machineControllerManager`,
+      'inPlaceTimeout',
+    ],
+    [
+      'the image',
+      { machine: { type: 'large', image: { name: 'a', vesion: '1' } } },
+      `${pool}/machine/image`,
+      'vesion',
+    ],
   ])('in %s', (_, fields, path, name) => {
-    expect(problemsOf('Shoot', withPool(fields))).toEqual([`${path} must NOT have additional properties ${name}`]);
+    expect(problemsOf('Shoot', withPool(fields))).toEqual([
+      `${path} must NOT have additional properties ${name}`,
+    ]);
     expect(problemsOf('Shoot', withPool(fields), 'open')).toEqual([]);
   });
 
   it('in an image version', () => {
-    const spec = { machineImages: [{ name: 'gardenlinux', versions: [{ version: '1', inPlaceUpdate: { supported: true } }] }] };
+    const spec = {
+      machineImages: [
+        { name: 'gardenlinux', versions: [{ version: '1', inPlaceUpdate: { supported: true } }] },
+      ],
+    };
     expect(problemsOf('CloudProfile', { spec })).toEqual([
       '/spec/machineImages/0/versions/0 must NOT have additional properties inPlaceUpdate',
     ]);
@@ -113,7 +167,11 @@ describe('a misspelt field is found', () => {
 
 describe('a wrong value is found, in either mode', () => {
   it.each([
-    ['an unknown strategy', { updateStrategy: 'InPlace' }, 'updateStrategy must be equal to one of the allowed values'],
+    [
+      'an unknown strategy',
+      { updateStrategy: 'InPlace' },
+      'updateStrategy must be equal to one of the allowed values',
+    ],
     ['a fraction of a machine', { maxSurge: 0.5 }, 'maxSurge must be integer,string,null'],
     [
       'a duration without unit',
@@ -128,26 +186,39 @@ describe('a wrong value is found, in either mode', () => {
     ['a pool that is null', { machine: null }, 'machine must be object'],
   ])('%s', (_, fields, problem) => {
     for (const mode of ['strict', 'open'] as const) {
-      expect(problemsOf('Shoot', withPool(fields), mode)).toEqual([expect.stringContaining(`/spec/provider/workers/0/${problem}`)]);
+      expect(problemsOf('Shoot', withPool(fields), mode)).toEqual([
+        expect.stringContaining(`/spec/provider/workers/0/${problem}`),
+      ]);
     }
   });
 
   it('a missing field that nobody fills', () => {
-    expect(problemsOf('OperatingSystemConfig', { spec: { inPlaceUpdates: { kubelet: '1.31.1' } } })).toEqual([
-      "/spec/inPlaceUpdates must have required property 'operatingSystemVersion'",
-    ]);
+    expect(
+      problemsOf('OperatingSystemConfig', { spec: { inPlaceUpdates: { kubelet: '1.31.1' } } }),
+    ).toEqual(["/spec/inPlaceUpdates must have required property 'operatingSystemVersion'"]);
   });
 });
 
 describe('null and what the server fills', () => {
   it('null counts as absent where a field is optional', () => {
-    expect(problemsOf('Shoot', withPool({ cri: null, zones: null, updateStrategy: null, maxSurge: null, kubernetes: null }))).toEqual([]);
+    expect(
+      problemsOf(
+        'Shoot',
+        withPool({
+          cri: null,
+          zones: null,
+          updateStrategy: null,
+          maxSurge: null,
+          kubernetes: null,
+        }),
+      ),
+    ).toEqual([]);
   });
 
   it('but not as an item of a list', () => {
-    expect(problemsOf('Shoot', { spec: { ...shoot.spec, provider: { workers: [null] } } })).toEqual([
-      '/spec/provider/workers/0 must be object',
-    ]);
+    expect(problemsOf('Shoot', { spec: { ...shoot.spec, provider: { workers: [null] } } })).toEqual(
+      ['/spec/provider/workers/0 must be object'],
+    );
   });
 
   it('the Kubernetes version may be left to the server', () => {

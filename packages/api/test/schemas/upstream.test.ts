@@ -27,7 +27,9 @@ interface Schema {
 }
 
 const crdSchema = (file: string): Schema => {
-  const crd = readUpstream(file) as { spec: { versions: readonly { schema: { openAPIV3Schema: Schema } }[] } };
+  const crd = readUpstream(file) as {
+    spec: { versions: readonly { schema: { openAPIV3Schema: Schema } }[] };
+  };
   return crd.spec.versions[0]?.schema.openAPIV3Schema ?? {};
 };
 
@@ -43,7 +45,8 @@ const fieldsOf = (schema: Schema, path: readonly string[] = []): readonly (reado
 const accepts = (root: Schema, schema: Schema, path: readonly string[]): boolean => {
   const [step, ...rest] = path;
   if (step === undefined) return true;
-  if (schema.$ref !== undefined) return accepts(root, root.definitions?.[schema.$ref.replace('#/definitions/', '')] ?? {}, path);
+  if (schema.$ref !== undefined)
+    return accepts(root, root.definitions?.[schema.$ref.replace('#/definitions/', '')] ?? {}, path);
   const variants = [...(schema.allOf ?? []), ...(schema.anyOf ?? [])];
   if (variants.length > 0) return variants.some((variant) => accepts(root, variant, path));
   if (step === '[]') return schema.items === undefined || accepts(root, schema.items, rest);
@@ -63,22 +66,42 @@ describeWithUpstream('every field of a CRD is known or let through', () => {
     const fields = fieldsOf(crdSchema(file));
     const ours = schemas[kind] as Schema;
     expect(fields.length).toBeGreaterThan(10);
-    expect(fields.filter((path) => !accepts(ours, ours, path)).map((path) => path.join('.'))).toEqual([]);
+    expect(
+      fields.filter((path) => !accepts(ours, ours, path)).map((path) => path.join('.')),
+    ).toEqual([]);
   });
 });
 
 /** Every field that our schema names, except inside metadata and conditions, which all kinds share. */
-const ourFields = (root: Schema, schema: Schema, path: readonly string[] = []): readonly (readonly string[])[] => {
-  const target = schema.$ref === undefined ? schema : (root.definitions?.[schema.$ref.replace('#/definitions/', '')] ?? {});
+const ourFields = (
+  root: Schema,
+  schema: Schema,
+  path: readonly string[] = [],
+): readonly (readonly string[])[] => {
+  const target =
+    schema.$ref === undefined
+      ? schema
+      : (root.definitions?.[schema.$ref.replace('#/definitions/', '')] ?? {});
   const named = Object.entries(target.properties ?? {}).flatMap(([name, inner]) =>
-    ['metadata', 'conditions', 'machineSetCondition'].includes(name) ? [] : [[...path, name], ...ourFields(root, inner, [...path, name])],
+    ['metadata', 'conditions', 'machineSetCondition'].includes(name)
+      ? []
+      : [[...path, name], ...ourFields(root, inner, [...path, name])],
   );
   const items = target.items ? ourFields(root, target.items, [...path, '[]']) : [];
-  return [...named, ...items, ...[...(target.allOf ?? []), ...(target.anyOf ?? [])].flatMap((inner) => ourFields(root, inner, path))];
+  return [
+    ...named,
+    ...items,
+    ...[...(target.allOf ?? []), ...(target.anyOf ?? [])].flatMap((inner) =>
+      ourFields(root, inner, path),
+    ),
+  ];
 };
 
 /** Whether a CRD names a field, or keeps unknown ones there. */
-const crdHas = (schema: Schema & { readonly 'x-kubernetes-preserve-unknown-fields'?: boolean }, path: readonly string[]): boolean => {
+const crdHas = (
+  schema: Schema & { readonly 'x-kubernetes-preserve-unknown-fields'?: boolean },
+  path: readonly string[],
+): boolean => {
   const [step, ...rest] = path;
   if (step === undefined || schema['x-kubernetes-preserve-unknown-fields'] === true) return true;
   const inner = step === '[]' ? schema.items : schema.properties?.[step];
@@ -94,19 +117,30 @@ describeWithUpstream('what we name beyond a CRD is known by name', () => {
     [
       'crd-extensions.gardener.cloud_workers.yaml',
       'Worker',
-      [/^spec\.pools\.\[\]\.kubelet(\.|$)/, /^spec\.pools\.\[\]\.kubeletConfig\.systemReserved(\.|$)/],
+      [
+        /^spec\.pools\.\[\]\.kubelet(\.|$)/,
+        /^spec\.pools\.\[\]\.kubeletConfig\.systemReserved(\.|$)/,
+      ],
     ],
     [
       'crd-extensions.gardener.cloud_operatingsystemconfigs.yaml',
       'OperatingSystemConfig',
-      [/^spec\.(osVersion|kubeletVersion|credentialsRotation)(\.|$)/, /^status\.inPlaceUpdates\.osUpdate\.\[\]\./],
+      [
+        /^spec\.(osVersion|kubeletVersion|credentialsRotation)(\.|$)/,
+        /^status\.inPlaceUpdates\.osUpdate\.\[\]\./,
+      ],
     ],
-  ] as const satisfies readonly (readonly [string, Kind, readonly RegExp[]])[])('%s', (file, kind, gepSpellings: readonly RegExp[]) => {
-    const crd = crdSchema(file);
-    const ours = schemas[kind] as Schema;
-    const unknown = ourFields(ours, ours)
-      .filter((path) => !crdHas(crd, path))
-      .map((path) => path.join('.'));
-    expect(unknown.filter((path) => !gepSpellings.some((spelling) => spelling.test(path)))).toEqual([]);
-  });
+  ] as const satisfies readonly (readonly [string, Kind, readonly RegExp[]])[])(
+    '%s',
+    (file, kind, gepSpellings: readonly RegExp[]) => {
+      const crd = crdSchema(file);
+      const ours = schemas[kind] as Schema;
+      const unknown = ourFields(ours, ours)
+        .filter((path) => !crdHas(crd, path))
+        .map((path) => path.join('.'));
+      expect(
+        unknown.filter((path) => !gepSpellings.some((spelling) => spelling.test(path))),
+      ).toEqual([]);
+    },
+  );
 });

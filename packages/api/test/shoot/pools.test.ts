@@ -1,5 +1,12 @@
 import { describe, expect, it } from '@jest/globals';
-import { effectiveKubelet, effectiveKubernetesVersion, isInPlace, isManualInPlace, type Shoot, type ShootWorker } from '../../src/index.js';
+import {
+  effectiveKubelet,
+  effectiveKubernetesVersion,
+  isInPlace,
+  isManualInPlace,
+  type Shoot,
+  type ShootWorker,
+} from '../../src/index.js';
 
 describe('which strategies update in place', () => {
   it.each([
@@ -17,7 +24,9 @@ describe('which strategies update in place', () => {
 });
 
 describe('what a pool inherits from its Shoot', () => {
-  const shoot: Shoot = { spec: { kubernetes: { version: '1.32.0', kubelet: { maxPods: 110 } }, provider: {} } };
+  const shoot: Shoot = {
+    spec: { kubernetes: { version: '1.32.0', kubelet: { maxPods: 110 } }, provider: {} },
+  };
   const worker = (kubernetes?: ShootWorker['kubernetes']): ShootWorker => ({
     name: 'pool',
     machine: { type: 'large' },
@@ -26,8 +35,18 @@ describe('what a pool inherits from its Shoot', () => {
 
   it.each([
     ['everything', worker(), '1.32.0', { maxPods: 110 }],
-    ['the kubelet settings beside an own version', worker({ version: '1.31.4' }), '1.31.4', { maxPods: 110 }],
-    ['the version beside own kubelet settings', worker({ kubelet: { podPidsLimit: 10 } }), '1.32.0', { podPidsLimit: 10 }],
+    [
+      'the kubelet settings beside an own version',
+      worker({ version: '1.31.4' }),
+      '1.31.4',
+      { maxPods: 110 },
+    ],
+    [
+      'the version beside own kubelet settings',
+      worker({ kubelet: { podPidsLimit: 10 } }),
+      '1.32.0',
+      { podPidsLimit: 10 },
+    ],
     ['no kubelet settings, if its own section is empty', worker({ kubelet: {} }), '1.32.0', {}],
     ['what is null', worker({ version: null, kubelet: null } as never), '1.32.0', { maxPods: 110 }],
   ])('%s', (_, pool, version, kubelet) => {

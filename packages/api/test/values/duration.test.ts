@@ -29,17 +29,32 @@ describe('parseDuration reads Go durations, in nanoseconds', () => {
     expect(parseDuration(text)).toEqual({ ok: true, value: nanoseconds });
   });
 
-  it.each(['', '5', '20 m', '1d', 'm', '-', '.s', '1.5', '1h30', 's1', '1e3s', '--1s'])('refuses %j', (text) => {
-    expect(parseDuration(text)).toMatchObject({ ok: false, error: { code: 'DURATION_UNPARSABLE', value: text } });
-  });
+  it.each(['', '5', '20 m', '1d', 'm', '-', '.s', '1.5', '1h30', 's1', '1e3s', '--1s'])(
+    'refuses %j',
+    (text) => {
+      expect(parseDuration(text)).toMatchObject({
+        ok: false,
+        error: { code: 'DURATION_UNPARSABLE', value: text },
+      });
+    },
+  );
 
   it('refuses what is no text', () => {
-    expect(parseDuration(20 as never)).toMatchObject({ ok: false, error: { code: 'DURATION_UNPARSABLE', value: 20 } });
+    expect(parseDuration(20 as never)).toMatchObject({
+      ok: false,
+      error: { code: 'DURATION_UNPARSABLE', value: 20 },
+    });
   });
 
-  it.each(['9223372036854775808ns', '-9223372036854775809ns', '2562048h'])('refuses %s: longer than 64 bits hold', (text) => {
-    expect(parseDuration(text)).toMatchObject({ ok: false, error: { code: 'DURATION_OUT_OF_RANGE', value: text } });
-  });
+  it.each(['9223372036854775808ns', '-9223372036854775809ns', '2562048h'])(
+    'refuses %s: longer than 64 bits hold',
+    (text) => {
+      expect(parseDuration(text)).toMatchObject({
+        ok: false,
+        error: { code: 'DURATION_OUT_OF_RANGE', value: text },
+      });
+    },
+  );
 });
 
 describe('durationMilliseconds', () => {
@@ -52,7 +67,10 @@ describe('durationMilliseconds', () => {
   });
 
   it('passes the error on', () => {
-    expect(durationMilliseconds('soon')).toMatchObject({ ok: false, error: { code: 'DURATION_UNPARSABLE', value: 'soon' } });
+    expect(durationMilliseconds('soon')).toMatchObject({
+      ok: false,
+      error: { code: 'DURATION_UNPARSABLE', value: 'soon' },
+    });
   });
 });
 
@@ -77,7 +95,10 @@ describe('formatDuration prints as Go does', () => {
   it('can be read back', () => {
     fc.assert(
       fc.property(fc.bigInt({ min: -limit, max: limit - 1n }), (nanoseconds) => {
-        expect(parseDuration(formatDuration(nanoseconds))).toEqual({ ok: true, value: nanoseconds });
+        expect(parseDuration(formatDuration(nanoseconds))).toEqual({
+          ok: true,
+          value: nanoseconds,
+        });
       }),
     );
   });

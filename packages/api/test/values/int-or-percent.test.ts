@@ -20,7 +20,22 @@ describe('resolveIntOrPercent', () => {
     expect(resolveIntOrPercent(value, total, round)).toEqual({ ok: true, value: expected });
   });
 
-  it.each(['1', '', '%', '-5%', '+5%', '5 %', '5.5%', '5%%', 'half', 1.5, Number.NaN, null, undefined, {}])('refuses %p', (value) => {
+  it.each([
+    '1',
+    '',
+    '%',
+    '-5%',
+    '+5%',
+    '5 %',
+    '5.5%',
+    '5%%',
+    'half',
+    1.5,
+    Number.NaN,
+    null,
+    undefined,
+    {},
+  ])('refuses %p', (value) => {
     expect(isIntOrPercent(value)).toBe(false);
     expect(resolveIntOrPercent(value as never, 10, 'up')).toMatchObject({
       ok: false,
@@ -29,7 +44,10 @@ describe('resolveIntOrPercent', () => {
   });
 
   it.each([-1, 1.5, Number.NaN])('has no percentage of %p', (total) => {
-    expect(resolveIntOrPercent('10%', total, 'up')).toMatchObject({ ok: false, error: { code: 'TOTAL_INVALID', value: total } });
+    expect(resolveIntOrPercent('10%', total, 'up')).toMatchObject({
+      ok: false,
+      error: { code: 'TOTAL_INVALID', value: total },
+    });
   });
 
   it('says so when the answer is no exact number', () => {

@@ -1,5 +1,12 @@
 import { describe, expect, it } from '@jest/globals';
-import { canonicalQuantity, compareQuantities, parseDuration, parseQuantity, parseVersion, resolveIntOrPercent } from '../../src/index.js';
+import {
+  canonicalQuantity,
+  compareQuantities,
+  parseDuration,
+  parseQuantity,
+  parseVersion,
+  resolveIntOrPercent,
+} from '../../src/index.js';
 
 const digits = (count: number) => '9'.repeat(count);
 const tenMegabytes = 10 * 1024 * 1024;
@@ -8,12 +15,32 @@ const tenMegabytes = 10 * 1024 * 1024;
 describe('a text longer than any that makes sense is refused, not computed', () => {
   it.each([
     ['a quantity of digits', () => parseQuantity(digits(tenMegabytes)), 'QUANTITY_OUT_OF_RANGE'],
-    ['a quantity of decimals', () => canonicalQuantity(`0.${digits(tenMegabytes)}`), 'QUANTITY_OUT_OF_RANGE'],
-    ['a quantity of zeros', () => canonicalQuantity(`1${'0'.repeat(tenMegabytes)}e3`), 'QUANTITY_OUT_OF_RANGE'],
+    [
+      'a quantity of decimals',
+      () => canonicalQuantity(`0.${digits(tenMegabytes)}`),
+      'QUANTITY_OUT_OF_RANGE',
+    ],
+    [
+      'a quantity of zeros',
+      () => canonicalQuantity(`1${'0'.repeat(tenMegabytes)}e3`),
+      'QUANTITY_OUT_OF_RANGE',
+    ],
     ['one of two quantities', () => compareQuantities('1', digits(1_001)), 'QUANTITY_OUT_OF_RANGE'],
-    ['a duration of digits', () => parseDuration(`${digits(tenMegabytes)}h`), 'DURATION_OUT_OF_RANGE'],
-    ['a duration of parts', () => parseDuration('1h'.repeat(tenMegabytes / 2)), 'DURATION_OUT_OF_RANGE'],
-    ['a percentage', () => resolveIntOrPercent(`${digits(tenMegabytes)}%`, 10, 'up'), 'INT_OR_PERCENT_OUT_OF_RANGE'],
+    [
+      'a duration of digits',
+      () => parseDuration(`${digits(tenMegabytes)}h`),
+      'DURATION_OUT_OF_RANGE',
+    ],
+    [
+      'a duration of parts',
+      () => parseDuration('1h'.repeat(tenMegabytes / 2)),
+      'DURATION_OUT_OF_RANGE',
+    ],
+    [
+      'a percentage',
+      () => resolveIntOrPercent(`${digits(tenMegabytes)}%`, 10, 'up'),
+      'INT_OR_PERCENT_OUT_OF_RANGE',
+    ],
     ['a version', () => parseVersion(digits(tenMegabytes)), 'VERSION_UNPARSABLE'],
   ] as const)('%s', (_, ask, code) => {
     expect(ask()).toMatchObject({ ok: false, error: { code } });

@@ -1,6 +1,11 @@
 import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
-import { canonicalQuantity, compareQuantities, formatQuantity, parseQuantity } from '../../src/index.js';
+import {
+  canonicalQuantity,
+  compareQuantities,
+  formatQuantity,
+  parseQuantity,
+} from '../../src/index.js';
 
 describe('canonicalQuantity prints an integer with the largest suffix that needs no fraction', () => {
   it.each([
@@ -50,24 +55,59 @@ describe('canonicalQuantity prints an integer with the largest suffix that needs
 
 describe('parseQuantity', () => {
   it('is exact', () => {
-    expect(parseQuantity('1.5Gi')).toEqual({ ok: true, value: { nano: 1610612736000000000n, format: 'binary' } });
-    expect(parseQuantity('0.3')).toEqual({ ok: true, value: { nano: 300000000n, format: 'decimal' } });
-    expect(parseQuantity('3e2')).toEqual({ ok: true, value: { nano: 300000000000n, format: 'exponent' } });
+    expect(parseQuantity('1.5Gi')).toEqual({
+      ok: true,
+      value: { nano: 1610612736000000000n, format: 'binary' },
+    });
+    expect(parseQuantity('0.3')).toEqual({
+      ok: true,
+      value: { nano: 300000000n, format: 'decimal' },
+    });
+    expect(parseQuantity('3e2')).toEqual({
+      ok: true,
+      value: { nano: 300000000000n, format: 'exponent' },
+    });
   });
 
-  it.each(['', '.', 'Ki', '-', '1 Gi', ' 1', '1i', '1ki', '1Kib', '1K', '1e', '1e+', '1e1.5', '1.5.5', '0x10', '1,5', '--1', 'ten', '5%'])(
-    'refuses %j',
-    (text) => {
-      expect(parseQuantity(text)).toMatchObject({ ok: false, error: { code: 'QUANTITY_UNPARSABLE', value: text } });
-    },
-  );
+  it.each([
+    '',
+    '.',
+    'Ki',
+    '-',
+    '1 Gi',
+    ' 1',
+    '1i',
+    '1ki',
+    '1Kib',
+    '1K',
+    '1e',
+    '1e+',
+    '1e1.5',
+    '1.5.5',
+    '0x10',
+    '1,5',
+    '--1',
+    'ten',
+    '5%',
+  ])('refuses %j', (text) => {
+    expect(parseQuantity(text)).toMatchObject({
+      ok: false,
+      error: { code: 'QUANTITY_UNPARSABLE', value: text },
+    });
+  });
 
   it.each([Number.NaN, Number.POSITIVE_INFINITY, null, {}, ['1']])('refuses %p', (value) => {
-    expect(parseQuantity(value as never)).toMatchObject({ ok: false, error: { code: 'QUANTITY_UNPARSABLE' } });
+    expect(parseQuantity(value as never)).toMatchObject({
+      ok: false,
+      error: { code: 'QUANTITY_UNPARSABLE' },
+    });
   });
 
   it('refuses an exponent that would fill memory', () => {
-    expect(parseQuantity('1e999999999')).toMatchObject({ ok: false, error: { code: 'QUANTITY_OUT_OF_RANGE', value: '1e999999999' } });
+    expect(parseQuantity('1e999999999')).toMatchObject({
+      ok: false,
+      error: { code: 'QUANTITY_OUT_OF_RANGE', value: '1e999999999' },
+    });
   });
 });
 
@@ -90,8 +130,30 @@ describe('compareQuantities orders by amount', () => {
 });
 
 describe('laws of quantities', () => {
-  const amount = fc.tuple(fc.integer({ min: -5000, max: 5000 }), fc.nat({ max: 999 })).map(([whole, part]) => `${whole}.${part}`);
-  const suffix = fc.constantFrom('', 'n', 'u', 'm', 'k', 'M', 'G', 'T', 'P', 'E', 'Ki', 'Mi', 'Gi', 'Ti', 'Pi', 'Ei', 'e3', 'E-3', 'e10');
+  const amount = fc
+    .tuple(fc.integer({ min: -5000, max: 5000 }), fc.nat({ max: 999 }))
+    .map(([whole, part]) => `${whole}.${part}`);
+  const suffix = fc.constantFrom(
+    '',
+    'n',
+    'u',
+    'm',
+    'k',
+    'M',
+    'G',
+    'T',
+    'P',
+    'E',
+    'Ki',
+    'Mi',
+    'Gi',
+    'Ti',
+    'Pi',
+    'Ei',
+    'e3',
+    'E-3',
+    'e10',
+  );
   const anyQuantity = fc.tuple(amount, suffix).map((parts) => parts.join(''));
   const canonical = (text: string): string => {
     const result = canonicalQuantity(text);
@@ -112,13 +174,19 @@ describe('laws of quantities', () => {
   );
 
   it('the canonical form is its own canonical form', () => {
-    fc.assert(fc.property(stable, (text) => expect(canonical(canonical(text))).toBe(canonical(text))));
+    fc.assert(
+      fc.property(stable, (text) => expect(canonical(canonical(text))).toBe(canonical(text))),
+    );
   });
 
   it('but a fraction of a binary unit may print without a suffix, and is read as decimal from then on, as upstream does', () => {
     expect(canonical('46.875Ki')).toBe('48000');
     expect(canonical('48000')).toBe('48k');
-    fc.assert(fc.property(anyQuantity, (text) => expect(canonical(canonical(canonical(text)))).toBe(canonical(canonical(text)))));
+    fc.assert(
+      fc.property(anyQuantity, (text) =>
+        expect(canonical(canonical(canonical(text)))).toBe(canonical(canonical(text))),
+      ),
+    );
   });
 
   it('the canonical form is never below a positive amount, and less than one above it', () => {
@@ -127,7 +195,10 @@ describe('laws of quantities', () => {
         const before = parseQuantity(text);
         const after = parseQuantity(canonical(text));
         if (!before.ok || !after.ok) throw new Error(text);
-        const growth = before.value.nano < 0n ? before.value.nano - after.value.nano : after.value.nano - before.value.nano;
+        const growth =
+          before.value.nano < 0n
+            ? before.value.nano - after.value.nano
+            : after.value.nano - before.value.nano;
         expect(growth >= 0n && growth < 10n ** 9n).toBe(true);
         if (before.value.format !== 'binary') expect(growth).toBe(0n);
       }),
@@ -136,10 +207,14 @@ describe('laws of quantities', () => {
 
   it('printing and reading gives the amount back', () => {
     fc.assert(
-      fc.property(fc.bigInt(), fc.constantFrom('decimal' as const, 'exponent' as const), (nano, format) => {
-        const result = parseQuantity(formatQuantity({ nano, format }));
-        expect(result.ok && result.value.nano).toBe(nano);
-      }),
+      fc.property(
+        fc.bigInt(),
+        fc.constantFrom('decimal' as const, 'exponent' as const),
+        (nano, format) => {
+          const result = parseQuantity(formatQuantity({ nano, format }));
+          expect(result.ok && result.value.nano).toBe(nano);
+        },
+      ),
     );
   });
 
@@ -154,6 +229,8 @@ describe('laws of quantities', () => {
   });
 
   it('no text makes it throw', () => {
-    fc.assert(fc.property(fc.string(), (text) => expect(typeof canonicalQuantity(text).ok).toBe('boolean')));
+    fc.assert(
+      fc.property(fc.string(), (text) => expect(typeof canonicalQuantity(text).ok).toBe('boolean')),
+    );
   });
 });

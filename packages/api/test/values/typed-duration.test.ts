@@ -22,10 +22,25 @@ it.each([
   expect(readDuration(text)).toBe(milliseconds);
 });
 
-it.each(['', '90', '1h30', '1 5m', '-1h', '-2d', 'd', '1M', '1mo', '1 month', '1y', '1,5h', '1.2.3d', '1e3s', '1:30', '999999d', '1ds'])(
-  '%j is not a duration',
-  (text) => expect(readDuration(text)).toBeUndefined(),
-);
+it.each([
+  '',
+  '90',
+  '1h30',
+  '1 5m',
+  '-1h',
+  '-2d',
+  'd',
+  '1M',
+  '1mo',
+  '1 month',
+  '1y',
+  '1,5h',
+  '1.2.3d',
+  '1e3s',
+  '1:30',
+  '999999d',
+  '1ds',
+])('%j is not a duration', (text) => expect(readDuration(text)).toBeUndefined());
 
 it('does not search a long text', () => {
   expect(readDuration('1'.repeat(1_000_000))).toBeUndefined();
@@ -45,9 +60,17 @@ it.each([
 });
 
 it('reads what it prints, within the rounding, and what Go prints', () => {
-  for (let milliseconds = second; milliseconds < 5000 * day; milliseconds = Math.ceil(milliseconds * 0.001_07) * second) {
-    expect(Math.abs(readDuration(durationText(milliseconds))! / milliseconds - 1)).toBeLessThan(0.011);
-    expect(readDuration(formatDuration(BigInt(milliseconds) * 1_000_000n))).toBeCloseTo(milliseconds);
+  for (
+    let milliseconds = second;
+    milliseconds < 5000 * day;
+    milliseconds = Math.ceil(milliseconds * 0.001_07) * second
+  ) {
+    expect(Math.abs(readDuration(durationText(milliseconds))! / milliseconds - 1)).toBeLessThan(
+      0.011,
+    );
+    expect(readDuration(formatDuration(BigInt(milliseconds) * 1_000_000n))).toBeCloseTo(
+      milliseconds,
+    );
   }
 });
 

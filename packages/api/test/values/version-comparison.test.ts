@@ -1,6 +1,11 @@
 import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
-import { compareVersions, isVersionLowerThan, skipsMinor, type VersionOperator } from '../../src/index.js';
+import {
+  compareVersions,
+  isVersionLowerThan,
+  skipsMinor,
+  type VersionOperator,
+} from '../../src/index.js';
 import { anyVersion, fullVersion } from './any-version.js';
 
 const holds = (a: string, operator: VersionOperator, b: string): boolean => {
@@ -90,12 +95,21 @@ describe('compareVersions has no answer', () => {
     ['1.2.3', '1. 2', '1. 2'],
     ['1.2.3', '-rc.1', '-rc.1'],
   ])('for %j against %j', (a, b, culprit) => {
-    expect(compareVersions(a, '<', b)).toMatchObject({ ok: false, error: { code: 'VERSION_UNPARSABLE', value: culprit } });
+    expect(compareVersions(a, '<', b)).toMatchObject({
+      ok: false,
+      error: { code: 'VERSION_UNPARSABLE', value: culprit },
+    });
   });
 
   it('for an operator that it does not know', () => {
-    expect(compareVersions('1', '~' as never, '1')).toMatchObject({ ok: false, error: { code: 'VERSION_OPERATOR_UNKNOWN', value: '~' } });
-    expect(compareVersions('1', 'toString' as never, '1')).toMatchObject({ ok: false, error: { code: 'VERSION_OPERATOR_UNKNOWN' } });
+    expect(compareVersions('1', '~' as never, '1')).toMatchObject({
+      ok: false,
+      error: { code: 'VERSION_OPERATOR_UNKNOWN', value: '~' },
+    });
+    expect(compareVersions('1', 'toString' as never, '1')).toMatchObject({
+      ok: false,
+      error: { code: 'VERSION_OPERATOR_UNKNOWN' },
+    });
   });
 });
 
@@ -112,13 +126,19 @@ describe('laws of comparison', () => {
   it('exactly one of < = > holds, ranges or not', () => {
     fc.assert(
       fc.property(anyVersion, anyVersion, (a, b) => {
-        expect((['<', '=', '>'] as const).filter((operator) => holds(a, operator, b))).toHaveLength(1);
+        expect((['<', '=', '>'] as const).filter((operator) => holds(a, operator, b))).toHaveLength(
+          1,
+        );
       }),
     );
   });
 
   it('mirrors where no part is missing', () => {
-    fc.assert(fc.property(fullVersion, fullVersion, (a, b) => expect(holds(a, '<', b)).toBe(holds(b, '>', a))));
+    fc.assert(
+      fc.property(fullVersion, fullVersion, (a, b) =>
+        expect(holds(a, '<', b)).toBe(holds(b, '>', a)),
+      ),
+    );
   });
 
   it('never throws, whatever the text', () => {
@@ -153,7 +173,10 @@ describe('skipsMinor', () => {
   });
 
   it('reads the old version as it stands, the new one without its suffix', () => {
-    expect(skipsMinor('1.31.0~deb1', '1.32.0')).toMatchObject({ ok: false, error: { value: '1.31.0~deb1' } });
+    expect(skipsMinor('1.31.0~deb1', '1.32.0')).toMatchObject({
+      ok: false,
+      error: { value: '1.31.0~deb1' },
+    });
     expect(skipsMinor('1.31.0', '1.33.0~deb1')).toEqual({ ok: true, value: true });
     expect(skipsMinor('1.31.0', '')).toMatchObject({ ok: false, error: { value: '' } });
   });

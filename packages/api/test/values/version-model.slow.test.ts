@@ -5,15 +5,22 @@ import { compareVersions, orderVersions, parseVersion, skipsMinor } from '../../
 /** A version with the numbers that it was made of. Small numbers make ties common, large ones overflow the cache. */
 const version = fc
   .tuple(
-    fc.array(fc.oneof({ arbitrary: fc.nat(2), weight: 4 }, { arbitrary: fc.nat(9_990), weight: 1 }), { minLength: 1, maxLength: 3 }),
+    fc.array(
+      fc.oneof({ arbitrary: fc.nat(2), weight: 4 }, { arbitrary: fc.nat(9_990), weight: 1 }),
+      { minLength: 1, maxLength: 3 },
+    ),
     fc.constantFrom('', 'v'),
     fc.constantFrom('', '', '0'),
     fc.constantFrom('', '-rc.1', '-dev', '+build'),
   )
-  .map(([numbers, prefix, zero, suffix]) => ({ numbers, text: prefix + numbers.map((number) => zero + number).join('.') + suffix }));
+  .map(([numbers, prefix, zero, suffix]) => ({
+    numbers,
+    text: prefix + numbers.map((number) => zero + number).join('.') + suffix,
+  }));
 
 /** Gardener's order as plain arithmetic. */
-const rank = (numbers: readonly number[], missing = 0): number => [0, 1, 2].reduce((sum, at) => sum * 10_000 + (numbers[at] ?? missing), 0);
+const rank = (numbers: readonly number[], missing = 0): number =>
+  [0, 1, 2].reduce((sum, at) => sum * 10_000 + (numbers[at] ?? missing), 0);
 
 const numRuns = 100_000;
 

@@ -14,7 +14,10 @@ describe('parseVersion reads loosely', () => {
     ['1.2.3-0', [1, 2, 3, '0', '']],
     ['1.2.3-x-y-01a', [1, 2, 3, 'x-y-01a', '']],
   ])('%s', (text, [major, minor, patch, prerelease, build]) => {
-    expect(parseVersion(text)).toEqual({ ok: true, value: { major, minor, patch, prerelease, build } });
+    expect(parseVersion(text)).toEqual({
+      ok: true,
+      value: { major, minor, patch, prerelease, build },
+    });
   });
 
   it.each([
@@ -33,16 +36,25 @@ describe('parseVersion reads loosely', () => {
     '-1',
     '1.2.9007199254740993',
   ])('refuses %j', (text) => {
-    expect(parseVersion(text)).toMatchObject({ ok: false, error: { code: 'VERSION_UNPARSABLE', value: text } });
+    expect(parseVersion(text)).toMatchObject({
+      ok: false,
+      error: { code: 'VERSION_UNPARSABLE', value: text },
+    });
   });
 
   it('reads up to 256 characters, as the library upstream uses', () => {
     expect(parseVersion(`1.2.3-${'a'.repeat(250)}`).ok).toBe(true);
-    expect(parseVersion(`1.2.3-${'a'.repeat(251)}`)).toMatchObject({ ok: false, error: { code: 'VERSION_UNPARSABLE' } });
+    expect(parseVersion(`1.2.3-${'a'.repeat(251)}`)).toMatchObject({
+      ok: false,
+      error: { code: 'VERSION_UNPARSABLE' },
+    });
   });
 
   it('refuses what YAML made of an unquoted version', () => {
-    expect(parseVersion(1.3 as never)).toMatchObject({ ok: false, error: { code: 'VERSION_UNPARSABLE', value: 1.3 } });
+    expect(parseVersion(1.3 as never)).toMatchObject({
+      ok: false,
+      error: { code: 'VERSION_UNPARSABLE', value: 1.3 },
+    });
     expect(parseVersion(undefined as never)).toMatchObject({ ok: false });
   });
 });
@@ -70,7 +82,10 @@ describe('majorMinor', () => {
   });
 
   it('has no answer for a word', () => {
-    expect(majorMinor('latest')).toMatchObject({ ok: false, error: { code: 'VERSION_UNPARSABLE' } });
+    expect(majorMinor('latest')).toMatchObject({
+      ok: false,
+      error: { code: 'VERSION_UNPARSABLE' },
+    });
   });
 });
 

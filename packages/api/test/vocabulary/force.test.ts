@@ -46,25 +46,47 @@ describe('isUpdateForced reads either spelling', () => {
 
 describe('writeForce leaves one spelling', () => {
   it('shipped', () => {
-    expect(annotationsAfter(shoot({ note: 'x', [gep]: 'true' }), true, 'shipped')).toEqual({ note: 'x', [operation]: force });
+    expect(annotationsAfter(shoot({ note: 'x', [gep]: 'true' }), true, 'shipped')).toEqual({
+      note: 'x',
+      [operation]: force,
+    });
   });
 
   it('shipped: replaces another operation, because only one can be asked for', () => {
-    expect(annotationsAfter(shoot({ [operation]: 'reconcile' }), true, 'shipped')).toEqual({ [operation]: force });
+    expect(annotationsAfter(shoot({ [operation]: 'reconcile' }), true, 'shipped')).toEqual({
+      [operation]: force,
+    });
   });
 
   it('GEP-0031: keeps another operation', () => {
-    expect(annotationsAfter(shoot({ [operation]: 'reconcile' }), true, 'gep')).toEqual({ [operation]: 'reconcile', [gep]: 'true' });
+    expect(annotationsAfter(shoot({ [operation]: 'reconcile' }), true, 'gep')).toEqual({
+      [operation]: 'reconcile',
+      [gep]: 'true',
+    });
     expect(annotationsAfter(shoot({ [operation]: force }), true, 'gep')).toEqual({ [gep]: 'true' });
   });
 
-  it.each(['gep', 'shipped'] as const)('%s: off removes both and keeps another operation', (vocabulary) => {
-    expect(annotationsAfter(shoot({ [operation]: force, [gep]: 'true', note: 'x' }), false, vocabulary)).toEqual({ note: 'x' });
-    expect(annotationsAfter(shoot({ [operation]: 'reconcile', [gep]: 'true' }), false, vocabulary)).toEqual({ [operation]: 'reconcile' });
-    expect(writeForce(shoot(), false, vocabulary)).toEqual(shoot());
-  });
+  it.each(['gep', 'shipped'] as const)(
+    '%s: off removes both and keeps another operation',
+    (vocabulary) => {
+      expect(
+        annotationsAfter(
+          shoot({ [operation]: force, [gep]: 'true', note: 'x' }),
+          false,
+          vocabulary,
+        ),
+      ).toEqual({ note: 'x' });
+      expect(
+        annotationsAfter(shoot({ [operation]: 'reconcile', [gep]: 'true' }), false, vocabulary),
+      ).toEqual({ [operation]: 'reconcile' });
+      expect(writeForce(shoot(), false, vocabulary)).toEqual(shoot());
+    },
+  );
 
   it.each(['gep', 'shipped'] as const)('%s: works on a Shoot without annotations', (vocabulary) => {
-    expect(isUpdateForced(writeForce(shoot(), true, vocabulary))).toEqual({ value: true, conflicts: [] });
+    expect(isUpdateForced(writeForce(shoot(), true, vocabulary))).toEqual({
+      value: true,
+      conflicts: [],
+    });
   });
 });

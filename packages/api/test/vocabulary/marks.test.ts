@@ -5,7 +5,9 @@ it('§5.4 marks of ours carry our domain, in lower case with dashes; none claims
   const all: readonly string[] = Object.values(marks);
   const ours = all.filter((mark) => mark.startsWith('inplace.gardener.cloud/'));
   expect(ours.length).toBeGreaterThan(10);
-  expect(ours.filter((mark) => !/^inplace\.gardener\.cloud\/[a-z]+(-[a-z]+)*$/.test(mark))).toEqual([]);
+  expect(ours.filter((mark) => !/^inplace\.gardener\.cloud\/[a-z]+(-[a-z]+)*$/.test(mark))).toEqual(
+    [],
+  );
   // Those that are there are Kubernetes' and machine-controller-manager's own.
   expect(all.filter((mark) => /(^|\.)(kubernetes|k8s)\.io\//.test(mark))).toEqual([
     'deployment.kubernetes.io/revision',

@@ -2,29 +2,48 @@ import { describe, expect, it } from '@jest/globals';
 import { inPlaceSpecOf, osUpdateOf, writeInPlaceSpec, writeOsUpdate } from '../../src/index.js';
 import { deepFreeze } from './deep-freeze.js';
 
-const credentialsRotation = { certificateAuthorities: { lastInitiationTime: '2024-01-01T12:30:00Z' }, serviceAccountKey: {} };
+const credentialsRotation = {
+  certificateAuthorities: { lastInitiationTime: '2024-01-01T12:30:00Z' },
+  serviceAccountKey: {},
+};
 const section = { operatingSystemVersion: '1631.0', kubelet: '1.30.4', credentialsRotation };
 
 describe('inPlaceSpecOf reads either spelling', () => {
   it('GEP-0031: fields directly in spec', () => {
-    expect(inPlaceSpecOf({ spec: { osVersion: '1631.0', kubeletVersion: '1.30.4', credentialsRotation } })).toEqual({
+    expect(
+      inPlaceSpecOf({
+        spec: { osVersion: '1631.0', kubeletVersion: '1.30.4', credentialsRotation },
+      }),
+    ).toEqual({
       value: section,
       conflicts: [],
     });
   });
 
   it('shipped: one section', () => {
-    expect(inPlaceSpecOf({ spec: { inPlaceUpdates: section } })).toEqual({ value: section, conflicts: [] });
+    expect(inPlaceSpecOf({ spec: { inPlaceUpdates: section } })).toEqual({
+      value: section,
+      conflicts: [],
+    });
   });
 
   it('neither: the node is not updated in place', () => {
-    expect(inPlaceSpecOf({ spec: { type: 'gardenlinux' } })).toEqual({ value: undefined, conflicts: [] });
+    expect(inPlaceSpecOf({ spec: { type: 'gardenlinux' } })).toEqual({
+      value: undefined,
+      conflicts: [],
+    });
     expect(inPlaceSpecOf({} as never)).toEqual({ value: undefined, conflicts: [] });
   });
 
   it('a version left out of the GEP-0031 fields as empty', () => {
-    expect(inPlaceSpecOf({ spec: { kubeletVersion: '1.30.4' } }).value).toEqual({ operatingSystemVersion: '', kubelet: '1.30.4' });
-    expect(inPlaceSpecOf({ spec: { osVersion: '1631.0' } }).value).toEqual({ operatingSystemVersion: '1631.0', kubelet: '' });
+    expect(inPlaceSpecOf({ spec: { kubeletVersion: '1.30.4' } }).value).toEqual({
+      operatingSystemVersion: '',
+      kubelet: '1.30.4',
+    });
+    expect(inPlaceSpecOf({ spec: { osVersion: '1631.0' } }).value).toEqual({
+      operatingSystemVersion: '1631.0',
+      kubelet: '',
+    });
     expect(inPlaceSpecOf({ spec: { credentialsRotation } }).value).toEqual({
       operatingSystemVersion: '',
       kubelet: '',
@@ -35,7 +54,9 @@ describe('inPlaceSpecOf reads either spelling', () => {
 
 describe('inPlaceSpecOf reports contradictions; the shipped section is the answer', () => {
   it('for every GEP-0031 field that is there and says something else', () => {
-    const reading = inPlaceSpecOf({ spec: { osVersion: '1632.0', kubeletVersion: '1.30.4', inPlaceUpdates: section } });
+    const reading = inPlaceSpecOf({
+      spec: { osVersion: '1632.0', kubeletVersion: '1.30.4', inPlaceUpdates: section },
+    });
     expect(reading).toEqual({
       value: section,
       conflicts: [
@@ -50,7 +71,9 @@ describe('inPlaceSpecOf reports contradictions; the shipped section is the answe
 
   it('but not for a time that is null in one and absent in the other', () => {
     const withNull = { ...credentialsRotation, serviceAccountKey: { lastInitiationTime: null } };
-    expect(inPlaceSpecOf({ spec: { credentialsRotation: withNull, inPlaceUpdates: section } }).conflicts).toEqual([]);
+    expect(
+      inPlaceSpecOf({ spec: { credentialsRotation: withNull, inPlaceUpdates: section } }).conflicts,
+    ).toEqual([]);
   });
 });
 
@@ -67,12 +90,19 @@ describe('writeInPlaceSpec leaves one spelling', () => {
 
   it('GEP-0031', () => {
     expect(writeInPlaceSpec(before, section, 'gep')).toEqual({
-      spec: { type: 'gardenlinux', osVersion: '1631.0', kubeletVersion: '1.30.4', credentialsRotation },
+      spec: {
+        type: 'gardenlinux',
+        osVersion: '1631.0',
+        kubeletVersion: '1.30.4',
+        credentialsRotation,
+      },
     });
   });
 
   it('shipped', () => {
-    expect(writeInPlaceSpec(before, section, 'shipped')).toEqual({ spec: { type: 'gardenlinux', inPlaceUpdates: section } });
+    expect(writeInPlaceSpec(before, section, 'shipped')).toEqual({
+      spec: { type: 'gardenlinux', inPlaceUpdates: section },
+    });
   });
 
   it('or none', () => {
@@ -80,13 +110,17 @@ describe('writeInPlaceSpec leaves one spelling', () => {
   });
 
   it.each(['gep', 'shipped'] as const)('that reads back: %s', (vocabulary) => {
-    expect(inPlaceSpecOf(writeInPlaceSpec(before, section, vocabulary))).toEqual({ value: section, conflicts: [] });
+    expect(inPlaceSpecOf(writeInPlaceSpec(before, section, vocabulary))).toEqual({
+      value: section,
+      conflicts: [],
+    });
   });
 });
 
 describe('osUpdateOf', () => {
   const update = { command: '/opt/gardener/bin/inplace-update.sh', args: ['--version', '1631.0'] };
-  const config = (osUpdate: unknown) => ({ spec: {}, status: { inPlaceUpdates: { osUpdate } } }) as never;
+  const config = (osUpdate: unknown) =>
+    ({ spec: {}, status: { inPlaceUpdates: { osUpdate } } }) as never;
 
   it.each([
     ['shipped: one program', update, update],
@@ -115,10 +149,19 @@ describe('osUpdateOf', () => {
   });
 
   it('is written in one spelling, beside what else the status holds', () => {
-    const before = deepFreeze({ spec: {}, status: { observedGeneration: 3, inPlaceUpdates: { osUpdate: [update] } } });
+    const before = deepFreeze({
+      spec: {},
+      status: { observedGeneration: 3, inPlaceUpdates: { osUpdate: [update] } },
+    });
     const other = { command: 'reboot' };
-    expect(writeOsUpdate(before, other, 'shipped').status).toEqual({ observedGeneration: 3, inPlaceUpdates: { osUpdate: other } });
-    expect(writeOsUpdate(before, other, 'gep').status).toEqual({ observedGeneration: 3, inPlaceUpdates: { osUpdate: [other] } });
+    expect(writeOsUpdate(before, other, 'shipped').status).toEqual({
+      observedGeneration: 3,
+      inPlaceUpdates: { osUpdate: other },
+    });
+    expect(writeOsUpdate(before, other, 'gep').status).toEqual({
+      observedGeneration: 3,
+      inPlaceUpdates: { osUpdate: [other] },
+    });
     expect(writeOsUpdate(before, undefined, 'gep').status).toEqual({ observedGeneration: 3 });
     expect(writeOsUpdate({ spec: {} }, undefined, 'gep')).toEqual({ spec: {} });
   });

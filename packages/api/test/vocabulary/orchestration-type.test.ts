@@ -1,9 +1,16 @@
 import { describe, expect, it } from '@jest/globals';
-import { orchestrationTypeOf, writeOrchestrationType, type MachineDeployment } from '../../src/index.js';
+import {
+  orchestrationTypeOf,
+  writeOrchestrationType,
+  type MachineDeployment,
+} from '../../src/index.js';
 import { deepFreeze } from './deep-freeze.js';
 
 const deployment = (inPlaceUpdate?: object): MachineDeployment => ({
-  spec: { template: { spec: { class: { name: 'a' } } }, ...(inPlaceUpdate && { strategy: { type: 'InPlaceUpdate', inPlaceUpdate } }) },
+  spec: {
+    template: { spec: { class: { name: 'a' } } },
+    ...(inPlaceUpdate && { strategy: { type: 'InPlaceUpdate', inPlaceUpdate } }),
+  },
 });
 
 describe('orchestrationTypeOf reads either spelling', () => {
@@ -17,7 +24,10 @@ describe('orchestrationTypeOf reads either spelling', () => {
     ['', undefined],
     [null, undefined],
   ])('%j is %j', (written, value) => {
-    expect(orchestrationTypeOf(deployment({ orchestrationType: written }))).toEqual({ value, conflicts: [] });
+    expect(orchestrationTypeOf(deployment({ orchestrationType: written }))).toEqual({
+      value,
+      conflicts: [],
+    });
   });
 
   it('has no answer without a strategy', () => {

@@ -38,12 +38,19 @@ export function awaitPools(call: Call, needed: NeededPods, policy: PoolPolicy): 
         loaded = await readVisiblePools(cluster, needed);
         const pools = reportPools(call, awaited(loaded, call.names?.[0]), policy, cluster.now());
         const problem = needOfPerson(pools);
-        if (problem !== undefined || pools.every(isSettled)) return { loaded, problem: problem ?? whyUnknown(call, loaded, pools) };
+        if (problem !== undefined || pools.every(isSettled))
+          return { loaded, problem: problem ?? whyUnknown(call, loaded, pools) };
         const open = pools.filter((pool) => !isSettled(pool));
         progress = listed(open.map(progressOf));
         explain = explainCommand(open[0]!);
       } catch (error) {
-        if (loaded === undefined || call.signal?.aborted || !isKubeError(error) || retryFor(error).kind === 'never') throw error;
+        if (
+          loaded === undefined ||
+          call.signal?.aborted ||
+          !isKubeError(error) ||
+          retryFor(error).kind === 'never'
+        )
+          throw error;
         progress = `the API server (${error.message})`;
       }
       if (progress !== last) writeLine(call.stderr, `waiting for ${progress}`);
@@ -51,7 +58,10 @@ export function awaitPools(call: Call, needed: NeededPods, policy: PoolPolicy): 
       const left = deadline - performance.now();
       if (left <= 0) return { loaded, problem: timedOut(progress, explain) };
       // A large cluster is read less often, so that waiting occupies neither this computer nor the server.
-      const pause = Math.min(Math.max(shortestPause, 10 * (performance.now() - started)), longestPause);
+      const pause = Math.min(
+        Math.max(shortestPause, 10 * (performance.now() - started)),
+        longestPause,
+      );
       await sleep(systemClock, Math.min(pause, left), call.signal);
       call.signal?.throwIfAborted();
     }
@@ -62,11 +72,16 @@ export function awaitPools(call: Call, needed: NeededPods, policy: PoolPolicy): 
 function awaited(loaded: LoadedPools, wanted: Name | undefined): LoadedPools {
   const name = wanted?.name;
   const [skipped] = loaded.unreadable;
-  if (name === undefined || loaded.pools.some((pool) => pool.name === name)) return narrowPools(loaded, wanted);
+  if (name === undefined || loaded.pools.some((pool) => pool.name === name))
+    return narrowPools(loaded, wanted);
   if (skipped === undefined && readDuration(name) !== undefined) throw durationAsPool(name);
   if (skipped === undefined) return narrowPools(loaded, wanted);
   const detail = `no pool that can be read has this name, and ${skipped}`;
-  throw new Problem('STATE_UNKNOWN', { where: `pool ${name}`, detail, help: "check the name, or restart that pool's program" });
+  throw new Problem('STATE_UNKNOWN', {
+    where: `pool ${name}`,
+    detail,
+    help: "check the name, or restart that pool's program",
+  });
 }
 
 /** The `--wait` of `roll` takes a duration, so `status --wait 5m` is an easy mistake. */
@@ -77,7 +92,8 @@ const durationAsPool = (name: string): Problem =>
     help: `--wait takes no value; to limit the wait, use --wait --timeout ${name}`,
   });
 
-const isSettled = ({ report, doubt }: ReportedPool): boolean => report.poolStatus.state === 'done' && !doubt?.isStale;
+const isSettled = ({ report, doubt }: ReportedPool): boolean =>
+  report.poolStatus.state === 'done' && !doubt?.isStale;
 
 function progressOf(reported: ReportedPool): string {
   const { pool, report, total, doubt, absence } = reported;
@@ -88,7 +104,8 @@ function progressOf(reported: ReportedPool): string {
   return `pool ${pool} (${[counts, ...waitLines(reported)].join('; it ')})`;
 }
 
-const explainCommand = ({ advice }: ReportedPool): string => advice.commands.explain(advice.argument());
+const explainCommand = ({ advice }: ReportedPool): string =>
+  advice.commands.explain(advice.argument());
 
 const timedOut = (progress: string, explain: string): Problem =>
   new Problem('TIMED_OUT', {
@@ -99,25 +116,48 @@ const timedOut = (progress: string, explain: string): Problem =>
 
 /** A change that the pool's program has not seen yet may be the remedy. */
 function needOfPerson(pools: readonly ReportedPool[]): Problem | undefined {
-  const found = pools.find(({ report, doubt }) => report.poolStatus.needsPerson !== undefined && !doubt?.isStale);
+  const found = pools.find(
+    ({ report, doubt }) => report.poolStatus.needsPerson !== undefined && !doubt?.isStale,
+  );
   const { code = '' } = found?.report.poolStatus.needsPerson ?? {};
   return (
     found &&
-    new Problem(code, { where: `pool ${found.pool}`, detail: 'the pool needs manual action', help: `see ${explainCommand(found)}` })
+    new Problem(code, {
+      where: `pool ${found.pool}`,
+      detail: 'the pool needs manual action',
+      help: `see ${explainCommand(found)}`,
+    })
   );
 }
 
 /** Why pools that look complete may not be. Waiting longer would not tell. */
-function whyUnknown(call: Call, loaded: LoadedPools, pools: readonly ReportedPool[]): Problem | undefined {
+function whyUnknown(
+  call: Call,
+  loaded: LoadedPools,
+  pools: readonly ReportedPool[],
+): Problem | undefined {
   const isOfAll = call.positionals.length === 0;
   const hidden = hiddenPools(call, loaded);
   const [doubt]: readonly Doubt[] = [
     pools.length === 0 ? { detail: 'there is no pool to wait for', help: knownPools([]) } : [],
-    isOfAll && hidden !== undefined ? { detail: hidden, help: 'ask for the RBAC permission to list inplacepools, or name a pool' } : [],
-    isOfAll ? loaded.unreadable.map((detail) => ({ detail, help: 'restart its program, or name a pool' })) : [],
-    loaded.objects.pods === undefined ? { detail: 'you may not list pods', help: 'ask for a ClusterRole that can list pods' } : [],
+    isOfAll && hidden !== undefined
+      ? { detail: hidden, help: 'ask for the RBAC permission to list inplacepools, or name a pool' }
+      : [],
+    isOfAll
+      ? loaded.unreadable.map((detail) => ({ detail, help: 'restart its program, or name a pool' }))
+      : [],
+    loaded.objects.pods === undefined
+      ? { detail: 'you may not list pods', help: 'ask for a ClusterRole that can list pods' }
+      : [],
     pools.flatMap((pool) => pool.doubt ?? []),
   ].flat();
   const where = 'kubectl inplace status --wait';
-  return doubt && new Problem('STATE_UNKNOWN', { where, detail: `cannot tell whether all is complete: ${doubt.detail}`, help: doubt.help });
+  return (
+    doubt &&
+    new Problem('STATE_UNKNOWN', {
+      where,
+      detail: `cannot tell whether all is complete: ${doubt.detail}`,
+      help: doubt.help,
+    })
+  );
 }

@@ -52,16 +52,29 @@ export async function withAnyCluster<T>(
   const { flags, signal, env } = call;
   const timeoutMilliseconds = timeLimitOf(call, 'request-timeout');
   const clock = createServerClock();
-  const onRequest = (facts: RequestFacts): void => [clock.observe, observe].forEach((each) => each?.(facts));
+  const onRequest = (facts: RequestFacts): void =>
+    [clock.observe, observe].forEach((each) => each?.(facts));
   const opened: ClosableKubeClient[] = [];
-  const open = async (kubeconfig: string | undefined, context: string | undefined): Promise<ClosableKubeClient> => {
-    const client = await createKubeClient({ ...clientOptions(call), kubeconfig, context, env, onRequest });
+  const open = async (
+    kubeconfig: string | undefined,
+    context: string | undefined,
+  ): Promise<ClosableKubeClient> => {
+    const client = await createKubeClient({
+      ...clientOptions(call),
+      kubeconfig,
+      context,
+      env,
+      onRequest,
+    });
     opened.push(client);
     return client;
   };
   try {
     const control = await open(flags.kubeconfig || undefined, flags.context);
-    const target = flags['target-kubeconfig'] === undefined ? control : await open(flags['target-kubeconfig'], undefined);
+    const target =
+      flags['target-kubeconfig'] === undefined
+        ? control
+        : await open(flags['target-kubeconfig'], undefined);
     return await work({
       control,
       target,
@@ -78,14 +91,18 @@ export async function withAnyCluster<T>(
 const mayComeFromGarden = (error: unknown): boolean =>
   isHidden(error) ||
   error instanceof MissingAccessError ||
-  (error instanceof Problem && ['NODE_UNKNOWN', 'POOL_UNKNOWN', 'NO_MACHINES'].includes(error.code));
+  (error instanceof Problem &&
+    ['NODE_UNKNOWN', 'POOL_UNKNOWN', 'NO_MACHINES'].includes(error.code));
 
 /** A test cluster has the API group core.gardener.cloud too, but also nodes or machines. Every user of a garden may list CloudProfiles. */
 async function isGarden({ control, target, namespace, options }: Cluster): Promise<boolean> {
   const shows = async (client: KubeClient, resource: Resource): Promise<boolean> =>
-    Boolean((await ifVisible(client.list(resource, { ...options, namespace, limit: 1 })))?.items.length);
+    Boolean(
+      (await ifVisible(client.list(resource, { ...options, namespace, limit: 1 })))?.items.length,
+    );
   if (await shows(target, resources.nodes)) return false;
-  if (!(await shows(target, resources.cloudProfiles)) && !(await shows(target, resources.shoots))) return false;
+  if (!(await shows(target, resources.cloudProfiles)) && !(await shows(target, resources.shoots)))
+    return false;
   return control !== target || !(await shows(target, resources.machineDeployments));
 }
 
@@ -110,13 +127,19 @@ const clientOptions = ({ stderr, version = 'unknown' }: Call) => ({
   onWarning: (text: string) => writeLine(stderr, `warning: ${text}`),
 });
 
-async function namespaceOf(call: Call, { contextNamespace }: ClosableKubeClient): Promise<string | undefined> {
+async function namespaceOf(
+  call: Call,
+  { contextNamespace }: ClosableKubeClient,
+): Promise<string | undefined> {
   if (call.flags['all-namespaces']) return undefined;
   return call.flags.namespace ?? contextNamespace ?? (await inClusterNamespace()) ?? 'default';
 }
 
 /** In milliseconds. Undefined if the flag is not given. */
-export function timeLimitOf({ flags, command }: Call, flag: 'request-timeout' | 'timeout'): number | undefined {
+export function timeLimitOf(
+  { flags, command }: Call,
+  flag: 'request-timeout' | 'timeout',
+): number | undefined {
   const text = flags[flag];
   if (text === undefined) return undefined;
   // As kubectl's: a bare number is in seconds, and 0 sets no limit.

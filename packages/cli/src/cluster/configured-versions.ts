@@ -1,4 +1,11 @@
-import { inPlaceSpecOf, marks, type Node, type OperatingSystemConfig, resources, type Secret } from '@gardener-inplace/api';
+import {
+  inPlaceSpecOf,
+  marks,
+  type Node,
+  type OperatingSystemConfig,
+  resources,
+  type Secret,
+} from '@gardener-inplace/api';
 import { versionsText } from '@gardener-inplace/api/helpers';
 import { isKubeError } from '@gardener-inplace/kube-runtime';
 import { nodePools } from '@gardener-inplace/rollout';
@@ -16,7 +23,9 @@ export async function readConfiguredVersions(
   nodes: readonly Node[],
   isAsked: (pool: string) => boolean,
 ): Promise<ReadonlyMap<string, ConfiguredVersions>> {
-  const pools = nodePools({ nodes }).filter(({ name, members }) => isAsked(name) && members.every(({ phase }) => phase !== 'Idle'));
+  const pools = nodePools({ nodes }).filter(
+    ({ name, members }) => isAsked(name) && members.every(({ phase }) => phase !== 'Idle'),
+  );
   const entries = pools.map(async (pool) => {
     const versions = await versionsOf(cluster, pool);
     return versions === undefined ? [] : [[pool.name, versions] as const];
@@ -25,7 +34,11 @@ export async function readConfiguredVersions(
 }
 
 /** What the pool's agents are to install, such as `kubelet 1.36.2, OS 1592.4.0`. Undefined if their Secret cannot be read. */
-export async function describeTarget(cluster: Cluster, nodes: readonly Node[], name: string): Promise<string | undefined> {
+export async function describeTarget(
+  cluster: Cluster,
+  nodes: readonly Node[],
+  name: string,
+): Promise<string | undefined> {
   const pool = nodePools({ nodes }).find((each) => each.name === name);
   const { kubelet, os } = (pool && (await versionsOf(cluster, pool))) ?? {};
   return versionsText(kubelet, os);
@@ -35,17 +48,29 @@ async function versionsOf(
   { target, options }: Cluster,
   { members }: ReturnType<typeof nodePools>[number],
 ): Promise<ConfiguredVersions | undefined> {
-  const [name, other] = new Set(members.map(({ node }) => node.metadata?.labels?.[marks.nodeAgentSecretName]));
+  const [name, other] = new Set(
+    members.map(({ node }) => node.metadata?.labels?.[marks.nodeAgentSecretName]),
+  );
   if (name === undefined || other !== undefined) return undefined;
   try {
-    const secret = await target.get<Secret>(resources.secrets, { namespace: 'kube-system', name }, options);
+    const secret = await target.get<Secret>(
+      resources.secrets,
+      { namespace: 'kube-system', name },
+      options,
+    );
     const checksum = secret.metadata?.annotations?.[marks.secretChecksum];
     // gardenlet may write the config after the template. Until then it is the one that waiting nodes have applied.
-    if (members.some(({ phase, node }) => phase === 'Candidate' && node.metadata?.annotations?.[marks.appliedChecksum] === checksum))
+    if (
+      members.some(
+        ({ phase, node }) =>
+          phase === 'Candidate' && node.metadata?.annotations?.[marks.appliedChecksum] === checksum,
+      )
+    )
       return undefined;
     return await versionsIn(secret);
   } catch (error) {
-    if (!options.signal?.aborted && (isKubeError(error) || error instanceof Problem)) return undefined;
+    if (!options.signal?.aborted && (isKubeError(error) || error instanceof Problem))
+      return undefined;
     throw error;
   }
 }
@@ -55,7 +80,9 @@ async function versionsIn({ data }: Secret): Promise<ConfiguredVersions> {
     yield Buffer.from(data?.['osc.yaml'] ?? '', 'base64');
   })();
   const [{ value }] = await readObjects({ stdin }, '-');
-  const { kubelet, operatingSystemVersion } = inPlaceSpecOf(value as unknown as OperatingSystemConfig).value ?? {};
-  const plain = (version: unknown): string | undefined => (typeof version === 'string' && version.replace(/^v/, '')) || undefined;
+  const { kubelet, operatingSystemVersion } =
+    inPlaceSpecOf(value as unknown as OperatingSystemConfig).value ?? {};
+  const plain = (version: unknown): string | undefined =>
+    (typeof version === 'string' && version.replace(/^v/, '')) || undefined;
   return { kubelet: plain(kubelet), os: plain(operatingSystemVersion) };
 }

@@ -26,10 +26,14 @@ export async function readEmptyNamespaces(
   if (entries.length === 0) return [];
   const seen = namespacesOf(known);
   const open = [...new Set(entries)].filter((entry) => unmatchedAmong([entry], seen).length > 0);
-  const all = open.some(isPrefix) ? await ifVisible(list<KubeObject>(target, resources.namespaces)) : undefined;
+  const all = open.some(isPrefix)
+    ? await ifVisible(list<KubeObject>(target, resources.namespaces))
+    : undefined;
 
   async function isEmpty(entry: string): Promise<boolean> {
-    const namespaces = isPrefix(entry) ? all?.map(nameOf).filter((name) => name.startsWith(entry.slice(0, -1))) : [entry];
+    const namespaces = isPrefix(entry)
+      ? all?.map(nameOf).filter((name) => name.startsWith(entry.slice(0, -1)))
+      : [entry];
     if (namespaces === undefined || namespaces.length > mostNamespaces) return false;
     for (const namespace of namespaces) {
       const pods = await ifVisible(source.list({ namespace, limit: 1 }));

@@ -1,4 +1,11 @@
-import { type Machine, type MachineDeployment, type MachineSet, type Node, type Pod, resources } from '@gardener-inplace/api';
+import {
+  type Machine,
+  type MachineDeployment,
+  type MachineSet,
+  type Node,
+  type Pod,
+  resources,
+} from '@gardener-inplace/api';
 import type { leadersOf } from '@gardener-inplace/rollout/machines';
 import type { Call } from '../command-line/command.js';
 import type { LoadedPools, MachineObjects, NeededPods } from '../pools/find-pool.js';
@@ -9,14 +16,18 @@ import { readPools, readVisiblePools } from './read-pools.js';
 
 /** The pools of the cluster that the flags name. */
 export const poolsFromCluster = (call: Call): Promise<LoadedPools> =>
-  withCluster(call, (cluster) => readPools(call.command, cluster, 'all', call.positionals.slice(0, 1), call.stderr));
+  withCluster(call, (cluster) =>
+    readPools(call.command, cluster, 'all', call.positionals.slice(0, 1), call.stderr),
+  );
 
 export const visiblePoolsFromCluster = (call: Call, needed: NeededPods): Promise<LoadedPools> =>
   withCluster(call, (cluster) => readVisiblePools(cluster, needed, call.stderr));
 
 /** Who works on the pools of the namespace that the flags name. */
 export const leadersFromCluster = (call: Call): Promise<ReturnType<typeof leadersOf>> =>
-  withCluster(call, async (cluster) => (cluster.namespace === undefined ? {} : readLeaders(cluster, cluster.namespace)));
+  withCluster(call, async (cluster) =>
+    cluster.namespace === undefined ? {} : readLeaders(cluster, cluster.namespace),
+  );
 
 /** The machine objects of the namespace that the flags name. */
 export const machinesFromCluster = (call: Call): Promise<MachineObjects> =>
@@ -41,7 +52,10 @@ export const nodesFromCluster = (
   withCluster(call, (cluster) =>
     withLister(cluster, call.stderr, async (list) => {
       const { target } = cluster;
-      const [nodes, pods] = await Promise.all([list<Node>(target, resources.nodes), wantsPods ? list<Pod>(target, resources.pods) : []]);
+      const [nodes, pods] = await Promise.all([
+        list<Node>(target, resources.nodes),
+        wantsPods ? list<Pod>(target, resources.pods) : [],
+      ]);
       if (nodes.length === 0) await refuseGarden(cluster);
       return { nodes, pods };
     }),

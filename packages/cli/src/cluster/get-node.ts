@@ -11,8 +11,14 @@ export async function getNode({ target, options }: Cluster, name: string): Promi
   } catch (error) {
     if (!isKubeError(error, 'NotFound')) throw error;
     const transform = ({ metadata }: Node): Node => ({ metadata: { name: metadata?.name ?? '' } });
-    const others = await listAll(target, resources.nodes, { ...options, transform }).catch(() => undefined);
-    const help = suggesting(name, others?.items.map(({ metadata }) => metadata?.name ?? '') ?? [], 'kubectl get nodes lists them');
+    const others = await listAll(target, resources.nodes, { ...options, transform }).catch(
+      () => undefined,
+    );
+    const help = suggesting(
+      name,
+      others?.items.map(({ metadata }) => metadata?.name ?? '') ?? [],
+      'kubectl get nodes lists them',
+    );
     throw new Problem('NODE_UNKNOWN', { where: `node/${name}`, detail: 'node not found', help });
   }
 }

@@ -15,7 +15,13 @@ import type { NamedPool } from '@gardener-inplace/rollout';
 import { conductorLease } from '@gardener-inplace/rollout/conductor';
 import { agentSecretOf, type leadersOf, needsChecksum } from '@gardener-inplace/rollout/machines';
 import { awaitedWorkloads } from '@gardener-inplace/rollout/reading';
-import { type ClusterObjects, conductorFacts, type LoadedPools, type NeededPods, shootInfoName } from '../pools/find-pool.js';
+import {
+  type ClusterObjects,
+  conductorFacts,
+  type LoadedPools,
+  type NeededPods,
+  shootInfoName,
+} from '../pools/find-pool.js';
 import { poolsIn, type PoolsByKind } from '../pools/kinds/kinds.js';
 import type { LeasedSource } from '../pools/kinds/leased.js';
 import type { Cluster } from './cluster.js';
@@ -33,7 +39,8 @@ export async function readConductorLeases(
     areLeasesHidden ||= isKubeError(error) && error.code === 403;
     throw error;
   };
-  const read = (name: string) => ifVisible(target.get(resources.leases, conductorLease(name), options).catch(noteRefusal));
+  const read = (name: string) =>
+    ifVisible(target.get(resources.leases, conductorLease(name), options).catch(noteRefusal));
   const leases = await Promise.all([...new Set(pools.map(({ name }) => name))].map(read));
   return { leases: leases.filter((lease) => lease !== undefined), areLeasesHidden };
 }
@@ -44,22 +51,44 @@ export async function listPoolLeases(
   list = async (client: KubeClient, resource: Resource, selection: ListOptions) =>
     (await listAll(client, resource, { ...options, ...selection })).items,
 ): Promise<readonly KubeObject[]> {
-  const within = (where?: string) => ifVisible(list(target, resources.leases, { namespace: where, labelSelector: marks.nodesPool }));
+  const within = (where?: string) =>
+    ifVisible(list(target, resources.leases, { namespace: where, labelSelector: marks.nodesPool }));
   return (await within()) ?? (namespace === undefined ? undefined : await within(namespace)) ?? [];
 }
 
 /** Adds what not every user may read: leaders, the maintenance window, the agents' configuration and the size of awaited workloads. */
-export async function withFacts(cluster: Cluster, objects: ClusterObjects, kinds: PoolsByKind, needed: NeededPods): Promise<LoadedPools> {
+export async function withFacts(
+  cluster: Cluster,
+  objects: ClusterObjects,
+  kinds: PoolsByKind,
+  needed: NeededPods,
+): Promise<LoadedPools> {
   const { withMachines, nodesAlone, inPlace, leased } = kinds;
   const { target, options } = cluster;
-  const namespaces = [...new Set(objects.deployments.map(({ metadata }) => metadata?.namespace ?? ''))];
-  const leaders = new Map(await Promise.all(namespaces.map(async (each) => [each, await readLeaders(cluster, each)] as const)));
-  const hasVersionRules = needed !== 'none' && inPlace.some((pool) => pool.spec.kubernetesVersion !== undefined);
+  const namespaces = [
+    ...new Set(objects.deployments.map(({ metadata }) => metadata?.namespace ?? '')),
+  ];
+  const leaders = new Map(
+    await Promise.all(
+      namespaces.map(async (each) => [each, await readLeaders(cluster, each)] as const),
+    ),
+  );
+  const hasVersionRules =
+    needed !== 'none' && inPlace.some((pool) => pool.spec.kubernetesVersion !== undefined);
   const isReported = needed !== 'none' && (needed === 'all' || needed.about !== 'drains');
-  const withLapse = async (pool: LeasedSource) => ({ ...pool, lapsed: await readUpdatesLease(cluster, pool) });
+  const withLapse = async (pool: LeasedSource) => ({
+    ...pool,
+    lapsed: await readUpdatesLease(cluster, pool),
+  });
   const [led, configMap, serverVersion, lapsedController, judged] = await Promise.all([
     withLeaders(cluster, withMachines, leaders),
-    ifVisible(target.get<KubeObject & { readonly data?: Record<string, string> }>(resources.configMaps, shootInfoName, options)),
+    ifVisible(
+      target.get<KubeObject & { readonly data?: Record<string, string> }>(
+        resources.configMaps,
+        shootInfoName,
+        options,
+      ),
+    ),
     hasVersionRules ? readServerVersion(target, options) : undefined,
     isReported && inPlace.length > 0 ? readControllerLease(cluster, objects) : undefined,
     isReported ? Promise.all(leased.map(withLapse)) : leased,
@@ -72,7 +101,9 @@ export async function withFacts(cluster: Cluster, objects: ClusterObjects, kinds
     ...[...withMachines, ...nodesAlone]
       .filter(({ name }) => isAsked(name))
       .map(({ name }) => ({ lease: conductorFacts(objects, name).lease, pods })),
-    ...inPlace.filter((pool) => isAsked(nameOf(pool))).map((pool) => ({ record: pool.status?.record, pods })),
+    ...inPlace
+      .filter((pool) => isAsked(nameOf(pool)))
+      .map((pool) => ({ record: pool.status?.record, pods })),
     ...leased.filter(({ name }) => isAsked(name)).map(({ record }) => ({ record, pods })),
   ];
   const replicas = await readReplicas(target, snapshots.flatMap(awaitedWorkloads), options);
@@ -82,7 +113,10 @@ export async function withFacts(cluster: Cluster, objects: ClusterObjects, kinds
     configuredVersions: await readConfiguredVersions(cluster, nodes, isAsked),
   };
   const slices = objects.resourceSlices && { resourceSlices: objects.resourceSlices };
-  const completed = led.map((pool) => ({ ...pool, snapshot: { ...pool.snapshot, ...shootInfo, ...slices, replicas } }));
+  const completed = led.map((pool) => ({
+    ...pool,
+    snapshot: { ...pool.snapshot, ...shootInfo, ...slices, replicas },
+  }));
   return poolsIn({ ...objects, ...facts }, { ...kinds, withMachines: completed, leased: judged });
 }
 
@@ -95,8 +129,13 @@ function poolsAskedAbout(
   if (typeof needed === 'string' || needed.about === 'drains') return () => needed === 'all';
   const { subject } = needed;
   const node = nodes.find(({ metadata }) => metadata?.name === subject);
-  const ofNode = node === undefined ? [] : [node.metadata?.labels?.[marks.pool], ...assignmentOf(node, inPlacePools).selectedBy];
-  const byLease = leased.filter((pool) => pool.nodes.some(({ metadata }) => metadata?.name === subject)).map(({ name }) => name);
+  const ofNode =
+    node === undefined
+      ? []
+      : [node.metadata?.labels?.[marks.pool], ...assignmentOf(node, inPlacePools).selectedBy];
+  const byLease = leased
+    .filter((pool) => pool.nodes.some(({ metadata }) => metadata?.name === subject))
+    .map(({ name }) => name);
   return (pool) => pool === (subject ?? pool) || [...ofNode, ...byLease].includes(pool);
 }
 
@@ -109,12 +148,18 @@ function withLeaders(
     pools.map(async (pool) => {
       const checksum = await checksumOf(cluster, pool);
       const expected = checksum === undefined ? {} : { expected: { checksum } };
-      return { ...pool, snapshot: { ...pool.snapshot, ...leaders.get(pool.namespace), ...expected } };
+      return {
+        ...pool,
+        snapshot: { ...pool.snapshot, ...leaders.get(pool.namespace), ...expected },
+      };
     }),
   );
 }
 
-async function checksumOf({ target, options }: Cluster, { snapshot }: NamedPool): Promise<string | undefined> {
+async function checksumOf(
+  { target, options }: Cluster,
+  { snapshot }: NamedPool,
+): Promise<string | undefined> {
   const secret = needsChecksum(snapshot) ? agentSecretOf(snapshot) : undefined;
   const found = secret && (await ifVisible(target.get<Secret>(resources.secrets, secret, options)));
   return found?.metadata?.annotations?.[marks.secretChecksum];

@@ -19,40 +19,66 @@ const takeOverSeconds = 15;
 const clockSkewSeconds = 60;
 const defaultDurationSeconds = 15;
 
-const getLease = ({ options }: Cluster, client: KubeClient, namespace: string, name: string): Promise<Lease | undefined> =>
+const getLease = (
+  { options }: Cluster,
+  client: KubeClient,
+  namespace: string,
+  name: string,
+): Promise<Lease | undefined> =>
   ifVisible(client.get<Lease>(resources.leases, { namespace, name }, options));
 
 /** The one that was renewed last, if all have lapsed. `cluster.now` is the server's time, whatever this computer's clock says. */
 function lapsedOf(cluster: Cluster, leases: readonly Lease[]): LapsedLease | undefined {
   const renewedAt = ({ spec }: Lease): number => Date.parse(spec?.renewTime ?? '');
-  const allowanceOf = (lease: Lease): number => (nameOf(lease) === controllerLease ? takeOverSeconds : clockSkewSeconds);
+  const allowanceOf = (lease: Lease): number =>
+    nameOf(lease) === controllerLease ? takeOverSeconds : clockSkewSeconds;
   const endOf = (lease: Lease): number =>
-    renewedAt(lease) + ((lease.spec?.leaseDurationSeconds ?? defaultDurationSeconds) + allowanceOf(lease)) * 1000;
+    renewedAt(lease) +
+    ((lease.spec?.leaseDurationSeconds ?? defaultDurationSeconds) + allowanceOf(lease)) * 1000;
   // One that was never held says nothing.
   const held = leases.filter((lease) => !Number.isNaN(renewedAt(lease)));
   const [last] = held.toSorted((a, b) => renewedAt(b) - renewedAt(a));
-  if (last === undefined || held.some((lease) => endOf(lease) >= Date.parse(cluster.now()))) return undefined;
+  if (last === undefined || held.some((lease) => endOf(lease) >= Date.parse(cluster.now())))
+    return undefined;
   const since = new Date(renewedAt(last)).toISOString().replace(/\.\d+/, '');
   return { namespace: last.metadata?.namespace ?? '', name: nameOf(last), since };
 }
 
 /** Who works on the pools of a namespace; nothing where the Leases can't be read. */
-export async function readLeaders(cluster: Cluster, namespace: string): Promise<ReturnType<typeof leadersOf>> {
-  const found = await Promise.all(leaderLeases.map((name) => getLease(cluster, cluster.control, namespace, name)));
+export async function readLeaders(
+  cluster: Cluster,
+  namespace: string,
+): Promise<ReturnType<typeof leadersOf>> {
+  const found = await Promise.all(
+    leaderLeases.map((name) => getLease(cluster, cluster.control, namespace, name)),
+  );
   const leases = found.filter((lease) => lease !== undefined);
   const { leader, ...others } = leadersOf(leases, cluster.now());
-  const ofLeaders = leases.filter((lease) => nameOf(lease) === controllerLease || nameOf(lease) === managerLease);
+  const ofLeaders = leases.filter(
+    (lease) => nameOf(lease) === controllerLease || nameOf(lease) === managerLease,
+  );
   // Without leader election our controller has no Lease.
   const isOursKnown = leases.some((lease) => nameOf(lease) === controllerLease);
-  if (isOursKnown && lapsedOf(cluster, ofLeaders) !== undefined) return { ...others, leader: 'nobody' };
+  if (isOursKnown && lapsedOf(cluster, ofLeaders) !== undefined)
+    return { ...others, leader: 'nobody' };
   return leader === undefined || leader === 'nobody' ? others : { ...others, leader };
 }
 
 /** No InPlacePool says where its controller runs. A user who may not list all Leases may still get the one of `-n`. */
-export async function readControllerLease(cluster: Cluster, { deployments }: ClusterObjects): Promise<LapsedLease | undefined> {
+export async function readControllerLease(
+  cluster: Cluster,
+  { deployments }: ClusterObjects,
+): Promise<LapsedLease | undefined> {
   const { target, namespace, options } = cluster;
-  const all = await ifVisible(listAll<Lease>(target, resources.leases, { ...options, fieldSelector: `metadata.name=${controllerLease}` }));
-  const found = all?.items ?? (namespace === undefined ? [] : [await getLease(cluster, target, namespace, controllerLease)]);
+  const all = await ifVisible(
+    listAll<Lease>(target, resources.leases, {
+      ...options,
+      fieldSelector: `metadata.name=${controllerLease}`,
+    }),
+  );
+  const found =
+    all?.items ??
+    (namespace === undefined ? [] : [await getLease(cluster, target, namespace, controllerLease)]);
   const leases = found.filter((lease) => lease !== undefined);
   if (leases.every((lease) => lapsedOf(cluster, [lease]) === undefined)) return undefined;
   // A controller of Machines has a Lease of the same name.
@@ -64,9 +90,14 @@ export async function readControllerLease(cluster: Cluster, { deployments }: Clu
 }
 
 /** `runNodeRollout` renews a Lease only while it calls `update`. That Lease has a note for each call whose result is on no node yet. */
-export async function readUpdatesLease(cluster: Cluster, { namespace, name, nodes }: LeasedSource): Promise<LapsedLease | undefined> {
+export async function readUpdatesLease(
+  cluster: Cluster,
+  { namespace, name, nodes }: LeasedSource,
+): Promise<LapsedLease | undefined> {
   if (!nodes.some((node) => decodeNode(node).phase === 'Updating')) return undefined;
   const lease = await getLease(cluster, cluster.target, namespace, `${name}-updates`);
-  const hasNotes = Object.keys(lease?.metadata?.annotations ?? {}).some((key) => key.startsWith('inplace.gardener.cloud/update-'));
+  const hasNotes = Object.keys(lease?.metadata?.annotations ?? {}).some((key) =>
+    key.startsWith('inplace.gardener.cloud/update-'),
+  );
   return lease !== undefined && hasNotes ? lapsedOf(cluster, [lease]) : undefined;
 }

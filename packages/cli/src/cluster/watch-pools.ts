@@ -1,5 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { createInformer, type KubeClient, type KubeObject, type Resource } from '@gardener-inplace/kube-runtime';
+import {
+  createInformer,
+  type KubeClient,
+  type KubeObject,
+  type Resource,
+} from '@gardener-inplace/kube-runtime';
 import type { Call } from '../command-line/command.js';
 import type { LoadedPools } from '../pools/find-pool.js';
 import { slimmed } from '../pools/slim.js';
@@ -37,7 +42,11 @@ export const watchPools = (call: Call, watcher: PoolWatcher): Promise<void> =>
       watcher.show(await listVisiblePools(cluster, caches.list, 'all'));
       for (let busy = 0; ;) {
         // A large cluster is redrawn less often, so that watching it does not occupy a whole CPU.
-        await sleep(Math.min(Math.max(settleMilliseconds, 3 * busy), refreshMilliseconds), undefined, { signal });
+        await sleep(
+          Math.min(Math.max(settleMilliseconds, 3 * busy), refreshMilliseconds),
+          undefined,
+          { signal },
+        );
         if (!isStale && performance.now() - readAt < refreshMilliseconds) continue;
         [isStale, readAt] = [false, performance.now()];
         const pools = await listVisiblePools(cluster, caches.list, 'all').catch(onFailure);
@@ -50,12 +59,20 @@ export const watchPools = (call: Call, watcher: PoolWatcher): Promise<void> =>
   });
 
 /** Lists from informers. Each is started when its resource is first asked for. */
-function createCaches(signal: AbortSignal | undefined, onChange: () => unknown, onFailure: (error: unknown) => void) {
+function createCaches(
+  signal: AbortSignal | undefined,
+  onChange: () => unknown,
+  onFailure: (error: unknown) => void,
+) {
   const ending = new AbortController();
   const running: Promise<void>[] = [];
   const caches = new Map<string, Promise<{ list(): readonly KubeObject[] }>>();
 
-  async function start(client: KubeClient, resource: Resource, { namespace, labelSelector }: Selection) {
+  async function start(
+    client: KubeClient,
+    resource: Resource,
+    { namespace, labelSelector }: Selection,
+  ) {
     const failed = new AbortController();
     const until = AbortSignal.any([ending.signal, failed.signal, ...(signal ? [signal] : [])]);
     const informer = createInformer(client, resource, {
@@ -72,7 +89,11 @@ function createCaches(signal: AbortSignal | undefined, onChange: () => unknown, 
     throw until.reason;
   }
 
-  const list: Lister = async <T extends KubeObject>(client: KubeClient, resource: Resource, selection: Selection = {}) => {
+  const list: Lister = async <T extends KubeObject>(
+    client: KubeClient,
+    resource: Resource,
+    selection: Selection = {},
+  ) => {
     const key = `${resource.plural}/${selection.namespace}`;
     const cache = caches.get(key) ?? start(client, resource, selection);
     caches.set(key, cache);

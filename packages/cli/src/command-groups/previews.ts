@@ -15,7 +15,8 @@ export const previewing: CommandGroup = {
         'If the files also contain nodes and pods, an InPlacePool is checked against them.',
       ],
       flags: ['filename', 'recursive', 'old', 'namespace', ...rules],
-      example: 'kubectl inplace validate -f new.yaml --old shoot.yaml --cloudprofile cloudprofile.yaml',
+      example:
+        'kubectl inplace validate -f new.yaml --old shoot.yaml --cloudprofile cloudprofile.yaml',
       exitCodes: { 1: 'an object is not valid' },
       load: () => import('../commands/validate.js'),
     },
@@ -65,9 +66,12 @@ export const shoots: CommandGroup = {
       name: 'impact',
       positionals: '[SHOOT]',
       summary: 'show what a Shoot change does to the nodes of each pool',
-      about: ['With -f, the garden cluster validates the manifests in a dry run. With --old and --new, only files or folders are read.'],
+      about: [
+        'With -f, the garden cluster validates the manifests in a dry run. With --old and --new, only files or folders are read.',
+      ],
       flags: ['filename', 'recursive', 'old', 'new', ...rules, ...garden],
-      example: 'kubectl inplace impact --old shoot.yaml --new new.yaml --cloudprofile cloudprofile.yaml',
+      example:
+        'kubectl inplace impact --old shoot.yaml --new new.yaml --cloudprofile cloudprofile.yaml',
       exitCodes: { 1: 'the change is not allowed' },
       load: () => import('../commands/impact.js'),
     },
@@ -92,7 +96,9 @@ export const shoots: CommandGroup = {
       name: 'next',
       positionals: '[SHOOT]',
       summary: "show which versions Gardener's maintenance will apply, and when",
-      about: ['Reads the Shoot and its CloudProfile from the garden, or from files or folders with -f and --cloudprofile.'],
+      about: [
+        'Reads the Shoot and its CloudProfile from the garden, or from files or folders with -f and --cloudprofile.',
+      ],
       flags: ['filename', 'recursive', 'cloudprofile', 'output', ...garden],
       example: 'kubectl inplace next demo -n garden-dev',
       exitCodes: { 1: 'one of several Shoots could not be checked' },

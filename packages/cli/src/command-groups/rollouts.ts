@@ -17,7 +17,9 @@ export const following: CommandGroup = {
       ],
       flags: [...pools, 'watch', 'wait', 'timeout'],
       switches: ['wait'],
-      flagHelp: { wait: 'wait until the pools are complete; exit with 1 if one needs manual action' },
+      flagHelp: {
+        wait: 'wait until the pools are complete; exit with 1 if one needs manual action',
+      },
       example:
         'kubectl inplace status\nkubectl inplace status gpu -o wide -n shoot--dev--demo\nkubectl inplace status workers --wait --timeout 4h',
       load: () => import('../commands/status.js'),
@@ -42,7 +44,9 @@ export const following: CommandGroup = {
     {
       name: 'lint',
       summary: 'find stale or contradictory update labels and annotations on nodes',
-      about: ['Changes nothing. Use it after nodes were edited by hand. To see why a rollout waits or has failed, use status.'],
+      about: [
+        'Changes nothing. Use it after nodes were edited by hand. To see why a rollout waits or has failed, use status.',
+      ],
       flags: nodes,
       example: 'kubectl inplace lint',
       exitCodes: { 1: 'problems were found' },
@@ -130,13 +134,25 @@ export const steering: CommandGroup = {
         'After Ctrl-C, drains are canceled and their nodes uncordoned, and running updates finish. Run the command again to continue with the same policy.',
         'An InPlacePool needs no roll, because its controller selects the nodes.',
       ],
-      flags: [...cluster, 'policy', ...policyFlags, 'wait', 'follow', 'probe-port', 'yes', 'dry-run'],
+      flags: [
+        ...cluster,
+        'policy',
+        ...policyFlags,
+        'wait',
+        'follow',
+        'probe-port',
+        'yes',
+        'dry-run',
+      ],
       flagHelp: {
         wait: 'how long to wait for the first node that needs an update (default: 0s)',
         follow: 'keep running, and roll the pool whenever nodes need an update',
       },
       example: 'kubectl inplace roll gpu --max-unavailable 2 --order zone-by-zone --dry-run=client',
-      exitCodes: { 1: 'the rollout stopped and needs manual action', 3: 'only nodes that are held or set aside are left' },
+      exitCodes: {
+        1: 'the rollout stopped and needs manual action',
+        3: 'only nodes that are held or set aside are left',
+      },
       load: () => import('../commands/roll.js'),
     },
     {
@@ -164,7 +180,10 @@ export const steering: CommandGroup = {
         pool: 'pool that updates the node, if it is in several pools',
         undo: 'withdraw the request, unless the drain has ended',
       },
-      example: ['kubectl inplace request metal-1 --reason "GPU error" --yes', 'kubectl inplace request metal-1 --undo'].join('\n'),
+      example: [
+        'kubectl inplace request metal-1 --reason "GPU error" --yes',
+        'kubectl inplace request metal-1 --undo',
+      ].join('\n'),
       exitCodes: { 3: 'nothing was changed (with --exit-code)' },
       load: () => import('../commands/request.js'),
     },

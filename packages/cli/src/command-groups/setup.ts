@@ -39,7 +39,8 @@ export const installing: CommandGroup = {
         output: 'yaml or json (default: yaml)',
       },
       formats: ['yaml', 'json'],
-      example: 'kubectl inplace manifests controller --image registry.example/gardener-inplace:1 -n shoot--dev--demo',
+      example:
+        'kubectl inplace manifests controller --image registry.example/gardener-inplace:1 -n shoot--dev--demo',
       load: () => import('../commands/manifests.js'),
     },
     {
@@ -95,7 +96,10 @@ export const other: CommandGroup = {
       summary: 'print the version of the plugin',
       flags: [],
       example: 'kubectl inplace version',
-      load: async () => ({ execute: async ({ stdout, version = 'unknown' }) => void stdout.write(`kubectl-inplace ${version}\n`) }),
+      load: async () => ({
+        execute: async ({ stdout, version = 'unknown' }) =>
+          void stdout.write(`kubectl-inplace ${version}\n`),
+      }),
     },
     {
       name: 'help',

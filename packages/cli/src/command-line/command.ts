@@ -6,7 +6,15 @@ import type { RunOptions } from '../run-options.js';
 /** An argument, without the kind or namespace that was typed before it. */
 export interface Name {
   readonly name: string;
-  readonly kind?: 'node' | 'machine' | PoolKind | 'pool' | 'machineset' | 'shoot' | 'cloudprofile' | 'namespacedcloudprofile';
+  readonly kind?:
+    | 'node'
+    | 'machine'
+    | PoolKind
+    | 'pool'
+    | 'machineset'
+    | 'shoot'
+    | 'cloudprofile'
+    | 'namespacedcloudprofile';
   readonly namespace?: string;
 }
 
@@ -58,11 +66,15 @@ export interface CommandGroup {
   readonly commands: readonly Omit<Command, 'group'>[];
 }
 
-export const flagAbout = ({ flagHelp }: Command, name: FlagName): string => flagHelp?.[name] ?? flagRow(name).about;
+export const flagAbout = ({ flagHelp }: Command, name: FlagName): string =>
+  flagHelp?.[name] ?? flagRow(name).about;
 
 /** The values of a flag that takes one of a few. Empty for any other flag. */
 export function flagValues(command: Command | undefined, name: FlagName): readonly string[] {
-  const { value = '', values = value.includes('|') && value === value.toLowerCase() ? value.split('|') : [] } = flagRow(name);
+  const {
+    value = '',
+    values = value.includes('|') && value === value.toLowerCase() ? value.split('|') : [],
+  } = flagRow(name);
   return (name === 'output' && command?.formats) || values;
 }
 

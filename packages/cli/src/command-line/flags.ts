@@ -14,8 +14,16 @@ export const formats = ['table', 'wide', 'json', 'yaml', 'html', 'name'] as cons
 
 /** Every flag of every command: one name has one meaning in the whole program. */
 export const flags = {
-  kubeconfig: { type: 'string', value: 'FILE', about: 'kubeconfig to use (default: KUBECONFIG, ~/.kube/config, then in-cluster)' },
-  'target-kubeconfig': { type: 'string', value: 'FILE', about: 'kubeconfig for the nodes, if they are not in the cluster of the machines' },
+  kubeconfig: {
+    type: 'string',
+    value: 'FILE',
+    about: 'kubeconfig to use (default: KUBECONFIG, ~/.kube/config, then in-cluster)',
+  },
+  'target-kubeconfig': {
+    type: 'string',
+    value: 'FILE',
+    about: 'kubeconfig for the nodes, if they are not in the cluster of the machines',
+  },
   context: { type: 'string', value: 'NAME', about: 'kubeconfig context to use' },
   namespace: {
     type: 'string',
@@ -24,19 +32,38 @@ export const flags = {
     about: 'namespace of the machines or the Shoot (default: from the context)',
   },
   'all-namespaces': { type: 'boolean', short: 'A', about: 'read machines from all namespaces' },
-  'request-timeout': { type: 'string', value: 'DURATION', about: 'timeout for each request, or 0 for none (default: 30s)' },
-  output: { type: 'string', short: 'o', value: 'FORMAT', values: formats, about: 'table, wide, json, yaml, html or name (default: table)' },
-  policy: { type: 'string', value: 'FILE', about: 'rollout policy, or a controller configuration that contains one' },
+  'request-timeout': {
+    type: 'string',
+    value: 'DURATION',
+    about: 'timeout for each request, or 0 for none (default: 30s)',
+  },
+  output: {
+    type: 'string',
+    short: 'o',
+    value: 'FORMAT',
+    values: formats,
+    about: 'table, wide, json, yaml, html or name (default: table)',
+  },
+  policy: {
+    type: 'string',
+    value: 'FILE',
+    about: 'rollout policy, or a controller configuration that contains one',
+  },
   'max-unavailable': {
     type: 'string',
     value: 'N',
     about: 'maximum number or percentage of unavailable nodes (default: 1 in manual pools)',
   },
-  canary: { type: 'string', value: 'N', about: 'number of nodes to update first, as a test (default: 0, or 1 with --soak)' },
+  canary: {
+    type: 'string',
+    value: 'N',
+    about: 'number of nodes to update first, as a test (default: 0, or 1 with --soak)',
+  },
   soak: {
     type: 'string',
     value: 'DURATION',
-    about: 'how long the --canary nodes must stay healthy, such as 1h30m or 2d; 1m with --canary alone',
+    about:
+      'how long the --canary nodes must stay healthy, such as 1h30m or 2d; 1m with --canary alone',
   },
   'pause-between-waves': {
     type: 'string',
@@ -49,10 +76,25 @@ export const flags = {
     values: ['zone-balanced', 'zone-by-zone', 'oldest', 'fewest-pods'],
     about: 'zone-balanced (default), zone-by-zone, oldest or fewest-pods',
   },
-  'stop-after-failures': { type: 'string', value: 'N', about: 'start no update while this many nodes have failed' },
-  'wait-for-pods': { type: 'boolean', about: 'update the next nodes only when the evicted pods are ready again' },
-  window: { type: 'string', value: 'WINDOW', about: 'when to update: 22:00-04:00, "Mon-Fri 22:00-04:00" or shoot' },
-  'time-zone': { type: 'string', value: 'ZONE', about: 'time zone of the window, a name such as Europe/London (default: UTC)' },
+  'stop-after-failures': {
+    type: 'string',
+    value: 'N',
+    about: 'start no update while this many nodes have failed',
+  },
+  'wait-for-pods': {
+    type: 'boolean',
+    about: 'update the next nodes only when the evicted pods are ready again',
+  },
+  window: {
+    type: 'string',
+    value: 'WINDOW',
+    about: 'when to update: 22:00-04:00, "Mon-Fri 22:00-04:00" or shoot',
+  },
+  'time-zone': {
+    type: 'string',
+    value: 'ZONE',
+    about: 'time zone of the window, a name such as Europe/London (default: UTC)',
+  },
   filename: {
     type: 'string',
     short: 'f',
@@ -60,48 +102,169 @@ export const flags = {
     value: 'FILE',
     about: 'YAML or JSON file, directory, or - for stdin; may be repeated',
   },
-  recursive: { type: 'boolean', short: 'R', about: 'also read the directories inside a directory given with -f' },
+  recursive: {
+    type: 'boolean',
+    short: 'R',
+    about: 'also read the directories inside a directory given with -f',
+  },
   old: { type: 'string', value: 'FILE', about: 'the object before the change' },
   new: { type: 'string', value: 'FILE', about: 'the object after the change' },
-  cloudprofile: { type: 'string', multiple: true, value: 'FILE', about: 'CloudProfiles and NamespacedCloudProfiles; may be repeated' },
-  pod: { type: 'string', value: 'FILE', about: 'Pods, or workloads of any kind with pod templates' },
-  'kubernetes-version': { type: 'string', value: 'VERSION', about: 'version of the control plane (default: that of the newest kubelet)' },
-  'kubelet-version': { type: 'string', value: 'VERSION', about: 'show how updating every kubelet to this version would affect pods' },
-  from: { type: 'string', value: 'KUBERNETES[,IMAGE:VERSION]', about: 'current versions of the pool (default: those of the Shoot in -f)' },
-  to: { type: 'string', value: 'KUBERNETES,IMAGE:VERSION', about: 'target versions; if one is left out, it stays' },
-  'fail-on': { type: 'string', value: 'blocks|disrupts|delays|none', about: 'mildest effect that causes exit code 1 (default: blocks)' },
+  cloudprofile: {
+    type: 'string',
+    multiple: true,
+    value: 'FILE',
+    about: 'CloudProfiles and NamespacedCloudProfiles; may be repeated',
+  },
+  pod: {
+    type: 'string',
+    value: 'FILE',
+    about: 'Pods, or workloads of any kind with pod templates',
+  },
+  'kubernetes-version': {
+    type: 'string',
+    value: 'VERSION',
+    about: 'version of the control plane (default: that of the newest kubelet)',
+  },
+  'kubelet-version': {
+    type: 'string',
+    value: 'VERSION',
+    about: 'show how updating every kubelet to this version would affect pods',
+  },
+  from: {
+    type: 'string',
+    value: 'KUBERNETES[,IMAGE:VERSION]',
+    about: 'current versions of the pool (default: those of the Shoot in -f)',
+  },
+  to: {
+    type: 'string',
+    value: 'KUBERNETES,IMAGE:VERSION',
+    about: 'target versions; if one is left out, it stays',
+  },
+  'fail-on': {
+    type: 'string',
+    value: 'blocks|disrupts|delays|none',
+    about: 'mildest effect that causes exit code 1 (default: blocks)',
+  },
   strict: { type: 'boolean', about: 'also reject risky changes that Gardener accepts' },
-  vocabulary: { type: 'string', value: 'gep|shipped', about: 'use the field names of GEP-0031 or of Gardener releases (default: shipped)' },
-  because: { type: 'string', value: 'gone|repair|accepted', about: 'gone for good, waiting for repair, or accepted as it is' },
-  failed: { type: 'boolean', about: 'uncordon a failed node that no InPlacePool selects, and remove the labels of its update' },
+  vocabulary: {
+    type: 'string',
+    value: 'gep|shipped',
+    about: 'use the field names of GEP-0031 or of Gardener releases (default: shipped)',
+  },
+  because: {
+    type: 'string',
+    value: 'gone|repair|accepted',
+    about: 'gone for good, waiting for repair, or accepted as it is',
+  },
+  failed: {
+    type: 'boolean',
+    about:
+      'uncordon a failed node that no InPlacePool selects, and remove the labels of its update',
+  },
   undo: { type: 'boolean', about: 'let the node count again' },
   all: { type: 'boolean', about: 'select every candidate in manual pools' },
   pool: { type: 'string', value: 'POOL', about: 'limit the command to this pool' },
-  'feature-gates': { type: 'string', value: 'NAME=BOOLEAN', about: 'Gardener feature gates to assume (default: InPlaceNodeUpdates=true)' },
+  'feature-gates': {
+    type: 'string',
+    value: 'NAME=BOOLEAN',
+    about: 'Gardener feature gates to assume (default: InPlaceNodeUpdates=true)',
+  },
   yes: { type: 'boolean', short: 'y', about: 'do not ask for confirmation' },
-  'dry-run': { type: 'string', value: 'none|client|server', about: 'print changes (client), or submit them without saving (server)' },
+  'dry-run': {
+    type: 'string',
+    value: 'none|client|server',
+    about: 'print changes (client), or submit them without saving (server)',
+  },
   'exit-code': { type: 'boolean', about: 'exit with 3 when nothing was changed' },
-  image: { type: 'string', value: 'IMAGE', about: "container image built from the project's Dockerfile" },
-  config: { type: 'string', value: 'FILE', about: 'configuration of the controller, the webhook or, with --in-place-pools, the agent' },
-  memory: { type: 'string', value: 'SIZE', about: 'memory of each container, such as 256Mi or 1Gi' },
-  pools: { type: 'string', value: 'POOL,POOL', about: 'worker pools that the component needs RBAC permissions for' },
-  secrets: { type: 'string', value: 'NAME,NAME', about: 'further Secrets in kube-system that agents may read' },
-  'no-heartbeat': { type: 'boolean', about: "leave out the agents' permission to write Leases in kube-system" },
+  image: {
+    type: 'string',
+    value: 'IMAGE',
+    about: "container image built from the project's Dockerfile",
+  },
+  config: {
+    type: 'string',
+    value: 'FILE',
+    about: 'configuration of the controller, the webhook or, with --in-place-pools, the agent',
+  },
+  memory: {
+    type: 'string',
+    value: 'SIZE',
+    about: 'memory of each container, such as 256Mi or 1Gi',
+  },
+  pools: {
+    type: 'string',
+    value: 'POOL,POOL',
+    about: 'worker pools that the component needs RBAC permissions for',
+  },
+  secrets: {
+    type: 'string',
+    value: 'NAME,NAME',
+    about: 'further Secrets in kube-system that agents may read',
+  },
+  'no-heartbeat': {
+    type: 'boolean',
+    about: "leave out the agents' permission to write Leases in kube-system",
+  },
   'ca-file': { type: 'string', value: 'FILE', about: "CA that signed the webhook's certificate" },
-  'tls-secret': { type: 'string', value: 'NAME', about: "the webhook's TLS Secret (default: gardener-inplace-admission-tls)" },
-  'in-place-pools': { type: 'boolean', about: 'install for a cluster with InPlacePools, as the Helm chart does' },
+  'tls-secret': {
+    type: 'string',
+    value: 'NAME',
+    about: "the webhook's TLS Secret (default: gardener-inplace-admission-tls)",
+  },
+  'in-place-pools': {
+    type: 'boolean',
+    about: 'install for a cluster with InPlacePools, as the Helm chart does',
+  },
   'host-network': { type: 'boolean', about: "run one pod in the node's network" },
-  'api-server': { type: 'string', value: 'URL', about: 'where pods reach the API server (default: the Service kubernetes)' },
-  uninstall: { type: 'boolean', about: 'make the DaemonSet of --in-place-pools remove the agent from its nodes' },
-  'target-user': { type: 'string', value: 'USER', about: "the component's user in a second cluster that it works on" },
-  'target-secret': { type: 'string', value: 'NAME', about: 'Secret with the kubeconfig of --target-user' },
-  for: { type: 'string', value: 'control|target', about: 'which of the two clusters to print for (default: control)' },
+  'api-server': {
+    type: 'string',
+    value: 'URL',
+    about: 'where pods reach the API server (default: the Service kubernetes)',
+  },
+  uninstall: {
+    type: 'boolean',
+    about: 'make the DaemonSet of --in-place-pools remove the agent from its nodes',
+  },
+  'target-user': {
+    type: 'string',
+    value: 'USER',
+    about: "the component's user in a second cluster that it works on",
+  },
+  'target-secret': {
+    type: 'string',
+    value: 'NAME',
+    about: 'Secret with the kubeconfig of --target-user',
+  },
+  for: {
+    type: 'string',
+    value: 'control|target',
+    about: 'which of the two clusters to print for (default: control)',
+  },
   follow: { type: 'boolean', about: 'keep running, and roll the pool whenever it has candidates' },
-  'probe-port': { type: 'string', value: 'PORT', about: 'serve probes and /metrics on this port, and record Events (default: none)' },
-  wait: { type: 'string', value: 'DURATION', about: 'how long to wait for the first candidate (default: 0s)' },
-  timeout: { type: 'string', value: 'DURATION', about: 'how long --wait waits, or 0 for no limit (default: 0)' },
-  until: { type: 'string', value: 'TIME|DURATION', about: 'end of the hold: RFC 3339, or 8h or 3d (default: until released)' },
-  'cancel-drain': { type: 'boolean', about: 'also cancel a running drain, so that the node is uncordoned without its update' },
+  'probe-port': {
+    type: 'string',
+    value: 'PORT',
+    about: 'serve probes and /metrics on this port, and record Events (default: none)',
+  },
+  wait: {
+    type: 'string',
+    value: 'DURATION',
+    about: 'how long to wait for the first candidate (default: 0s)',
+  },
+  timeout: {
+    type: 'string',
+    value: 'DURATION',
+    about: 'how long --wait waits, or 0 for no limit (default: 0)',
+  },
+  until: {
+    type: 'string',
+    value: 'TIME|DURATION',
+    about: 'end of the hold: RFC 3339, or 8h or 3d (default: until released)',
+  },
+  'cancel-drain': {
+    type: 'boolean',
+    about: 'also cancel a running drain, so that the node is uncordoned without its update',
+  },
   reason: { type: 'string', value: 'TEXT', about: 'a note that is shown with the node' },
   watch: { type: 'boolean', short: 'w', about: 'keep running and show every change' },
   'minutes-per-node': {
@@ -138,7 +301,9 @@ type ValueOf<Row extends FlagRow> = Row extends { readonly type: 'boolean' }
     : string;
 
 /** What was given on the command line. */
-export type FlagValues = { readonly [Name in FlagName]?: ValueOf<(typeof flags)[Name]> | undefined };
+export type FlagValues = {
+  readonly [Name in FlagName]?: ValueOf<(typeof flags)[Name]> | undefined;
+};
 
 /** A command that takes one of the flags above without a value. It then reads the flag as `'true'`, or as absent. */
 export interface Switches {

@@ -34,7 +34,8 @@ function readName(word: string, command: Command): Name {
   if (kind !== undefined && takes.includes(placeholders[kind])) return { kind, name };
   // `roll` finds its pool by a label of nodes, so it could not keep to a namespace.
   const takesNamespace = takes.includes('POOL') && command.name !== 'roll';
-  if (kind === undefined) return takesNamespace && mayBeNamespace ? { namespace: prefix, name } : { name: word };
+  if (kind === undefined)
+    return takesNamespace && mayBeNamespace ? { namespace: prefix, name } : { name: word };
   const wanted = takes.filter((each) => each === 'NODE' || each === 'POOL');
   // The other commands also take the path of a file.
   if (wanted.length === 0) return { name: word };
@@ -63,7 +64,8 @@ function namespaceOf(names: readonly Name[], { flags, command }: Call): string |
   });
 }
 
-const needsLookUp = ({ kind }: Name): boolean => kind === 'machine' || kind === 'machineset' || kind === 'machinedeployment';
+const needsLookUp = ({ kind }: Name): boolean =>
+  kind === 'machine' || kind === 'machineset' || kind === 'machinedeployment';
 
 /**
  * The call with plain names as its positionals and its `--pool`. A Machine stands for its node, and a MachineSet or MachineDeployment for
@@ -76,10 +78,19 @@ export async function withPlainNames(given: Call, command: Command): Promise<Cal
   const positionals = given.positionals.map((word) => readName(word, command));
   const typed = [...positionals, ...poolFlagOf(given)];
   const namespace = namespaceOf(positionals, given);
-  const located = namespace === undefined ? given : { ...given, flags: { ...given.flags, namespace } };
-  const found = typed.some(needsLookUp) ? await (await import('../pools/machine-names.js')).lookUpMachines(located, typed) : undefined;
+  const located =
+    namespace === undefined ? given : { ...given, flags: { ...given.flags, namespace } };
+  const found = typed.some(needsLookUp)
+    ? await (await import('../pools/machine-names.js')).lookUpMachines(located, typed)
+    : undefined;
   const { call, names: all } = found ?? { call: located, names: typed };
   const names = all.slice(0, positionals.length);
   const pool = all[positionals.length];
-  return { ...call, names, pool, positionals: names.map(({ name }) => name), flags: { ...call.flags, ...(pool && { pool: pool.name }) } };
+  return {
+    ...call,
+    names,
+    pool,
+    positionals: names.map(({ name }) => name),
+    flags: { ...call.flags, ...(pool && { pool: pool.name }) },
+  };
 }

@@ -9,7 +9,16 @@ import { agentWarnings, problemText } from '../output/agent-problems.js';
 import { ReasonWriter } from '../output/causes.js';
 import { isStopped } from '../output/headlines.js';
 import { podProblemLines, withPodProblems } from '../output/pod-problems.js';
-import { checkLines, dataOf, isAboutProgram, needLines, reasonOf, reportPools, targetPhrases, waitLines } from '../output/pool-report.js';
+import {
+  checkLines,
+  dataOf,
+  isAboutProgram,
+  needLines,
+  reasonOf,
+  reportPools,
+  targetPhrases,
+  waitLines,
+} from '../output/pool-report.js';
 import { joinedWarnings } from '../output/pool-warnings.js';
 import { type Answer, formatOf, print } from '../output/print.js';
 import { displayName } from '../output/reasons.js';
@@ -17,9 +26,19 @@ import { softTaintLines } from '../output/soft-taints.js';
 import { stagingOfNode, stagingOfPool } from '../output/staging.js';
 import { callOffBlocks } from '../output/stuck-drains.js';
 import { atMost, counted, grouped, moreLine } from '../output/summarize.js';
-import { kernelsText, nodeVersionText, poolVersionText, versionPhrases } from '../output/versions.js';
+import {
+  kernelsText,
+  nodeVersionText,
+  poolVersionText,
+  versionPhrases,
+} from '../output/versions.js';
 import { wayBackBlocks, withWayBackBelow } from '../output/way-back.js';
-import { meansNode, refuseStranded, unknownNodeHelp, withoutNamesakes } from '../pools/find-pool.js';
+import {
+  meansNode,
+  refuseStranded,
+  unknownNodeHelp,
+  withoutNamesakes,
+} from '../pools/find-pool.js';
 import { loadPools, tellUnknowns } from '../pools/pool-objects.js';
 import type { ReportedPool } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';
@@ -30,16 +49,27 @@ export async function execute(call: Call): Promise<void> {
   formatOf(call);
   const subject = subjectOf(call);
   const policy = await readPolicy(call);
-  const loaded = withoutNamesakes(await loadPools(call, { about: 'reports', subject, policy }), call.names?.[0]);
-  const pools = reportPools(call, loaded, policy, nowOf(call)).map(withPodProblems).map(withWayBackBelow);
+  const loaded = withoutNamesakes(
+    await loadPools(call, { about: 'reports', subject, policy }),
+    call.names?.[0],
+  );
+  const pools = reportPools(call, loaded, policy, nowOf(call))
+    .map(withPodProblems)
+    .map(withWayBackBelow);
   const answer = answerOf(subject, meansNode(call), pools);
   if (answer === undefined) {
     if (!call.flags.filename) refuseStranded(call, loaded, subject);
-    const names = pools.flatMap(({ pool, report }) => [pool, ...report.nodes.map(({ node, missingNode = node }) => missingNode)]);
-    const isInNoPool = pools.length > 0 && loaded.objects.nodes.some(({ metadata }) => metadata?.name === subject);
+    const names = pools.flatMap(({ pool, report }) => [
+      pool,
+      ...report.nodes.map(({ node, missingNode = node }) => missingNode),
+    ]);
+    const isInNoPool =
+      pools.length > 0 && loaded.objects.nodes.some(({ metadata }) => metadata?.name === subject);
     throw new Problem('NODE_UNKNOWN', {
       where: subject,
-      detail: isInNoPool ? 'no in-place pool has this node' : `no ${meansNode(call) ? 'node' : 'in-place pool or node'} has this name`,
+      detail: isInNoPool
+        ? 'no in-place pool has this node'
+        : `no ${meansNode(call) ? 'node' : 'in-place pool or node'} has this name`,
       help: unknownNodeHelp(loaded, subject, names),
     });
   }
@@ -57,26 +87,41 @@ function subjectOf(call: Call): string {
   });
 }
 
-function answerOf(subject: string, isNode: boolean, pools: readonly ReportedPool[]): Answer | undefined {
+function answerOf(
+  subject: string,
+  isNode: boolean,
+  pools: readonly ReportedPool[],
+): Answer | undefined {
   const named = isNode ? undefined : pools.find(({ pool }) => pool === subject);
   if (named !== undefined)
     return {
       data: dataOf(named),
-      blocks: ({ isWide }) => [poolText(named, isWide ? Infinity : 20), ...callOffBlocks(named), ...wayBackBlocks(named)],
+      blocks: ({ isWide }) => [
+        poolText(named, isWide ? Infinity : 20),
+        ...callOffBlocks(named),
+        ...wayBackBlocks(named),
+      ],
       names: [`pool/${subject}`],
     };
   // Of several InPlacePools, the one that has come furthest with the node is first.
-  const rankOf = ({ phase, isUpdated }: NodeReport): number => (phase === 'Idle' ? Number(isUpdated) : phase === 'Candidate' ? -1 : -2);
+  const rankOf = ({ phase, isUpdated }: NodeReport): number =>
+    phase === 'Idle' ? Number(isUpdated) : phase === 'Candidate' ? -1 : -2;
   const [first, ...others] = pools
     .flatMap((pool) =>
-      pool.report.nodes.filter(({ node, missingNode = node }) => missingNode === subject).map((report) => ({ pool, report })),
+      pool.report.nodes
+        .filter(({ node, missingNode = node }) => missingNode === subject)
+        .map((report) => ({ pool, report })),
     )
     .sort((a, b) => rankOf(a.report) - rankOf(b.report));
   if (first !== undefined) {
     const { pool, report } = first;
-    const also = others.map((each) => `  also in pool ${each.pool.pool}: ${reasonLine(each.report)}`);
+    const also = others.map(
+      (each) => `  also in pool ${each.pool.pool}: ${reasonLine(each.report)}`,
+    );
     const next = possibleTransitions(report.phase);
-    const warnings = pool.report.warnings.filter((warning) => warning.nodes?.includes(subject) || isAboutProgram(warning));
+    const warnings = pool.report.warnings.filter(
+      (warning) => warning.nodes?.includes(subject) || isAboutProgram(warning),
+    );
     return {
       data: {
         namespace: pool.namespace,
@@ -97,9 +142,11 @@ function answerOf(subject: string, isNode: boolean, pools: readonly ReportedPool
   return undefined;
 }
 
-const reasonLine = (report: NodeReport): string => `${reasonOf(report)}: ${shortSentence(report.detail, report.blocker)}`;
+const reasonLine = (report: NodeReport): string =>
+  `${reasonOf(report)}: ${shortSentence(report.detail, report.blocker)}`;
 
-const warningLine = ({ code, detail, help }: PoolReport['warnings'][number]): string => `  warning: ${detail} (${code}); ${help}`;
+const warningLine = ({ code, detail, help }: PoolReport['warnings'][number]): string =>
+  `  warning: ${detail} (${code}); ${help}`;
 
 /** `limit` bounds every list, so that large pools stay readable. */
 function poolText(reported: ReportedPool, limit: number): readonly string[] {
@@ -110,18 +157,27 @@ function poolText(reported: ReportedPool, limit: number): readonly string[] {
   const drainCheck = advice.commands.drainCheck(advice.argument());
   const bounded = (lines: readonly string[]): readonly string[] => atMost(lines, limit, '  ');
   const writer = new ReasonWriter();
-  const reasons = grouped(nodes, reasonOf).flatMap((sameCode) => reasonLines(sameCode, advice, writer, limit));
+  const reasons = grouped(nodes, reasonOf).flatMap((sameCode) =>
+    reasonLines(sameCode, advice, writer, limit),
+  );
   const state = isComplete ? ', complete' : stopNote(reported);
   return [
     `pool ${title}: ${updated} of ${total} nodes updated, ${failed} failed${state}`,
     ...versionLines((part) => poolVersionText(reported, part), reported),
-    ...[...needLines(reported, [], writer), ...waitLines(reported), ...reported.limitLines].map((line) => `  ${line}`),
+    ...[...needLines(reported, [], writer), ...waitLines(reported), ...reported.limitLines].map(
+      (line) => `  ${line}`,
+    ),
     ...softTaintLines(nodes).map((line) => `  ${line}`),
     ...checkLines(report),
-    ...bounded([...joinedWarnings(warnings, limit).map(warningLine), ...remarks.map((warning) => `  warning: ${warning}`)]),
+    ...bounded([
+      ...joinedWarnings(warnings, limit).map(warningLine),
+      ...remarks.map((warning) => `  warning: ${warning}`),
+    ]),
     ...[...stagingOfPool(nodes), ...agentWarnings(nodes, limit)].map((line) => `  ${line}`),
     ...indented(reasons),
-    ...(noted === 0 ? [] : [`  note: a drain would affect pods on ${counted(noted, 'node')}; see ${drainCheck}`]),
+    ...(noted === 0
+      ? []
+      : [`  note: a drain would affect pods on ${counted(noted, 'node')}; see ${drainCheck}`]),
     ...bounded(nextSteps(report)),
   ];
 }
@@ -131,7 +187,12 @@ const indented = (lines: readonly string[]): readonly string[] => lines.map((lin
 const stopNote = (pool: ReportedPool): string => (isStopped(pool) ? ', stopped' : '');
 
 /** A paragraph for each reason of nodes with the same code. An unhealthy node can have the same reason as the nodes that wait for it. */
-function reasonLines(sameCode: readonly NodeReport[], advice: Advice, writer: ReasonWriter, limit: number): readonly string[] {
+function reasonLines(
+  sameCode: readonly NodeReport[],
+  advice: Advice,
+  writer: ReasonWriter,
+  limit: number,
+): readonly string[] {
   const reasons = grouped(sameCode, sentenceKeyOf).map((reports) => {
     const names = reports.map(({ node, missingNode = node }) => missingNode);
     return { reports, sentence: sentenceOf(reports[0].blocker, advice, names) };
@@ -140,14 +201,26 @@ function reasonLines(sameCode: readonly NodeReport[], advice: Advice, writer: Re
   const lines = paragraphs.slice(0, limit).flatMap((same) => {
     const [{ reports, sentence }] = same;
     const names = same.flatMap((reason) => reason.reports.map(displayName));
-    return writer.lines(`${reasonOf(reports[0])}: ${listed(names, limit)}`, reports[0].blocker, sentence);
+    return writer.lines(
+      `${reasonOf(reports[0])}: ${listed(names, limit)}`,
+      reports[0].blocker,
+      sentence,
+    );
   });
   return paragraphs.length <= limit ? lines : [...lines, moreLine(paragraphs.length - limit)];
 }
 
-function versionLines(textOf: Parameters<typeof versionPhrases>[0], pool: ReportedPool, nodes = pool.report.nodes): readonly string[] {
+function versionLines(
+  textOf: Parameters<typeof versionPhrases>[0],
+  pool: ReportedPool,
+  nodes = pool.report.nodes,
+): readonly string[] {
   const kernels = kernelsText(nodes);
-  const phrases = [...targetPhrases(pool), ...versionPhrases(textOf), ...(kernels === undefined ? [] : [`kernel ${kernels}`])];
+  const phrases = [
+    ...targetPhrases(pool),
+    ...versionPhrases(textOf),
+    ...(kernels === undefined ? [] : [`kernel ${kernels}`]),
+  ];
   return phrases.length === 0 ? [] : [`  versions: ${phrases.join('; ')}`];
 }
 
@@ -156,25 +229,47 @@ function nextSteps({ next = [], leader }: ReportedPool['report']): readonly stri
   return ['  next steps:', ...next.map((line) => `    ${line}`)];
 }
 
-function nodeText(pool: ReportedPool, report: NodeReport, next: readonly Transition[]): readonly string[] {
+function nodeText(
+  pool: ReportedPool,
+  report: NodeReport,
+  next: readonly Transition[],
+): readonly string[] {
   const { phase, waitsFor, evacuations, findings, notes, agentProblems = [] } = report;
   const { until } = report.blocker;
   const name = report.missingNode ?? report.node;
   const writer = new ReasonWriter();
   return [
     `node/${name} of pool ${pool.pool}: ${phase}`,
-    ...indented(writer.lines(reasonOf(report), report.blocker, sentenceOf(report.blocker, pool.advice, [name]))),
+    ...indented(
+      writer.lines(
+        reasonOf(report),
+        report.blocker,
+        sentenceOf(report.blocker, pool.advice, [name]),
+      ),
+    ),
     ...(until === undefined ? [] : [`  until: ${until}`]),
     ...indented(podProblemLines(pool, report, writer)),
     ...indented(needLines(pool, [report], writer, 'its pool ')),
-    ...agentProblems.map((problem) => `  agent problem${problem.since ? ` since ${problem.since}` : ''}: ${problemText(problem)}`),
+    ...agentProblems.map(
+      (problem) =>
+        `  agent problem${problem.since ? ` since ${problem.since}` : ''}: ${problemText(problem)}`,
+    ),
     ...stagingOfNode(report).map((line) => `  ${line}`),
     ...versionLines((part) => nodeVersionText(report, pool, part), pool, [report]),
     ...(pool.nodeLine ? [`  ${pool.nodeLine(report)}`] : []),
     ...softTaintLines([report], 'it until it is updated').map((line) => `  ${line}`),
-    ...(evacuations.length === 0 ? [] : [`  still being moved by their own controllers: ${evacuations.join(', ')}`]),
+    ...(evacuations.length === 0
+      ? []
+      : [`  still being moved by their own controllers: ${evacuations.join(', ')}`]),
     ...notes.map((note) => `  note: ${note}`),
-    ...findings.filter(({ code }) => code !== waitsFor).map((found) => `  warning: ${found.detail} (${found.code}); ${found.help}`),
-    ...(next.length === 0 ? [] : ['  possible transitions:', ...next.map(({ on, by, to, why }) => `    ${on} by ${by}: ${to}; ${why}`)]),
+    ...findings
+      .filter(({ code }) => code !== waitsFor)
+      .map((found) => `  warning: ${found.detail} (${found.code}); ${found.help}`),
+    ...(next.length === 0
+      ? []
+      : [
+          '  possible transitions:',
+          ...next.map(({ on, by, to, why }) => `    ${on} by ${by}: ${to}; ${why}`),
+        ]),
   ];
 }

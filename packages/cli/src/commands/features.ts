@@ -27,7 +27,11 @@ export async function execute(call: Call): Promise<number> {
     blocks: () => [
       table(
         ['COUNT', 'FEATURES', 'NODES'],
-        groups.map(({ features, nodes: names }) => [names.length, features.join(','), names.join(',')]),
+        groups.map(({ features, nodes: names }) => [
+          names.length,
+          features.join(','),
+          names.join(','),
+        ]),
       ),
     ],
     names: groups.flatMap(({ nodes: names }) => names.map((name) => `node/${name}`)),

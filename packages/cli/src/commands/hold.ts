@@ -15,7 +15,11 @@ import { type LoadedPools, membersOf } from '../pools/find-pool.js';
 import { obeysInPlacePools } from '../pools/in-place-facts.js';
 import { Problem } from '../problem/problem.js';
 import { nowOf } from '../run-options.js';
-import { readNodesAndPools, requireCancelable, writeCancellation } from '../steering/cancel-drain.js';
+import {
+  readNodesAndPools,
+  requireCancelable,
+  writeCancellation,
+} from '../steering/cancel-drain.js';
 import { type DrainState, drainStateOf } from '../steering/drain-state.js';
 import { dryRunOf, dryRunSuffix } from '../steering/dry-run.js';
 import { nodeNames } from '../steering/node-names.js';
@@ -30,7 +34,8 @@ export async function execute(call: Call): Promise<number> {
   const [names, dryRun] = [nodeNames(call), dryRunOf(call)];
   if (call.flags.failed) return withCluster(call, (cluster) => releaseFailed(call, cluster, names));
   const hold = call.command === 'hold' ? requestedHold(call) : undefined;
-  if (hold?.cancelDrain === true) return withCluster(call, (cluster) => cancelDrains(call, cluster, names, hold));
+  if (hold?.cancelDrain === true)
+    return withCluster(call, (cluster) => cancelDrains(call, cluster, names, hold));
   const body = holdPatch(hold);
   return withCluster(call, async (cluster) => {
     const nodes = await Promise.all(names.map((name) => getNode(cluster, name)));
@@ -39,12 +44,21 @@ export async function execute(call: Call): Promise<number> {
       const name = nameOf(node);
       const isSent = differs(node, hold) && dryRun !== 'client';
       // The server's answer shows whether a selection came first.
-      const after = isSent ? await cluster.target.patch<Node>(resources.nodes, { name }, { type: 'merge', body }, options) : node;
+      const after = isSent
+        ? await cluster.target.patch<Node>(
+            resources.nodes,
+            { name },
+            { type: 'merge', body },
+            options,
+          )
+        : node;
       writeLine(call.stdout, resultLine(call, node, hold));
-      const warning = hold === undefined ? warningOfRelease(after) : warningOfHold(call, after, hold);
+      const warning =
+        hold === undefined ? warningOfRelease(after) : warningOfHold(call, after, hold);
       if (warning !== undefined) writeLine(call.stderr, `warning: node/${name} ${warning}`);
     }
-    if (hold !== undefined && !nodes.every(obeysInPlacePools)) warnIfHoldIsIgnored(call, nodes, await readPoolsIfPossible(cluster));
+    if (hold !== undefined && !nodes.every(obeysInPlacePools))
+      warnIfHoldIsIgnored(call, nodes, await readPoolsIfPossible(cluster));
     const isChanged = nodes.some((node) => differs(node, hold));
     return exitCodeFor(call, isChanged);
   });
@@ -60,7 +74,11 @@ async function readPoolsIfPossible(cluster: Cluster): Promise<LoadedPools | unde
   }
 }
 
-function warnIfHoldIsIgnored(call: Call, nodes: readonly Node[], loaded: LoadedPools | undefined): void {
+function warnIfHoldIsIgnored(
+  call: Call,
+  nodes: readonly Node[],
+  loaded: LoadedPools | undefined,
+): void {
   const members = loaded === undefined ? [] : membersOf(loaded);
   const poolByNode = new Map(members.map(({ name, pool }) => [name, pool]));
   const pools = nodes.flatMap((node) => poolByNode.get(nameOf(node)) ?? poolByLabel(node) ?? []);
@@ -73,7 +91,9 @@ function poolByLabel({ metadata }: Node): SteeredPool | undefined {
 }
 
 const differs = ({ metadata }: Node, hold: Hold | undefined): boolean =>
-  Object.entries(holdPatch(hold).metadata.annotations).some(([key, value]) => (metadata?.annotations?.[key] ?? null) !== value);
+  Object.entries(holdPatch(hold).metadata.annotations).some(
+    ([key, value]) => (metadata?.annotations?.[key] ?? null) !== value,
+  );
 
 function resultLine(call: Call, node: Node, hold: Hold | undefined): string {
   const result = hold === undefined ? 'released' : `held until ${hold.until ?? 'it is released'}`;
@@ -81,18 +101,27 @@ function resultLine(call: Call, node: Node, hold: Hold | undefined): string {
 }
 
 const warningOfRelease = (node: Node): string | undefined =>
-  decodeNode(node).phase === 'Failed' ? 'has failed; retry it, or release it with --failed if its pool is gone' : undefined;
+  decodeNode(node).phase === 'Failed'
+    ? 'has failed; retry it, or release it with --failed if its pool is gone'
+    : undefined;
 
 function warningOfHold(call: Call, node: Node, hold: Hold): string | undefined {
   const state = drainStateOf(node);
   if (state === 'none' || state === 'conducted') return undefined;
-  if (state === 'failed') return 'has failed, and a hold does not change that; retry it, or set it aside';
-  if (state !== 'ours') return 'is already selected; the hold does not stop an update that has begun';
+  if (state === 'failed')
+    return 'has failed, and a hold does not change that; retry it, or set it aside';
+  if (state !== 'ours')
+    return 'is already selected; the hold does not stop an update that has begun';
   const command = commandsFor(call, '').cancelDrain(nameOf(node), hold);
   return `is being drained, and a plain hold does not stop an update that has begun; to get the node back, run ${command}`;
 }
 
-async function cancelDrains(call: Call, cluster: Cluster, names: readonly string[], hold: Hold): Promise<number> {
+async function cancelDrains(
+  call: Call,
+  cluster: Cluster,
+  names: readonly string[],
+  hold: Hold,
+): Promise<number> {
   const dryRun = dryRunOf(call);
   const read = await readNodesAndPools(cluster, names);
   // A user whose request is refused also needs to know what can stop the pool.
@@ -101,7 +130,9 @@ async function cancelDrains(call: Call, cluster: Cluster, names: readonly string
   for (const each of found) {
     const name = nameOf(each.node);
     const isSent = differs(each.node, hold) && dryRun !== 'client';
-    const state = isSent ? await writeCancellation(call, cluster, each, holdPatch(hold), dryRun === 'server') : each.state;
+    const state = isSent
+      ? await writeCancellation(call, cluster, each, holdPatch(hold), dryRun === 'server')
+      : each.state;
     writeLine(call.stdout, resultLine(call, each.node, hold));
     writeLine(call.stderr, `note: node/${name} ${noteOn(state, dryRun !== 'none')}`);
   }
@@ -112,40 +143,66 @@ async function cancelDrains(call: Call, cluster: Cluster, names: readonly string
 function noteOn(state: DrainState, isDryRun: boolean): string {
   if (state === 'none') return 'is not being drained';
   if (isDryRun) return 'is being drained, and the hold would cancel that';
-  if (state === 'conducted') return 'is uncordoned once roll has seen the hold; the next node is then drained, unless you stop roll';
+  if (state === 'conducted')
+    return 'is uncordoned once roll has seen the hold; the next node is then drained, unless you stop roll';
   return 'is uncordoned once its controller has seen the hold; the next node is then drained, unless you pause the pool';
 }
 
 /** Needs neither the pool nor the controller. A node that a pool selects is retried instead, so that its update is finished. */
-async function releaseFailed(call: Call, cluster: Cluster, names: readonly string[]): Promise<number> {
+async function releaseFailed(
+  call: Call,
+  cluster: Cluster,
+  names: readonly string[],
+): Promise<number> {
   const [{ target, options }, dryRun] = [cluster, dryRunOf(call)];
-  const { items: pools } = await listAll<InPlacePool>(target, resources.inPlacePools, options).catch((error: unknown) =>
+  const { items: pools } = await listAll<InPlacePool>(
+    target,
+    resources.inPlacePools,
+    options,
+  ).catch((error: unknown) =>
     isKubeError(error, 'NotFound') ? { items: [] } : Promise.reject(error as Error),
   );
   const writesOf = (node: Node) =>
-    planOrphanedNodes([node], [], nowOf(call), true).flatMap(({ writes }) => writes.filter((each) => 'body' in each));
+    planOrphanedNodes([node], [], nowOf(call), true).flatMap(({ writes }) =>
+      writes.filter((each) => 'body' in each),
+    );
   const nodes = await Promise.all(names.map((name) => getNode(cluster, name)));
   for (const node of nodes) {
     const [pool, { phase }] = [pools.find((each) => selectsNode(each, node)), decodeNode(node)];
-    const refuse = (detail: string, help: string) => new Problem('USAGE', { where: `node/${nameOf(node)}`, detail, help });
+    const refuse = (detail: string, help: string) =>
+      new Problem('USAGE', { where: `node/${nameOf(node)}`, detail, help });
     if (pool !== undefined)
-      throw refuse(`the InPlacePool ${nameOf(pool)} selects the node`, 'retry a failed update; --failed is for nodes without a pool');
+      throw refuse(
+        `the InPlacePool ${nameOf(pool)} selects the node`,
+        'retry a failed update; --failed is for nodes without a pool',
+      );
     if (phase === 'Updating') throw refuse('its agent is still at work', 'wait for its result');
     if (phase !== 'Idle' && writesOf(node).length === 0)
-      throw refuse('the node has no finished update of an InPlacePool', 'check its agent, or retry it in its own pool');
+      throw refuse(
+        'the node has no finished update of an InPlacePool',
+        'check its agent, or retry it in its own pool',
+      );
   }
   const taken = nodes.filter((node) => writesOf(node).length > 0);
   for (const node of nodes) {
     const name = nameOf(node);
     // The ready mark goes before the cordon, so this takes several writes.
-    for (let [write] = taken.includes(node) && dryRun !== 'client' ? writesOf(node) : []; write?.verb === 'patch';) {
+    for (
+      let [write] = taken.includes(node) && dryRun !== 'client' ? writesOf(node) : [];
+      write?.verb === 'patch';
+    ) {
       const sent = { ...options, subresource: write.subresource, dryRun: dryRun === 'server' };
       const after = await target
         .patch<Node>(resources.nodes, { name }, write, sent)
-        .catch((error: unknown) => (isKubeError(error, 'Conflict') ? getNode(cluster, name) : Promise.reject(error as Error)));
+        .catch((error: unknown) =>
+          isKubeError(error, 'Conflict') ? getNode(cluster, name) : Promise.reject(error as Error),
+        );
       [write] = dryRun === 'none' ? writesOf(after) : [];
     }
-    writeLine(call.stdout, `node/${name} ${taken.includes(node) ? `released${dryRunSuffix(dryRun)}` : 'unchanged'}`);
+    writeLine(
+      call.stdout,
+      `node/${name} ${taken.includes(node) ? `released${dryRunSuffix(dryRun)}` : 'unchanged'}`,
+    );
   }
   return exitCodeFor(call, taken.length > 0);
 }
@@ -174,9 +231,18 @@ function endOf(text: string, now: number): string {
   const time = /T.+(Z|[+-]\d\d:\d\d)$/.test(stamp) ? timeOf(stamp) : undefined;
   const end = duration === undefined ? time : now + duration;
   const help = 'use a duration such as 8h or 3d, or a time such as 2030-01-31T18:00:00+01:00';
-  if (end === undefined) throw usage('until', `${JSON.stringify(text)} is neither a duration nor a time with a UTC offset`, help);
+  if (end === undefined)
+    throw usage(
+      'until',
+      `${JSON.stringify(text)} is neither a duration nor a time with a UTC offset`,
+      help,
+    );
   if (end <= now) throw usage('until', `${JSON.stringify(text)} is not in the future`, help);
   if (end > latestEnd)
-    throw usage('until', `${JSON.stringify(text)} is too far in the future`, 'leave out --until to hold the node until it is released');
+    throw usage(
+      'until',
+      `${JSON.stringify(text)} is too far in the future`,
+      'leave out --until to hold the node until it is released',
+    );
   return new Date(Math.ceil(end / 1000) * 1000).toISOString().replace('.000', '');
 }

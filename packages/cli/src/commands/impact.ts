@@ -10,11 +10,25 @@ import { writeLine } from '../output/sanitize.js';
 import { formatOf, print } from '../output/print.js';
 import { Problem } from '../problem/problem.js';
 import { changedShoot } from '../shoots/apply.js';
-import { forEachShoot, isInNamespace, readShootFiles, severalShoots, type ShootAnswer, shootBlocks } from '../shoots/each-shoot.js';
+import {
+  forEachShoot,
+  isInNamespace,
+  readShootFiles,
+  severalShoots,
+  type ShootAnswer,
+  shootBlocks,
+} from '../shoots/each-shoot.js';
 import { hasNote, impactBlocks, isUntouched } from '../shoots/impact-blocks.js';
 import { changeOf, type ShootChange } from '../shoots/lost-features.js';
 import { type Profiles, readProfiles } from '../shoots/profiles.js';
-import { assumedVersions, chooseShoot, earlierShoot, titleOf, versionsIn, withoutProfile } from '../shoots/shoot-files.js';
+import {
+  assumedVersions,
+  chooseShoot,
+  earlierShoot,
+  titleOf,
+  versionsIn,
+  withoutProfile,
+} from '../shoots/shoot-files.js';
 import { identityOf, nameOf } from '../validation/identity.js';
 import { ruleOptions } from '../validation/rule-options.js';
 
@@ -23,7 +37,8 @@ export async function execute(call: Call): Promise<number> {
   formatOf(call);
   const options = ruleOptions(call);
   const { filename, old, new: changed } = call.flags;
-  if (filename !== undefined && changed !== undefined) throw usage('-f and --new both name the new Shoot');
+  if (filename !== undefined && changed !== undefined)
+    throw usage('-f and --new both name the new Shoot');
   if (filename === undefined && old === undefined) throw usage('--old FILE is missing');
   const [paths, name] = [filename ?? [required(call, 'new')], call.positionals[0]];
   const objects = await readShootFiles(call, paths, name);
@@ -31,21 +46,34 @@ export async function execute(call: Call): Promise<number> {
   if (earlier === undefined && call.flags.cloudprofile !== undefined)
     throw usage('--cloudprofile needs --old: the garden uses its own profiles');
   const stored = earlier === undefined ? [] : ofKind(earlier, 'Shoot');
-  const isAdded = (manifest: FileObject): boolean => !stored.some((each) => maySame(each, manifest));
+  const isAdded = (manifest: FileObject): boolean =>
+    !stored.some((each) => maySame(each, manifest));
   // Two files are compared whatever their Shoots are called. In folders, names decide.
-  const areFolders = old !== undefined && name === undefined && (await isFolder(old)) && (await isFolder(paths[0]!));
+  const areFolders =
+    old !== undefined && name === undefined && (await isFolder(old)) && (await isFolder(paths[0]!));
   const shoots = severalShoots(call, objects, name, (manifest) => areFolders && isAdded(manifest));
   const only = shoots === undefined ? chooseShoot(call, objects, name) : undefined;
   const profiles = earlier && (await readProfiles(call, objects));
   function impactOf(noting: Call, manifest: FileObject): ShootChange | Promise<ShootChange> {
     if (earlier === undefined) return fromServer(noting, manifest, options);
     const isNew = only === undefined && isAdded(manifest);
-    return fromFiles(noting, isNew ? undefined : earlierShoot(noting, earlier, manifest), manifest, profiles!, options);
+    return fromFiles(
+      noting,
+      isNew ? undefined : earlierShoot(noting, earlier, manifest),
+      manifest,
+      profiles!,
+      options,
+    );
   }
-  const gone = stored.filter((each) => isInNamespace(call, each) && !(shoots ?? [only!]).some((manifest) => maySame(each, manifest)));
+  const gone = stored.filter(
+    (each) =>
+      isInNamespace(call, each) && !(shoots ?? [only!]).some((manifest) => maySame(each, manifest)),
+  );
   const removed = [...new Set(gone.map(titleOf))];
-  if (shoots !== undefined) return printAll(call, await forEachShoot(call, shoots, impactOf), removed);
-  if (areFolders && removed.length > 0) writeLine(call.stderr, `warning: no longer in the files: ${removed.join(', ')}`);
+  if (shoots !== undefined)
+    return printAll(call, await forEachShoot(call, shoots, impactOf), removed);
+  if (areFolders && removed.length > 0)
+    writeLine(call.stderr, `warning: no longer in the files: ${removed.join(', ')}`);
   const impact = await impactOf(call, only!);
   print(call, { data: impact, blocks: ({ isWide }) => impactBlocks(impact, isWide) });
   return impact.allowed ? 0 : 1;
@@ -54,16 +82,27 @@ export async function execute(call: Call): Promise<number> {
 /** Manifests often leave the namespace to `kubectl -n`. */
 function maySame({ value: one }: FileObject, { value: other }: FileObject): boolean {
   const [a, b] = [identityOf(one), identityOf(other)];
-  return a.name === b.name && (a.namespace === b.namespace || a.namespace === '' || b.namespace === '');
+  return (
+    a.name === b.name && (a.namespace === b.namespace || a.namespace === '' || b.namespace === '')
+  );
 }
 
-function printAll(call: Call, answers: readonly ShootAnswer<ShootChange>[], removed: readonly string[]): number {
+function printAll(
+  call: Call,
+  answers: readonly ShootAnswer<ShootChange>[],
+  removed: readonly string[],
+): number {
   const titles = (holds: (impact: ShootChange | undefined) => boolean): readonly string[] =>
     answers.filter(({ answer }) => holds(answer)).map(({ title }) => title);
-  const [quiet, refused] = [titles((impact) => impact !== undefined && isUntouched(impact)), titles((impact) => impact?.allowed !== true)];
+  const [quiet, refused] = [
+    titles((impact) => impact !== undefined && isUntouched(impact)),
+    titles((impact) => impact?.allowed !== true),
+  ];
   const drained = titles((impact) => impact?.pools.some(({ drains }) => drains) === true);
-  const line = (title: string, names: readonly string[]) => (names.length === 0 ? [] : `${title}: ${names.join(', ')}`);
-  const noted = (code: ImpactNote['code']) => titles((impact) => impact?.pools.some((pool) => hasNote(pool, code)) === true);
+  const line = (title: string, names: readonly string[]) =>
+    names.length === 0 ? [] : `${title}: ${names.join(', ')}`;
+  const noted = (code: ImpactNote['code']) =>
+    titles((impact) => impact?.pools.some((pool) => hasNote(pool, code)) === true);
   const summary = [
     line('No effect on the nodes of', quiet),
     line('No longer in the files', removed),
@@ -74,7 +113,9 @@ function printAll(call: Call, answers: readonly ShootAnswer<ShootChange>[], remo
     ),
     line(
       'Declared features are lost in',
-      titles((impact) => impact?.pools.some(({ lostFeatures }) => lostFeatures !== undefined) === true),
+      titles(
+        (impact) => impact?.pools.some(({ lostFeatures }) => lostFeatures !== undefined) === true,
+      ),
     ),
     line('A taint evicts pods in', noted('evictsPods')),
     line('An update never finishes in', noted('neverFinishes')),
@@ -85,16 +126,28 @@ function printAll(call: Call, answers: readonly ShootAnswer<ShootChange>[], remo
   print(call, {
     data: {
       allowed: refused.length === 0,
-      shoots: answers.map(({ data, answer, error }) => ({ ...data, allowed: false, ...answer, error })),
+      shoots: answers.map(({ data, answer, error }) => ({
+        ...data,
+        allowed: false,
+        ...answer,
+        error,
+      })),
       removed,
     },
-    blocks: ({ isWide }) => [...shown.flatMap((each) => shootBlocks(each, (impact) => impactBlocks(impact, isWide))), summary.flat()],
+    blocks: ({ isWide }) => [
+      ...shown.flatMap((each) => shootBlocks(each, (impact) => impactBlocks(impact, isWide))),
+      summary.flat(),
+    ],
   });
   return refused.length === 0 ? 0 : 1;
 }
 
 const usage = (detail: string): Problem =>
-  new Problem('USAGE', { where: 'kubectl inplace impact', detail, help: 'use -f FILE to ask the garden, or --old FILE --new FILE' });
+  new Problem('USAGE', {
+    where: 'kubectl inplace impact',
+    detail,
+    help: 'use -f FILE to ask the garden, or --old FILE --new FILE',
+  });
 
 function fromFiles(
   call: Call,
@@ -110,25 +163,47 @@ function fromFiles(
   const { unresolved, old: completed } = review;
   const assumed = assumedVersions(old, versionsIn(completed));
   if (assumed !== undefined) writeLine(call.stderr, `note: ${assumed}`);
-  if (old === undefined) writeLine(call.stderr, 'note: no old Shoot has this name and namespace, so its creation is checked');
+  if (old === undefined)
+    writeLine(
+      call.stderr,
+      'note: no old Shoot has this name and namespace, so its creation is checked',
+    );
   else if (nameOf(old) !== nameOf(shoot))
-    writeLine(call.stderr, `warning: comparing two different Shoots, ${nameOf(old)} and ${nameOf(shoot)}`);
+    writeLine(
+      call.stderr,
+      `warning: comparing two different Shoots, ${nameOf(old)} and ${nameOf(shoot)}`,
+    );
   if (cloudProfile === undefined) writeLine(call.stderr, `note: ${withoutProfile(unresolved)}`);
   return changeOf(review);
 }
 
-async function fromServer(call: Call, file: FileObject, options: JudgeShootOptions): Promise<ShootChange> {
+async function fromServer(
+  call: Call,
+  file: FileObject,
+  options: JudgeShootOptions,
+): Promise<ShootChange> {
   const manifest = typed<Shoot>(file, 'Shoot');
   const name = manifest.metadata?.name;
-  if (!name) throw new Problem('STRUCTURE', { where: file.where('metadata'), detail: 'the Shoot has no name', help: 'set metadata.name' });
+  if (!name)
+    throw new Problem('STRUCTURE', {
+      where: file.where('metadata'),
+      detail: 'the Shoot has no name',
+      help: 'set metadata.name',
+    });
   const { dryRun } = await import('../shoots/garden.js');
   const answer = await dryRun(call, name, manifest);
   if (answer.old === undefined)
-    writeLine(call.stderr, `note: there is no Shoot ${name} in ${answer.namespace}, so its creation was checked`);
+    writeLine(
+      call.stderr,
+      `note: there is no Shoot ${name} in ${answer.namespace}, so its creation was checked`,
+    );
   const review = reviewShoot(
     { old: answer.old, shoot: answer.shoot, cloudProfile: answer.cloudProfile },
     { ...options, unknownFields: 'ignore', defaults: answer.errors.length > 0 },
   );
   // The server's verdict counts; only what --strict asks for is added.
-  return changeOf(review, [...answer.errors, ...review.errors.filter(({ rule }) => rule.startsWith('STRICT-'))]);
+  return changeOf(review, [
+    ...answer.errors,
+    ...review.errors.filter(({ rule }) => rule.startsWith('STRICT-')),
+  ]);
 }

@@ -29,10 +29,19 @@ export async function execute(call: Call): Promise<number> {
   if (loaded !== undefined) noteMissingNodes(call, loaded.objects);
   const leader = await leaderOf(call);
   const affected = nodes
-    .map((node): NodeFindings => ({ node: node.metadata?.name ?? '', findings: lint(node, leader) }))
+    .map((node): NodeFindings => ({
+      node: node.metadata?.name ?? '',
+      findings: lint(node, leader),
+    }))
     .filter(({ findings }) => findings.length > 0);
-  if (leader === undefined && nodes.some((node) => readMarks(node).claim !== undefined && !obeysInPlacePools(node)))
-    writeLine(call.stderr, 'note: nodes do not show which controller is running; assuming gardener-inplace-controller');
+  if (
+    leader === undefined &&
+    nodes.some((node) => readMarks(node).claim !== undefined && !obeysInPlacePools(node))
+  )
+    writeLine(
+      call.stderr,
+      'note: nodes do not show which controller is running; assuming gardener-inplace-controller',
+    );
   const needs = affected.length === 0 ? await needsIn(call, pools) : [];
   print(call, {
     data: { nodes: affected },
@@ -47,13 +56,16 @@ export async function execute(call: Call): Promise<number> {
 }
 
 /** The pools, or the server's reason for not showing them. */
-type Pools = { readonly loaded: LoadedPools; readonly refusal?: never } | { readonly loaded?: never; readonly refusal: Problem };
+type Pools =
+  | { readonly loaded: LoadedPools; readonly refusal?: never }
+  | { readonly loaded?: never; readonly refusal: Problem };
 
 /** The nodes are enough for this command, so no other request may fail it. */
 const tryPools = (call: Call, needed: NeededPods): Promise<Pools> =>
   loadObjects(call, needed).then(
     (loaded) => ({ loaded }),
-    (error: unknown) => (isRefusal(error) ? { refusal: explainFailure(error) } : Promise.reject(error as Error)),
+    (error: unknown) =>
+      isRefusal(error) ? { refusal: explainFailure(error) } : Promise.reject(error as Error),
   );
 
 /** Pods are read only if a pool seems to need a person without them. */
@@ -65,16 +77,25 @@ async function needsIn(call: Call, withoutPods: Pools): Promise<readonly string[
       ? [`the pools could not be checked (${refusal.code}); see ${commandsFor(call).status()}`]
       : needsOf(reportPools(call, loaded, {}, nowOf(call)));
   const needs = judge(withoutPods);
-  return needs.length === 0 || call.flags.filename || withoutPods.refusal ? needs : judge(await tryPools(call, { about: 'reasons' }));
+  return needs.length === 0 || call.flags.filename || withoutPods.refusal
+    ? needs
+    : judge(await tryPools(call, { about: 'reasons' }));
 }
 
 /** Marks that are in order may say that an update has failed. */
-function allClear(needs: readonly string[], nodes: readonly Node[], knowsPools: boolean): readonly string[] {
+function allClear(
+  needs: readonly string[],
+  nodes: readonly Node[],
+  knowsPools: boolean,
+): readonly string[] {
   const failed = nodes.filter((node) => decodeNode(node).phase === 'Failed').map(nameOf);
   if (needs.length + failed.length === 0) return ['No problems found.'];
   const isSaid = failed.length === 0 || (knowsPools && needs.length > 0);
   const troubles = isSaid ? needs : [`the update has failed on ${listed(failed)}`, ...needs];
-  return ['No label or annotation is stale or contradictory, but:', ...troubles.map((line) => `  ${line}`)];
+  return [
+    'No label or annotation is stale or contradictory, but:',
+    ...troubles.map((line) => `  ${line}`),
+  ];
 }
 
 const rowsOf = ({ node, findings }: NodeFindings): readonly (readonly string[])[] =>

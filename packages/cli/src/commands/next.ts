@@ -1,5 +1,9 @@
 import type { CloudProfile, Shoot } from '@gardener-inplace/api';
-import { type MaintainedVersion, type MaintenanceUpdate, nextMaintenance } from '@gardener-inplace/validation';
+import {
+  type MaintainedVersion,
+  type MaintenanceUpdate,
+  nextMaintenance,
+} from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
 import { typedWithWarning } from '../files/kinds.js';
 import type { FileObject } from '../files/read-objects.js';
@@ -29,17 +33,29 @@ export async function execute(call: Call): Promise<number> {
   function fromFile(noting: Call, file: FileObject): Forecast {
     const shoot = typedWithWarning<Shoot>(noting, file, 'Shoot');
     const cloudProfile = profiles.ofShoot(shoot);
-    if (cloudProfile === undefined && only !== undefined) throw usage('--cloudprofile FILE is missing');
+    if (cloudProfile === undefined && only !== undefined)
+      throw usage('--cloudprofile FILE is missing');
     const detail = `its profile ${profileReference(shoot).name} was not found`;
     if (cloudProfile === undefined)
-      throw new Problem('PROFILE_UNKNOWN', { where: file.where(), detail, help: 'add it with --cloudprofile' });
+      throw new Problem('PROFILE_UNKNOWN', {
+        where: file.where(),
+        detail,
+        help: 'add it with --cloudprofile',
+      });
     return forecastOf(noting, shoot, cloudProfile);
   }
   if (shoots === undefined) return printOne(call, fromFile(call, only!));
   const answers = await forEachShoot(call, shoots, fromFile);
   print(call, {
-    data: { shoots: answers.map(({ data, answer, error }) => ({ ...data, versions: answer?.versions, error })) },
-    blocks: ({ isWide }) => answers.flatMap((each) => shootBlocks(each, (forecast) => blocksOf(forecast, isWide))),
+    data: {
+      shoots: answers.map(({ data, answer, error }) => ({
+        ...data,
+        versions: answer?.versions,
+        error,
+      })),
+    },
+    blocks: ({ isWide }) =>
+      answers.flatMap((each) => shootBlocks(each, (forecast) => blocksOf(forecast, isWide))),
   });
   return answers.some(({ error }) => error !== undefined) ? 1 : 0;
 }
@@ -61,7 +77,10 @@ function printOne(call: Call, forecast: Forecast): number {
 
 function forecastOf(call: Call, shoot: Shoot, cloudProfile: CloudProfile): Forecast {
   if (!shoot.spec.maintenance?.timeWindow)
-    writeLine(call.stderr, 'note: the Shoot has no maintenance window, so Gardener picks an hour of the day');
+    writeLine(
+      call.stderr,
+      'note: the Shoot has no maintenance window, so Gardener picks an hour of the day',
+    );
   const now = nowOf(call);
   const versions = nextMaintenance({ shoot, cloudProfile, now });
   const assumed = assumedVersions(
@@ -76,10 +95,16 @@ function forecastOf(call: Call, shoot: Shoot, cloudProfile: CloudProfile): Forec
   return { shoot, versions, operations };
 }
 
-function describeOperations(shoot: Shoot, versions: readonly MaintainedVersion[], now: string): readonly string[] {
+function describeOperations(
+  shoot: Shoot,
+  versions: readonly MaintainedVersion[],
+  now: string,
+): readonly string[] {
   if (scheduledOperations(shoot).length === 0) return [];
   const window = firstWindow(shoot, now);
-  const updates = versions.flatMap(updatesOf).filter((update) => update.window.begin === window?.begin);
+  const updates = versions
+    .flatMap(updatesOf)
+    .filter((update) => update.window.begin === window?.begin);
   const updateErrors = updates.flatMap(({ blockedBy }) => blockedBy);
   const title = `Operations scheduled for the maintenance${window === undefined ? '' : ` ${when(window, shoot)}`}:`;
   return [title, ...operationLines(shoot, updateErrors, now).map((line) => `  ${line}`)];
@@ -106,7 +131,11 @@ async function fromGarden(call: Call, name: string | undefined): Promise<Forecas
   if (name === undefined) throw usage('no Shoot specified');
   const { shootFromGarden, profileFromGarden } = await import('../shoots/garden.js');
   const shoot = await shootFromGarden(call, name);
-  return forecastOf(call, shoot, (await readProfiles(call)).ofShoot(shoot) ?? (await profileFromGarden(call, shoot)));
+  return forecastOf(
+    call,
+    shoot,
+    (await readProfiles(call)).ofShoot(shoot) ?? (await profileFromGarden(call, shoot)),
+  );
 }
 
 const reasons: Readonly<Record<MaintenanceUpdate['reason'], string>> = {
@@ -124,15 +153,26 @@ function when(window: MaintenanceUpdate['window'], { spec }: Shoot): string {
       ?.slice(1)
       .join(':') ?? '+00:00';
   const ahead = -Date.parse(`1970-01-01T00:00:00${offset}`);
-  const [begin = '', end = ''] = [window.begin, window.end].map((time) => new Date(Date.parse(time) + ahead).toISOString());
+  const [begin = '', end = ''] = [window.begin, window.end].map((time) =>
+    new Date(Date.parse(time) + ahead).toISOString(),
+  );
   const inOffset = (time: string): string => time.slice(0, 19) + (ahead === 0 ? 'Z' : offset);
-  return begin.slice(11) === end.slice(11) ? `within a day of ${inOffset(begin)}` : `${inOffset(begin)} to ${inOffset(end)}`;
+  return begin.slice(11) === end.slice(11)
+    ? `within a day of ${inOffset(begin)}`
+    : `${inOffset(begin)} to ${inOffset(end)}`;
 }
 
 /** Each with the version that it starts from. */
-function updatesOf({ version, next, later = [] }: MaintainedVersion): readonly (MaintenanceUpdate & { readonly from: string })[] {
+function updatesOf({
+  version,
+  next,
+  later = [],
+}: MaintainedVersion): readonly (MaintenanceUpdate & { readonly from: string })[] {
   const all = next === undefined ? [] : [next, ...later];
-  return all.map((update, index) => ({ ...update, from: all.slice(0, index).findLast(({ to }) => to !== undefined)?.to ?? version }));
+  return all.map((update, index) => ({
+    ...update,
+    from: all.slice(0, index).findLast(({ to }) => to !== undefined)?.to ?? version,
+  }));
 }
 
 /** The updates of each maintenance window, the earliest first. */
@@ -144,7 +184,9 @@ function windowBlocks(versions: readonly MaintainedVersion[], shoot: Shoot): rea
       line: `  ${subject} ${from} -> ${to}${blockedBy.length > 0 ? ' (will be refused)' : ''}`,
     }));
   });
-  const inOrder = updates.toSorted((a, b) => Date.parse(a.window.begin) - Date.parse(b.window.begin));
+  const inOrder = updates.toSorted(
+    (a, b) => Date.parse(a.window.begin) - Date.parse(b.window.begin),
+  );
   return grouped(inOrder, ({ window }) => when(window, shoot)).map((same) => [
     `Maintenance ${when(same[0].window, shoot)}:`,
     ...same.map(({ line }) => line),
@@ -156,13 +198,28 @@ function describeReason({ reason, drains, blockedBy }: MaintenanceUpdate): strin
   return drains ? `${reasons[reason]}; drains the nodes` : reasons[reason];
 }
 
-function blocksOf({ versions: all, shoot, operations }: Forecast, isWide: boolean): readonly Block[] {
+function blocksOf(
+  { versions: all, shoot, operations }: Forecast,
+  isWide: boolean,
+): readonly Block[] {
   const ifWide = (cell: string): readonly string[] => (isWide ? [cell] : []);
-  const [versions, open] = [all.filter(({ version }) => version !== ''), all.filter(({ version }) => version === '')];
+  const [versions, open] = [
+    all.filter(({ version }) => version !== ''),
+    all.filter(({ version }) => version === ''),
+  ];
   const rows = versions.flatMap((each) => {
     const { pool = '(control plane)', image = 'kubernetes', version, next, unreachable } = each;
     if (next === undefined)
-      return [[pool, image, version, '', ...ifWide(''), unreachable ? 'no version can be reached in place' : 'no update is due']];
+      return [
+        [
+          pool,
+          image,
+          version,
+          '',
+          ...ifWide(''),
+          unreachable ? 'no version can be reached in place' : 'no update is due',
+        ],
+      ];
     return updatesOf(each).map((update) => [
       pool,
       image,
@@ -173,31 +230,42 @@ function blocksOf({ versions: all, shoot, operations }: Forecast, isWide: boolea
     ]);
   });
   const stuck = versions.flatMap((each) =>
-    updatesOf(each).flatMap(({ from, to }) => (to === undefined ? `  ${each.image ?? 'kubernetes'} ${from}` : [])),
+    updatesOf(each).flatMap(({ from, to }) =>
+      to === undefined ? `  ${each.image ?? 'kubernetes'} ${from}` : [],
+    ),
   );
   const refused = versions
     .flatMap(updatesOf)
     .flatMap(({ blockedBy, window }) =>
-      blockedBy.map(({ field, detail, rule }) => `  ${when(window, shoot)}: ${field}: ${detail} (${rule})`),
+      blockedBy.map(
+        ({ field, detail, rule }) => `  ${when(window, shoot)}: ${field}: ${detail} (${rule})`,
+      ),
     );
   const stranded = versions.flatMap(
-    ({ pool, unreachable }) => unreachable?.reasons.map(({ detail, rule }) => `  ${pool}: ${detail} (${rule})`) ?? [],
+    ({ pool, unreachable }) =>
+      unreachable?.reasons.map(({ detail, rule }) => `  ${pool}: ${detail} (${rule})`) ?? [],
   );
   return [
     table(['POOL', 'COMPONENT', 'VERSION', 'NEXT', ...ifWide('WHEN'), 'BECAUSE'], rows),
     ...(isWide ? [] : windowBlocks(versions, shoot)),
     ...(operations.length === 0 ? [] : [operations]),
-    ...section('Maintenance will fail for these versions. Ask for a successor in the CloudProfile, or move the pool yourself:', [
-      ...new Set(stuck),
-    ]),
+    ...section(
+      'Maintenance will fail for these versions. Ask for a successor in the CloudProfile, or move the pool yourself:',
+      [...new Set(stuck)],
+    ),
     ...section(
       'As they are, these pools cannot reach a newer image in place. The command path shows whether other steps lead there:',
       stranded,
     ),
     ...section(
       'The files do not say which of these versions runs, and the CloudProfile has none that fits. Pass the stored Shoot, or run validate:',
-      open.map(({ pool, image = 'kubernetes' }) => `  ${pool === undefined ? 'control plane' : `pool ${pool}`}: ${image || 'its image'}`),
+      open.map(
+        ({ pool, image = 'kubernetes' }) =>
+          `  ${pool === undefined ? 'control plane' : `pool ${pool}`}: ${image || 'its image'}`,
+      ),
     ),
-    ...section('The server will refuse these updates until the cause is fixed:', [...new Set(refused)]),
+    ...section('The server will refuse these updates until the cause is fixed:', [
+      ...new Set(refused),
+    ]),
   ];
 }

@@ -28,9 +28,14 @@ export async function execute(call: Call): Promise<number> {
     const chosen = named.map((pool) => pool.pause!());
     if (dryRun !== 'client') await requirePauseRights(cluster, chosen);
     let isChanged = false;
-    for (const pause of chosen) isChanged = (await setPaused(call, cluster, pause, call.command === 'pause')) || isChanged;
+    for (const pause of chosen)
+      isChanged = (await setPaused(call, cluster, pause, call.command === 'pause')) || isChanged;
     if (call.command === 'pause')
-      warnOfLimitsOfPause(call, named, (pool) => pool.mayBeConducted && isBeingRolled(loaded.objects, pool.name));
+      warnOfLimitsOfPause(
+        call,
+        named,
+        (pool) => pool.mayBeConducted && isBeingRolled(loaded.objects, pool.name),
+      );
     return exitCodeFor(call, isChanged);
   });
 }
@@ -40,6 +45,9 @@ function poolsNamed({ stderr }: Call, pools: readonly Pool[], wanted: Name): rea
   const found = onlyPool(pools, wanted);
   const others = found.filter(({ kind }) => kind !== 'inplacepool');
   if (others.length === 0 || others.length === found.length) return found;
-  writeLine(stderr, `note: skipping the InPlacePool of the same name; name it as inplacepool/${wanted.name}`);
+  writeLine(
+    stderr,
+    `note: skipping the InPlacePool of the same name; name it as inplacepool/${wanted.name}`,
+  );
   return others;
 }

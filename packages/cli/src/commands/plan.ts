@@ -27,21 +27,27 @@ export async function execute(call: Call): Promise<void> {
     if (leader !== undefined) writeLine(call.stderr, notes[leader](advice));
     // A plan has no step for a node that is worse or lost. Only a person can take one.
     for (const { blocker, detail } of report.nodes)
-      if (blocker.code === 'NODE_WORSE' || blocker.code === 'NODE_LOST') writeLine(call.stderr, `note: ${detail}`);
+      if (blocker.code === 'NODE_WORSE' || blocker.code === 'NODE_LOST')
+        writeLine(call.stderr, `note: ${detail}`);
     return { namespace: pool.namespace, pool: pool.name, decisions, leader };
   });
   print(call, {
     data: { pools: plans },
-    blocks: ({ isWide }) => [...blocksOf(plans, needsOf(reports), isWide), ...reports.flatMap(wayBackBlocks)],
+    blocks: ({ isWide }) => [
+      ...blocksOf(plans, needsOf(reports), isWide),
+      ...reports.flatMap(wayBackBlocks),
+    ],
     names: plans.flatMap(({ decisions }) => decisions.map(({ subject }) => subject)),
   });
 }
 
 const notes: Readonly<Record<Leader, (advice: Advice) => string>> = {
-  'gardener-inplace-controller': ({ pool }) => `note: pool ${pool.name} is led by gardener-inplace-controller, which applies this plan`,
+  'gardener-inplace-controller': ({ pool }) =>
+    `note: pool ${pool.name} is led by gardener-inplace-controller, which applies this plan`,
   'machine-controller-manager': ({ pool: { name }, commands }) =>
     `note: pool ${name} is led by machine-controller-manager, so there is no plan to show; see ${commands.explain(name)}`,
-  nobody: ({ pool }) => `note: pool ${pool.name} has no running controller, so this plan is not applied`,
+  nobody: ({ pool }) =>
+    `note: pool ${pool.name} has no running controller, so this plan is not applied`,
 };
 
 type Plans = readonly (Pick<PoolPlan, 'decisions'> & { readonly pool: string })[];
@@ -57,7 +63,11 @@ function blocksOf(plans: Plans, needs: readonly string[], isWide: boolean): read
     ]),
   );
   if (rows.length === 0) return [needs.length === 0 ? ['Nothing to do right now.'] : needs];
-  return [...(needs.length === 0 ? [] : [needs]), table(['POOL', 'DECISION', 'OBJECT', 'WRITES', 'WHY'], rows)];
+  return [
+    ...(needs.length === 0 ? [] : [needs]),
+    table(['POOL', 'DECISION', 'OBJECT', 'WRITES', 'WHY'], rows),
+  ];
 }
 
-const writeText = ({ verb, resource, object }: Write): string => `${verb} ${resource.plural}/${object.name}`;
+const writeText = ({ verb, resource, object }: Write): string =>
+  `${verb} ${resource.plural}/${object.name}`;

@@ -32,8 +32,13 @@ export async function execute(call: Call): Promise<number> {
   return withCluster(call, async (cluster) => {
     const loaded = await readVisiblePools(cluster, 'none');
     // A request can also be withdrawn from a node that has left its pool.
-    const nodes = names.map((name) => loaded.objects.nodes.find((node) => nameOf(node) === name) ?? indexMembers(call, loaded)(name).node);
-    const decide: Decide = (node) => (undo ? withdrawalOf(call, loaded, node) : requestOf(call, loaded, node, reason));
+    const nodes = names.map(
+      (name) =>
+        loaded.objects.nodes.find((node) => nameOf(node) === name) ??
+        indexMembers(call, loaded)(name).node,
+    );
+    const decide: Decide = (node) =>
+      undo ? withdrawalOf(call, loaded, node) : requestOf(call, loaded, node, reason);
     const open = nodes.filter((node) => decide(node) !== undefined);
     if (open.length > 0 && dryRun !== 'client') await requireNodeRights(cluster, [{}]);
     if (open.length > 0 && !undo) {
@@ -43,7 +48,10 @@ export async function execute(call: Call): Promise<number> {
     const result = `${undo ? 'request withdrawn' : 'update requested'}${dryRunSuffix(dryRun)}`;
     let isChanged = false;
     for (const node of nodes) {
-      const isWritten = dryRun === 'client' ? open.includes(node) : await annotate(cluster, node, decide, dryRun === 'server');
+      const isWritten =
+        dryRun === 'client'
+          ? open.includes(node)
+          : await annotate(cluster, node, decide, dryRun === 'server');
       writeLine(call.stdout, `node/${nameOf(node)} ${isWritten ? result : 'unchanged'}`);
       isChanged ||= isWritten;
     }
@@ -62,20 +70,43 @@ function poolOf(call: Call, loaded: LoadedPools, node: Node): InPlacePool {
   const found = obeyed.find((each) => named === undefined || nameOf(each) === named);
   if (found !== undefined) return found;
   const { pool } = indexMembers(call, loaded)(nameOf(node));
-  if (pool.kind === 'inplacepool') throw refusal(node, `the node does not obey pool ${named}`, `use --pool ${pool.name}`);
+  if (pool.kind === 'inplacepool')
+    throw refusal(node, `the node does not obey pool ${named}`, `use --pool ${pool.name}`);
   const detail = `pool ${pool.name} is not an InPlacePool: it updates a node only to a new target, and has no commands to run again`;
   throw refusal(node, detail, 'change the pool, or drain and reboot the node yourself');
 }
 
-function requestOf(call: Call, loaded: LoadedPools, node: Node, reason: string | undefined): string | undefined {
+function requestOf(
+  call: Call,
+  loaded: LoadedPools,
+  node: Node,
+  reason: string | undefined,
+): string | undefined {
   const { objects } = loaded;
   const pool = poolOf(call, loaded, node);
   const { request, selectedBy } = assignmentOf(node, objects.inPlacePools ?? []);
-  if (request?.pool !== undefined && request.pool !== nameOf(pool) && selectedBy.includes(request.pool))
-    throw refusal(node, `the node already has a request for pool ${request.pool}`, 'wait for that update, or withdraw it with --undo');
+  if (
+    request?.pool !== undefined &&
+    request.pool !== nameOf(pool) &&
+    selectedBy.includes(request.pool)
+  )
+    throw refusal(
+      node,
+      `the node already has a request for pool ${request.pool}`,
+      'wait for that update, or withdraw it with --undo',
+    );
   const value = [`pool=${nameOf(pool)}`, ...(reason ? [reason] : [])].join(' ');
-  const annotated = { ...node, metadata: { ...node.metadata, annotations: { ...annotationsOf(node), [marks.updateRequest]: value } } };
-  const { warnings } = inPlacePool(pool, { ...objects, nodes: [annotated] }).report({}, nowOf(call)).report;
+  const annotated = {
+    ...node,
+    metadata: {
+      ...node.metadata,
+      annotations: { ...annotationsOf(node), [marks.updateRequest]: value },
+    },
+  };
+  const { warnings } = inPlacePool(pool, { ...objects, nodes: [annotated] }).report(
+    {},
+    nowOf(call),
+  ).report;
   const ignored = warnings.find(({ code }) => code === 'REQUEST_IGNORED');
   if (ignored !== undefined) throw refusal(node, ignored.detail, ignored.help);
   return request?.pool === nameOf(pool) ? undefined : value;
@@ -85,9 +116,15 @@ function withdrawalOf(call: Call, loaded: LoadedPools, node: Node): null | undef
   const { inPlacePools = [] } = loaded.objects;
   const { request } = assignmentOf(node, inPlacePools);
   if (request === undefined) return undefined;
-  if (call.pool !== undefined && !narrowPools(loaded, call.pool).pools.some(({ name }) => name === request.pool)) return undefined;
+  if (
+    call.pool !== undefined &&
+    !narrowPools(loaded, call.pool).pools.some(({ name }) => name === request.pool)
+  )
+    return undefined;
   const asked = inPlacePools.filter((each) => nameOf(each) === request.pool);
-  const hasBegun = assignmentOf(node, asked).isClaimedOnRequest === true && ['Ready', 'Updating'].includes(decodeNode(node).phase);
+  const hasBegun =
+    assignmentOf(node, asked).isClaimedOnRequest === true &&
+    ['Ready', 'Updating'].includes(decodeNode(node).phase);
   if (!hasBegun) return null;
   const help = `wait for the update; see ${commandsFor(call, '').explain(nameOf(node))}`;
   throw refusal(node, 'it is too late to withdraw the request, because the drain has ended', help);
@@ -97,23 +134,38 @@ function tellConsequences(call: Call, pool: InPlacePool, node: Node): void {
   const { reboot = 'Never', paused, orchestrationType, policy } = pool.spec;
   const name = nameOf(pool);
   const commands = commandsFor(call, '');
-  const note = (text: string) => writeLine(call.stderr, `note: node/${nameOf(node)}: pool ${name} ${text}`);
+  const note = (text: string) =>
+    writeLine(call.stderr, `note: node/${nameOf(node)}: pool ${name} ${text}`);
   if (reboot === 'Never') note('runs its commands, but does not reboot');
   if (paused === true) note(`is paused, so the request waits for ${commands.resume(name)}`);
-  if (orchestrationType === 'Manual') note(`is manual, so the request waits for ${commands.select(nameOf(node), name)}`);
-  const isCordonedByOthers = node.spec?.unschedulable === true && decodeNode(node).marks.claim === undefined;
+  if (orchestrationType === 'Manual')
+    note(`is manual, so the request waits for ${commands.select(nameOf(node), name)}`);
+  const isCordonedByOthers =
+    node.spec?.unschedulable === true && decodeNode(node).marks.claim === undefined;
   if (isCordonedByOthers && policy?.['skipForeignCordons'] !== false)
-    note('skips cordoned nodes, so the request waits; to update them and keep their cordon, set skipForeignCordons: false');
+    note(
+      'skips cordoned nodes, so the request waits; to update them and keep their cordon, set skipForeignCordons: false',
+    );
 }
 
 /** The write is conditional, so a withdrawal cannot cross the end of the drain. Resolves to whether something was written. */
-async function annotate({ target, options }: Cluster, first: Node, decide: Decide, dryRun: boolean): Promise<boolean> {
+async function annotate(
+  { target, options }: Cluster,
+  first: Node,
+  decide: Decide,
+  dryRun: boolean,
+): Promise<boolean> {
   const address = { name: nameOf(first) };
   let node = first;
   for (let attempt = 1; ; attempt += 1) {
     const value = decide(node);
     if (value === undefined) return false;
-    const body = { metadata: { resourceVersion: node.metadata?.resourceVersion, annotations: { [marks.updateRequest]: value } } };
+    const body = {
+      metadata: {
+        resourceVersion: node.metadata?.resourceVersion,
+        annotations: { [marks.updateRequest]: value },
+      },
+    };
     try {
       await target.patch(resources.nodes, address, { type: 'merge', body }, { ...options, dryRun });
       return true;

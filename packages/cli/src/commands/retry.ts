@@ -27,12 +27,19 @@ export async function execute(call: Call): Promise<void> {
     const late = timedOutNodes(members, nowOf(call));
     const timedOut = new Set(members.filter(({ name }) => late.includes(name)).map(stepOf));
     const decide = (member: PoolMember) =>
-      retryOf(call, timedOut.has(stepOf(member)) ? { ...member, phase: 'Failed' } : member, nowOf(call));
+      retryOf(
+        call,
+        timedOut.has(stepOf(member)) ? { ...member, phase: 'Failed' } : member,
+        nowOf(call),
+      );
     const patches = members.map(decide);
     if (dryRun !== 'client') await requireNodeRights(cluster, patches);
     tellUnknowns(call, loaded);
     for (const name of names.filter((each) => late.includes(each)))
-      writeLine(call.stderr, `warning: node/${name} has only timed out; its agent may still be updating it`);
+      writeLine(
+        call.stderr,
+        `warning: node/${name} has only timed out; its agent may still be updating it`,
+      );
     if (dryRun === 'none') await confirm(call, `drain and retry ${names.join(', ')}`);
     for (const member of members) {
       if (dryRun !== 'client') await writeNode(call, cluster, member, decide, dryRun === 'server');
@@ -53,7 +60,10 @@ function refuseLeavers(call: Call, loaded: LoadedPools, names: readonly string[]
     throw new Problem('NODE_UNKNOWN', {
       where: `node/${node}`,
       detail: `the node has failed in pool ${pool.name}, but is no longer one of its nodes`,
-      help: helpOf({ code: 'FAILED', help: `run ${advice.commands.explain(node)}`, action }, advice),
+      help: helpOf(
+        { code: 'FAILED', help: `run ${advice.commands.explain(node)}`, action },
+        advice,
+      ),
     });
   }
 }
@@ -65,4 +75,5 @@ const timedOutNodes = (members: readonly PoolMember[], now: string): readonly st
     .map(({ node }) => node);
 
 /** A node is read again after a conflict. If it has moved on by then, its timeout no longer applies. */
-const stepOf = ({ name, phase, marks }: PoolMember): string => [name, phase, marks.reasonSince, marks.readySince].join();
+const stepOf = ({ name, phase, marks }: PoolMember): string =>
+  [name, phase, marks.reasonSince, marks.readySince].join();

@@ -1,14 +1,29 @@
 import { listed, readDuration } from '@gardener-inplace/api/helpers';
 import { type ConductorOptions, runConductor } from '@gardener-inplace/controller';
 import { type KubeClient, type RequestFacts, systemClock } from '@gardener-inplace/kube-runtime';
-import { checkPolicy, type ConductorPlan, nodePools, type PoolPolicy } from '@gardener-inplace/rollout';
+import {
+  checkPolicy,
+  type ConductorPlan,
+  nodePools,
+  type PoolPolicy,
+} from '@gardener-inplace/rollout';
 import { readConductorRecord, runningPolicy } from '@gardener-inplace/rollout/conductor';
 import { type Cluster, refuseGarden, withCluster } from '../cluster/cluster.js';
 import { describeTarget } from '../cluster/configured-versions.js';
 import type { Call } from '../command-line/command.js';
 import { isPoolName } from '../conductor/access.js';
-import { refuseCommands, warnOfDroppedCalls, warnOfUnknownCalls, withoutCalls } from '../conductor/calls.js';
-import { type Probes, warnOfMissingLease, withEvents, withProbes } from '../conductor/deployment.js';
+import {
+  refuseCommands,
+  warnOfDroppedCalls,
+  warnOfUnknownCalls,
+  withoutCalls,
+} from '../conductor/calls.js';
+import {
+  type Probes,
+  warnOfMissingLease,
+  withEvents,
+  withProbes,
+} from '../conductor/deployment.js';
 import { drainPolicyOf, type ObjectsOf, Reporter } from '../conductor/reporter.js';
 import {
   outlastRestart,
@@ -51,9 +66,11 @@ export const execute = (call: Call): Promise<number> =>
       onFailure: warnOnce(call),
     };
     const work = async (cluster: Cluster): Promise<number> => {
-      const patiently = <T>(check: () => Promise<T>): Promise<T> => outlastRestart(check, cluster, pool, policy, restart);
+      const patiently = <T>(check: () => Promise<T>): Promise<T> =>
+        outlastRestart(check, cluster, pool, policy, restart);
       try {
-        if (call.flags.follow && dryRun === 'none') await patiently(() => warnOfMissingLease(call, cluster, pool));
+        if (call.flags.follow && dryRun === 'none')
+          await patiently(() => warnOfMissingLease(call, cluster, pool));
         policy = await patiently(() => continuedPolicy(call, cluster, pool, policy));
         // The conductor itself warns of deletions.
         warnOfPolicy(call, forGardener(policy), 'KEY_IGNORED');
@@ -82,7 +99,12 @@ interface Rollout extends Probes {
   readonly isFinal: (plan: ConductorPlan) => boolean;
 }
 
-async function roll(call: Call, cluster: Cluster, rollout: Rollout, dryRun: DryRun): Promise<number> {
+async function roll(
+  call: Call,
+  cluster: Cluster,
+  rollout: Rollout,
+  dryRun: DryRun,
+): Promise<number> {
   const { pool, policy, isFinal } = rollout;
   const reporter = new Reporter({ ...call, now: () => new Date(cluster.now()) }, pool, policy);
   let isRolling = false;
@@ -101,7 +123,8 @@ async function roll(call: Call, cluster: Cluster, rollout: Rollout, dryRun: DryR
       // A pool that is scaled to zero may get nodes later.
       if (plan.nodes.length === 0) reporter.warn(`pool ${pool} has no nodes`);
       reporter.warnAbout(plan);
-      if (dryRun === 'none' && !call.flags.yes && !isFinal(plan)) await ask(call, pool, policy, plan, objectsOf);
+      if (dryRun === 'none' && !call.flags.yes && !isFinal(plan))
+        await ask(call, pool, policy, plan, objectsOf);
       isRolling = dryRun === 'none';
     },
     onPlan(plan, objectsOf) {
@@ -114,7 +137,9 @@ async function roll(call: Call, cluster: Cluster, rollout: Rollout, dryRun: DryR
     onWarning: (text) => reporter.warn(text),
   };
   const { signal = new AbortController().signal } = call;
-  const last = await withEvents(call, cluster, (recorder) => runConductor({ ...options, recorder }, signal));
+  const last = await withEvents(call, cluster, (recorder) =>
+    runConductor({ ...options, recorder }, signal),
+  );
   if (last === undefined) {
     if (isRolling) reporter.interrupted();
     throw signal.reason;
@@ -126,27 +151,41 @@ async function roll(call: Call, cluster: Cluster, rollout: Rollout, dryRun: DryR
 /** Applies `--request-timeout` to the requests of the loop, except for its watches. */
 const withTimeout = ({ target, options: { timeoutMilliseconds } }: Cluster): KubeClient => ({
   ...target,
-  get: (resource, object, options) => target.get(resource, object, { ...options, timeoutMilliseconds }),
+  get: (resource, object, options) =>
+    target.get(resource, object, { ...options, timeoutMilliseconds }),
   list: (resource, options) => target.list(resource, { ...options, timeoutMilliseconds }),
-  create: (resource, object, options) => target.create(resource, object, { ...options, timeoutMilliseconds }),
+  create: (resource, object, options) =>
+    target.create(resource, object, { ...options, timeoutMilliseconds }),
   evict: (pod, options) => target.evict(pod, { ...options, timeoutMilliseconds }),
-  patch: (resource, object, patch, options) => target.patch(resource, object, patch, { ...options, timeoutMilliseconds }),
+  patch: (resource, object, patch, options) =>
+    target.patch(resource, object, patch, { ...options, timeoutMilliseconds }),
 });
 
-async function requireRollable(call: Call, cluster: Cluster, pool: string, plan: ConductorPlan, objectsOf: ObjectsOf): Promise<void> {
+async function requireRollable(
+  call: Call,
+  cluster: Cluster,
+  pool: string,
+  plan: ConductorPlan,
+  objectsOf: ObjectsOf,
+): Promise<void> {
   const names = plan.nodes.map(({ name }) => name);
   const isStrategyKnown = await requireManual(call, cluster, pool, names);
   if (names.length === 0) await refuseGarden(cluster);
   if (names.length === 0) await refuseOtherKinds(call, cluster, pool);
-  if (!isStrategyKnown && (names.length > 0 || call.flags.follow)) noteThatRollMayNotLead(call, pool);
+  if (!isStrategyKnown && (names.length > 0 || call.flags.follow))
+    noteThatRollMayNotLead(call, pool);
   if (call.flags.follow) return;
   if (names.length === 0) onlyPool(nodePools(objectsOf([])), pool);
   // Nothing that happens in the cluster can end this wait, so a pipeline would hang.
   if (plan.maxUnavailable === 0 && plan.nodes.some(({ state }) => state === 'waiting'))
-    throw usage('maxUnavailable is 0, so no node could ever start', 'pass --max-unavailable 1 or more');
+    throw usage(
+      'maxUnavailable is 0, so no node could ever start',
+      'pass --max-unavailable 1 or more',
+    );
 }
 
-const usage = (detail: string, help: string): Problem => new Problem('USAGE', { where: 'kubectl inplace roll', detail, help });
+const usage = (detail: string, help: string): Problem =>
+  new Problem('USAGE', { where: 'kubectl inplace roll', detail, help });
 
 function poolOf(call: Call): string {
   const { name: pool, kind } = call.names?.[0] ?? {};
@@ -164,22 +203,36 @@ function poolOf(call: Call): string {
  */
 function finalPlans({ flags: { follow, wait = '0s' } }: Call): (plan: ConductorPlan) => boolean {
   const duration = readDuration(wait);
-  if (duration === undefined) throw usage(`--wait ${JSON.stringify(wait)} is not a duration`, 'use a value such as 90s, 15m or 2d');
+  if (duration === undefined)
+    throw usage(
+      `--wait ${JSON.stringify(wait)} is not a duration`,
+      'use a value such as 90s, 15m or 2d',
+    );
   let earliestEnd = performance.now() + duration;
   return ({ state, blocker, poolStatus }) => {
-    const mayAwaitFix = [blocker, poolStatus.needsPerson].some((each) => each?.action?.type === 'accept');
+    const mayAwaitFix = [blocker, poolStatus.needsPerson].some(
+      (each) => each?.action?.type === 'accept',
+    );
     // A node may be held since an earlier rollout.
     if (state !== 'done' && state !== 'held' && !mayAwaitFix) earliestEnd = 0;
-    return !follow && state !== 'rolling' && state !== 'waiting' && performance.now() >= earliestEnd;
+    return (
+      !follow && state !== 'rolling' && state !== 'waiting' && performance.now() >= earliestEnd
+    );
   };
 }
 
 /** Without this, someone who continues a rollout and leaves out the flags would skip its soak and its windows. */
-async function continuedPolicy(call: Call, cluster: Cluster, pool: string, given: PoolPolicy): Promise<PoolPolicy> {
+async function continuedPolicy(
+  call: Call,
+  cluster: Cluster,
+  pool: string,
+  given: PoolPolicy,
+): Promise<PoolPolicy> {
   const lease = await readLease(cluster, pool);
   const stored = readConductorRecord(lease);
   if (call.flags.policy !== undefined) {
-    if (stored.ok && stored.value?.endedAt === undefined) warnOfDroppedCalls(call, stored.value?.policy ?? {}, given);
+    if (stored.ok && stored.value?.endedAt === undefined)
+      warnOfDroppedCalls(call, stored.value?.policy ?? {}, given);
     return given;
   }
   if (stored.ok && stored.value?.policyError !== undefined && stored.value.endedAt === undefined) {
@@ -200,22 +253,34 @@ async function continuedPolicy(call: Call, cluster: Cluster, pool: string, given
     });
   }
   if (Object.keys(policy).length > Object.keys(given).length)
-    writeLine(call.stderr, `note: continuing with the policy ${JSON.stringify(policy)}; use --policy to replace it`);
+    writeLine(
+      call.stderr,
+      `note: continuing with the policy ${JSON.stringify(policy)}; use --policy to replace it`,
+    );
   warnOfUnknownCalls(call, policy);
   return policy;
 }
 
-async function ask(call: Call, pool: string, policy: PoolPolicy, plan: ConductorPlan, objectsOf: ObjectsOf): Promise<void> {
+async function ask(
+  call: Call,
+  pool: string,
+  policy: PoolPolicy,
+  plan: ConductorPlan,
+  objectsOf: ObjectsOf,
+): Promise<void> {
   const { nodes, maxUnavailable } = plan;
   const names = nodes
     .filter(
       ({ state, blocker }) =>
-        (state === 'waiting' && blocker?.code !== 'HELD' && blocker?.code !== 'SET_ASIDE') || state === 'selected' || state === 'draining',
+        (state === 'waiting' && blocker?.code !== 'HELD' && blocker?.code !== 'SET_ASIDE') ||
+        state === 'selected' ||
+        state === 'draining',
     )
     .map(({ name }) => name);
   const risks = drainRisks(call, objectsOf(names), names, drainPolicyOf(plan, policy));
   writeBlocks(call.stderr, riskBlocks(risks, false));
-  const which = names.length === 0 || call.flags.follow ? 'every candidate' : counted(names.length, 'node');
+  const which =
+    names.length === 0 || call.flags.follow ? 'every candidate' : counted(names.length, 'node');
   await confirm(call, `drain and update ${which} of pool ${pool}, ${maxUnavailable} at a time`);
 }
 
@@ -223,10 +288,17 @@ async function ask(call: Call, pool: string, policy: PoolPolicy, plan: Conductor
 function conclude({ stdout }: Call, pool: string, plan: ConductorPlan, hadWork: boolean): number {
   const held = plan.nodes.filter((node) => node.state === 'waiting').map(({ name }) => name);
   if (held.length === 0) {
-    writeLine(stdout, hadWork ? `Done. Every node of pool ${pool} is up to date.` : `No node of pool ${pool} is waiting for an update.`);
+    writeLine(
+      stdout,
+      hadWork
+        ? `Done. Every node of pool ${pool} is up to date.`
+        : `No node of pool ${pool} is waiting for an update.`,
+    );
     return 0;
   }
-  const which = plan.nodes.some(({ blocker }) => blocker?.code === 'SET_ASIDE') ? 'nodes that are set aside or held' : 'held nodes';
+  const which = plan.nodes.some(({ blocker }) => blocker?.code === 'SET_ASIDE')
+    ? 'nodes that are set aside or held'
+    : 'held nodes';
   writeLine(stdout, `Only ${which} are left: ${listed(held)}.`);
   return onlyHeldNodesLeft;
 }

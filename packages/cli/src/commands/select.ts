@@ -25,34 +25,51 @@ export async function execute(call: Call): Promise<number> {
     const subject = call.positionals.length === 1 ? nodeNames(call)[0] : call.flags.pool;
     const visible = await readVisiblePools(cluster, { about: 'reports', subject }, call.stderr);
     const loaded = narrowPools(visible, call.pool);
-    const members = call.flags.all ? allCandidates(call, loaded) : nodeNames(call).map(indexMembers(call, loaded));
+    const members = call.flags.all
+      ? allCandidates(call, loaded)
+      : nodeNames(call).map(indexMembers(call, loaded));
     const contested = contestedNodes(visible);
-    const unclear = call.flags.pool === undefined ? members.find(({ name }) => contested.has(name)) : undefined;
-    if (unclear !== undefined) throw usage(`node/${unclear.name} waits in several manual pools`, 'name one with --pool');
-    const decide = (member: PoolMember) => selectionOf(call, member, nowOf(call), contested.has(member.name));
+    const unclear =
+      call.flags.pool === undefined ? members.find(({ name }) => contested.has(name)) : undefined;
+    if (unclear !== undefined)
+      throw usage(`node/${unclear.name} waits in several manual pools`, 'name one with --pool');
+    const decide = (member: PoolMember) =>
+      selectionOf(call, member, nowOf(call), contested.has(member.name));
     const patches = members.map(decide);
     const open = members.filter((_, index) => patches[index] !== undefined).map(({ name }) => name);
     if (dryRun !== 'client') await requireNodeRights(cluster, patches);
-    const concerned = members.length === 0 ? loaded : { ...loaded, pools: [...new Set(members.map(({ pool }) => pool))] };
+    const concerned =
+      members.length === 0
+        ? loaded
+        : { ...loaded, pools: [...new Set(members.map(({ pool }) => pool))] };
     tellUnknowns(call, concerned);
     tellObstacles(call, concerned, new Set(open));
-    if (open.length > 0 && dryRun === 'none') await confirm(call, `drain and update ${open.join(', ')}`);
+    if (open.length > 0 && dryRun === 'none')
+      await confirm(call, `drain and update ${open.join(', ')}`);
     let isChanged = false;
     for (const member of members) {
       const isWritten =
-        dryRun === 'client' ? open.includes(member.name) : await writeNode(call, cluster, member, decide, dryRun === 'server');
-      writeLine(call.stdout, `node/${member.name} ${isWritten ? `selected${dryRunSuffix(dryRun)}` : 'unchanged'}`);
+        dryRun === 'client'
+          ? open.includes(member.name)
+          : await writeNode(call, cluster, member, decide, dryRun === 'server');
+      writeLine(
+        call.stdout,
+        `node/${member.name} ${isWritten ? `selected${dryRunSuffix(dryRun)}` : 'unchanged'}`,
+      );
       isChanged ||= isWritten;
     }
     return exitCodeFor(call, isChanged);
   });
 }
 
-const usage = (detail: string, help: string): Problem => new Problem('USAGE', { where: 'kubectl inplace select', detail, help });
+const usage = (detail: string, help: string): Problem =>
+  new Problem('USAGE', { where: 'kubectl inplace select', detail, help });
 
 function contestedNodes(loaded: LoadedPools): ReadonlySet<string> {
   const seen = new Set<string>();
-  const waiting = membersOf(loaded).filter(({ isAuto, phase }) => isAuto === false && (phase === 'Candidate' || phase === 'Selected'));
+  const waiting = membersOf(loaded).filter(
+    ({ isAuto, phase }) => isAuto === false && (phase === 'Candidate' || phase === 'Selected'),
+  );
   return new Set(waiting.flatMap(({ name }) => (seen.has(name) ? name : (seen.add(name), []))));
 }
 
@@ -60,10 +77,16 @@ function contestedNodes(loaded: LoadedPools): ReadonlySet<string> {
 const isUnclear = ({ isAuto }: Pool): boolean => isAuto === undefined;
 
 function allCandidates(call: Call, loaded: LoadedPools): readonly PoolMember[] {
-  if (call.positionals.length > 0) throw usage('node names cannot be combined with --all', 'use one or the other');
+  if (call.positionals.length > 0)
+    throw usage('node names cannot be combined with --all', 'use one or the other');
   if (loaded.pools.some(isUnclear) && call.flags.pool === undefined)
-    throw usage('--all needs --pool here, because nodes do not show which pools are manual', 'add --pool, or use roll');
-  const candidates = membersOf(loaded).filter(({ phase, marks, isAuto }) => phase === 'Candidate' && marks.candidate && isAuto !== true);
+    throw usage(
+      '--all needs --pool here, because nodes do not show which pools are manual',
+      'add --pool, or use roll',
+    );
+  const candidates = membersOf(loaded).filter(
+    ({ phase, marks, isAuto }) => phase === 'Candidate' && marks.candidate && isAuto !== true,
+  );
   const held = candidates.filter(({ node }) => holdOf(node, nowOf(call)) !== undefined);
   for (const { name } of held) writeLine(call.stderr, `note: skipping node/${name}, which is held`);
   return candidates.filter((member) => !held.includes(member));
@@ -73,14 +96,22 @@ function allCandidates(call: Call, loaded: LoadedPools): readonly PoolMember[] {
 function tellObstacles(call: Call, loaded: LoadedPools, names: ReadonlySet<string>): void {
   const usual = new Set(['MANUAL', 'SLOT', 'NO_FREE_SLOT', 'NOTHING_TO_SELECT']);
   for (const { orchestration, report } of reportPools(call, loaded, {}, nowOf(call))) {
-    for (const { node, waitsFor, detail, blocker, notes } of report.nodes.filter((each) => names.has(each.node))) {
+    for (const { node, waitsFor, detail, blocker, notes } of report.nodes.filter((each) =>
+      names.has(each.node),
+    )) {
       if (orchestration !== 'Unknown' && !usual.has(waitsFor))
         writeLine(call.stderr, `note: node/${node}: ${shortSentence(detail, blocker)}`);
       if (orchestration === 'Unknown' && waitsFor !== 'SELECTION')
-        writeLine(call.stderr, `warning: roll would not select node/${node} now: ${shortSentence(detail, blocker)}`);
+        writeLine(
+          call.stderr,
+          `warning: roll would not select node/${node} now: ${shortSentence(detail, blocker)}`,
+        );
       for (const note of notes) writeLine(call.stderr, `warning: node/${node}: ${note}`);
     }
   }
   if (loaded.pools.some(isUnclear) && names.size > 1)
-    writeLine(call.stderr, `warning: all ${names.size} nodes are drained at the same time; roll keeps to maxUnavailable`);
+    writeLine(
+      call.stderr,
+      `warning: all ${names.size} nodes are drained at the same time; roll keeps to maxUnavailable`,
+    );
 }

@@ -24,10 +24,12 @@ const maxReasonLength = 200;
 /** A rollout writes to the same object. */
 const maxAttempts = 10;
 
-const usage = (detail: string, help: string): Problem => new Problem('USAGE', { where: 'kubectl inplace set-aside', detail, help });
+const usage = (detail: string, help: string): Problem =>
+  new Problem('USAGE', { where: 'kubectl inplace set-aside', detail, help });
 
 const isWorkload = (name: string): boolean => name.includes('/');
-const subjectOf = (name: string): string => (isWorkload(name) ? `workload ${name}` : `node/${name}`);
+const subjectOf = (name: string): string =>
+  isWorkload(name) ? `workload ${name}` : `node/${name}`;
 
 /** Sets one node or failed workload aside, or takes that back. */
 export async function execute(call: Call): Promise<number> {
@@ -42,7 +44,12 @@ export async function execute(call: Call): Promise<number> {
       first ??= step;
       const write = step?.write;
       if (write === undefined) break;
-      if (attempt > maxAttempts) throw new Problem('Conflict', { where, detail: 'its pool keeps changing', help: 'try again' });
+      if (attempt > maxAttempts)
+        throw new Problem('Conflict', {
+          where,
+          detail: 'its pool keeps changing',
+          help: 'try again',
+        });
       try {
         if (dryRun !== 'client') await send(cluster, write, dryRun === 'server');
         isChanged = true;
@@ -74,12 +81,18 @@ function warnOfWhoSeesIt(call: Call, name: string, { pool, hasLease }: Step): vo
 }
 
 function decisionOf({ flags: { because: given, reason, undo } }: Call): SetAside | undefined {
-  if (undo && (given ?? reason) !== undefined) throw usage('--undo cannot be combined with --because or --reason', 'leave them out');
+  if (undo && (given ?? reason) !== undefined)
+    throw usage('--undo cannot be combined with --because or --reason', 'leave them out');
   if (undo) return undefined;
   const as = kinds.find((kind) => kind === given);
   const help = 'pass --because gone (for good), --because repair, or --because accepted (as it is)';
   if (as === undefined)
-    throw usage(given === undefined ? '--because is required' : `${JSON.stringify(given)} is not a valid value for --because`, help);
+    throw usage(
+      given === undefined
+        ? '--because is required'
+        : `${JSON.stringify(given)} is not a valid value for --because`,
+      help,
+    );
   if (reason !== undefined && reason.length > maxReasonLength)
     throw usage(`the reason has ${reason.length} characters`, `use at most ${maxReasonLength}`);
   return { as, reason };
@@ -107,19 +120,37 @@ async function decide(
   const visible = loaded.pools;
   const { name: wanted, kind = 'pool' } = call.pool ?? {};
   // A pool that has lost its last node is known by its Lease alone.
-  const isEmpty = wanted !== undefined && kind === 'pool' && isPoolName(wanted) && !visible.some((pool) => pool.name === wanted);
+  const isEmpty =
+    wanted !== undefined &&
+    kind === 'pool' &&
+    isPoolName(wanted) &&
+    !visible.some((pool) => pool.name === wanted);
   const results = await Promise.all(
-    (isEmpty ? [poolOfNodes(emptyPool(wanted), loaded.objects)] : onlyPool(visible, call.pool)).map(async (pool) => {
-      const lease = pool.mayBeConducted ? await ifVisible(readLease(cluster, pool.name)) : undefined;
-      return { pool, lease, result: pool.setAside(name, decision, { lease, now: cluster.now() }) };
-    }),
+    (isEmpty ? [poolOfNodes(emptyPool(wanted), loaded.objects)] : onlyPool(visible, call.pool)).map(
+      async (pool) => {
+        const lease = pool.mayBeConducted
+          ? await ifVisible(readLease(cluster, pool.name))
+          : undefined;
+        return {
+          pool,
+          lease,
+          result: pool.setAside(name, decision, { lease, now: cluster.now() }),
+        };
+      },
+    ),
   );
   const known = results.filter(({ result }) => result.ok || result.error.code !== 'NODE_UNKNOWN');
   // A node counts in each of its InPlacePools, so each gets the decision in turn.
   const sharers = inPlacePoolsOf(loaded, name);
   const where = subjectOf(name);
-  const open = [...known.filter(({ result }) => !result.ok), ...known.filter(({ result }) => result.ok && result.value), ...known];
-  const [found, other] = known.every(({ pool }) => sharers.includes(pool.name)) ? open.slice(0, 1) : known;
+  const open = [
+    ...known.filter(({ result }) => !result.ok),
+    ...known.filter(({ result }) => result.ok && result.value),
+    ...known,
+  ];
+  const [found, other] = known.every(({ pool }) => sharers.includes(pool.name))
+    ? open.slice(0, 1)
+    : known;
   // A node that is gone is unknown once it counts again.
   if (found === undefined && isChanged) return undefined;
   if (found === undefined) refuseShortWorkload(call, loaded, name, cluster.now());
@@ -129,7 +160,10 @@ async function decide(
     throw new Problem('NODE_UNKNOWN', { where, detail, help });
   }
   if (found === undefined) {
-    const hint = wanted === undefined ? '; if it was the last node of its pool, name the pool with --pool' : '';
+    const hint =
+      wanted === undefined
+        ? '; if it was the last node of its pool, name the pool with --pool'
+        : '';
     const help = `${knownPools(visible)}${hint}; name a workload as NAMESPACE/NAME`;
     const names = loaded.objects.nodes.map(({ metadata }) => metadata?.name ?? '');
     throw new Problem('NODE_UNKNOWN', {
@@ -138,11 +172,17 @@ async function decide(
       help: suggesting(name, names, help),
     });
   }
-  if (other !== undefined) throw usage(`several pools know ${where}`, 'name one with --pool, and its namespace with -n');
+  if (other !== undefined)
+    throw usage(`several pools know ${where}`, 'name one with --pool, and its namespace with -n');
   const { pool, lease, result } = found;
   // A Lease that the user may not read must not pass for one that does not exist.
   if (lease === undefined && pool.mayBeConducted) await readLease(cluster, pool.name);
-  if (!result.ok) throw new Problem(result.error.code, { where, detail: result.error.detail, help: helps[result.error.code] ?? '' });
+  if (!result.ok)
+    throw new Problem(result.error.code, {
+      where,
+      detail: result.error.detail,
+      help: helps[result.error.code] ?? '',
+    });
   return { pool, hasLease: lease !== undefined, write: result.value };
 }
 
@@ -150,8 +190,14 @@ async function decide(
 function refuseShortWorkload(call: Call, loaded: LoadedPools, name: string, now: string): void {
   const ending = `/${name.split('/').at(-1)}`;
   for (const { pool, report, advice } of reportPools(call, loaded, {}, now)) {
-    const blockers = [report.poolStatus.needsPerson, report.poolStatus.blocker, ...report.nodes.map(({ blocker }) => blocker)];
-    const workload = blockers.map((blocker) => blocker?.action?.workload).find((each) => each !== name && each?.endsWith(ending));
+    const blockers = [
+      report.poolStatus.needsPerson,
+      report.poolStatus.blocker,
+      ...report.nodes.map(({ blocker }) => blocker),
+    ];
+    const workload = blockers
+      .map((blocker) => blocker?.action?.workload)
+      .find((each) => each !== name && each?.endsWith(ending));
     if (workload === undefined || call.flags.undo) continue;
     throw new Problem('NODE_UNKNOWN', {
       where: subjectOf(name),
@@ -161,9 +207,19 @@ function refuseShortWorkload(call: Call, loaded: LoadedPools, name: string, now:
   }
 }
 
-async function send({ control, target, options }: Cluster, write: Write, dryRun: boolean): Promise<void> {
+async function send(
+  { control, target, options }: Cluster,
+  write: Write,
+  dryRun: boolean,
+): Promise<void> {
   const client = write.store === 'control' ? control : target;
-  if (write.verb === 'create') await client.create(write.resource, write.body, { ...options, dryRun });
+  if (write.verb === 'create')
+    await client.create(write.resource, write.body, { ...options, dryRun });
   if (write.verb === 'patch')
-    await client.patch(write.resource, write.object, { type: write.type, body: write.body }, { ...options, dryRun });
+    await client.patch(
+      write.resource,
+      write.object,
+      { type: write.type, body: write.body },
+      { ...options, dryRun },
+    );
 }

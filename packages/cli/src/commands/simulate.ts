@@ -27,19 +27,28 @@ export async function execute(call: Call): Promise<void> {
   const loaded = narrowPools(await loadPools(call, 'all', { withVolumes: true }), call.names?.[0]);
   tellUnknowns(call, loaded);
   const pools = forecastPools(call, loaded, policy, assumptions);
-  for (const line of pools.flatMap((pool) => leftOutNotes(pool, formatOf(call) === 'wide'))) writeLine(call.stderr, line);
+  for (const line of pools.flatMap((pool) => leftOutNotes(pool, formatOf(call) === 'wide')))
+    writeLine(call.stderr, line);
   // Scripts read the column AFTER as minutes.
-  const afterText = call.stdout.isTTY ? minutesText : (minutes: number) => `${Number(minutes.toFixed(2))}m`;
+  const afterText = call.stdout.isTTY
+    ? minutesText
+    : (minutes: number) => `${Number(minutes.toFixed(2))}m`;
   const context = await contextName(call);
   print(call, {
     data: { pools },
     blocks: ({ isWide }) => blocksOf(pools, isWide, afterText),
     html: () => forecastPage(pools, loaded, blocksOf(pools, true), context),
-    names: pools.flatMap(({ rollout }) => rollout.waves.flatMap(({ nodes }) => nodes.map((node) => `node/${node}`))),
+    names: pools.flatMap(({ rollout }) =>
+      rollout.waves.flatMap(({ nodes }) => nodes.map((node) => `node/${node}`)),
+    ),
   });
 }
 
-const blocksOf = (pools: readonly SimulatedPool[], isWide: boolean, afterText = minutesText): readonly Block[] => [
+const blocksOf = (
+  pools: readonly SimulatedPool[],
+  isWide: boolean,
+  afterText = minutesText,
+): readonly Block[] => [
   waveTable(pools, afterText),
   ...pools.map(summaryOf).filter((lines) => lines.length > 0),
   ...riskBlocks(
@@ -48,7 +57,9 @@ const blocksOf = (pools: readonly SimulatedPool[], isWide: boolean, afterText = 
   ),
 ];
 
-function statedPace({ flags: { 'minutes-per-node': text } }: Call): { readonly minutesPerNode?: number } {
+function statedPace({ flags: { 'minutes-per-node': text } }: Call): {
+  readonly minutesPerNode?: number;
+} {
   if (text === undefined) return {};
   const minutesPerNode = Number(text) || (readDuration(text) ?? 0) / 60_000;
   if (minutesPerNode > 0 && minutesPerNode <= 100_000) return { minutesPerNode };
@@ -61,10 +72,20 @@ function statedPace({ flags: { 'minutes-per-node': text } }: Call): { readonly m
 
 function waveTable(pools: readonly SimulatedPool[], afterText: typeof minutesText): Block {
   const rows = pools.flatMap(({ pool, rollout }) =>
-    rollout.waves.map(({ afterMinutes, nodes }, index) => [pool, index + 1, afterText(afterMinutes), nodes.length, nodes.join(',')]),
+    rollout.waves.map(({ afterMinutes, nodes }, index) => [
+      pool,
+      index + 1,
+      afterText(afterMinutes),
+      nodes.length,
+      nodes.join(','),
+    ]),
   );
   if (rows.length > 0) return table(['POOL', 'WAVE', 'AFTER', 'COUNT', 'NODES'], rows);
-  return [pools.some(({ rollout }) => rollout.endsAt !== undefined) ? 'No further node would start.' : 'No node would be updated.'];
+  return [
+    pools.some(({ rollout }) => rollout.endsAt !== undefined)
+      ? 'No further node would start.'
+      : 'No node would be updated.',
+  ];
 }
 
 function leftOutNotes({ pool, rollout }: SimulatedPool, isWide: boolean): readonly string[] {
@@ -74,7 +95,8 @@ function leftOutNotes({ pool, rollout }: SimulatedPool, isWide: boolean): readon
     const names = group.map(({ name }) => name);
     return `${listed(names, isWide ? Infinity : 20)}; ${shortSentence(group[0].reason ?? '', group[0].blocker)}`;
   });
-  if (notes.length < groups.length) notes.push(`${groups.slice(shownReasons).flat().length} more; -o wide lists them all`);
+  if (notes.length < groups.length)
+    notes.push(`${groups.slice(shownReasons).flat().length} more; -o wide lists them all`);
   return notes.map((note) => `note: pool ${pool}: not updated: ${note}`);
 }
 
@@ -83,7 +105,9 @@ function summaryOf({ pool, isConducted, policy, rollout }: SimulatedPool): reado
   if (endsAt === undefined) return [];
   const remaining = durationText(Date.parse(endsAt) - Date.parse(now));
   const canaries = nodes.filter(({ isCanary }) => isCanary).map(({ name }) => name);
-  const roll = isConducted ? `, and that kubectl inplace roll updates up to ${counted(limit, 'node')} at a time` : '';
+  const roll = isConducted
+    ? `, and that kubectl inplace roll updates up to ${counted(limit, 'node')} at a time`
+    : '';
   return [
     `Pool ${pool}: the last node is back at ${timeText(endsAt.replace(/\.\d+/, ''), policy.timeZone)}, in ${remaining}.`,
     `  Assumes ${minutesText(minutesPerNode)} per node${roll}.`,

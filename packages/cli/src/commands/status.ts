@@ -35,7 +35,8 @@ export async function execute(call: Call): Promise<void> {
     : { loaded: await loadPools(call, needed), problem: undefined };
   const answer = answerOf(call, loaded, policy, await contextName(call));
   tellUnknowns(call, loaded);
-  if (formatOf(call) === 'name') for (const line of otherPoolLines(otherPools(loaded))) writeLine(call.stderr, line);
+  if (formatOf(call) === 'name')
+    for (const line of otherPoolLines(otherPools(loaded))) writeLine(call.stderr, line);
   print(call, answer);
   if (problem !== undefined) throw problem;
 }
@@ -44,27 +45,41 @@ function checkFlags({ flags: { watch: isWatch, wait, timeout, filename } }: Call
   const usage = (flag: string, detail: string, help: string) =>
     new Problem('USAGE', { where: `kubectl inplace status ${flag}`, detail, help });
   const flag = isWatch ? '--watch' : wait && '--wait';
-  if (flag && filename !== undefined) throw usage(flag, `${flag} cannot be used with files`, `leave out -f or ${flag}`);
-  if (isWatch && wait) throw usage('--wait', '--wait cannot be combined with --watch', 'leave out one of them');
-  if (timeout !== undefined && !wait) throw usage('--timeout', '--timeout needs --wait', 'add --wait, or use --request-timeout');
+  if (flag && filename !== undefined)
+    throw usage(flag, `${flag} cannot be used with files`, `leave out -f or ${flag}`);
+  if (isWatch && wait)
+    throw usage('--wait', '--wait cannot be combined with --watch', 'leave out one of them');
+  if (timeout !== undefined && !wait)
+    throw usage('--timeout', '--timeout needs --wait', 'add --wait, or use --request-timeout');
 }
 
-function answerOf(call: Call, all: LoadedPools, policy: PoolPolicy, context: string | undefined): Answer {
+function answerOf(
+  call: Call,
+  all: LoadedPools,
+  policy: PoolPolicy,
+  context: string | undefined,
+): Answer {
   const [name] = call.positionals;
   const others = otherPools(all).filter(({ pool }) => name === undefined || pool === name);
-  const isOnlyOther = name !== undefined && others.length > 0 && !all.pools.some((pool) => pool.name === name);
+  const isOnlyOther =
+    name !== undefined && others.length > 0 && !all.pools.some((pool) => pool.name === name);
   const loaded = isOnlyOther ? { ...all, pools: [] } : narrowPools(all, call.names?.[0]);
   const pools = reportPools(call, loaded, policy, nowOf(call));
-  const withOthers = (blocks: readonly Block[]): readonly Block[] => (others.length === 0 ? blocks : [otherPoolLines(others), ...blocks]);
+  const withOthers = (blocks: readonly Block[]): readonly Block[] =>
+    others.length === 0 ? blocks : [otherPoolLines(others), ...blocks];
   // A view that is redrawn drops the lines that do not fit the terminal.
   const isRedrawn = call.flags.watch && call.stdout.isTTY;
-  const remedies = isRedrawn ? [] : pools.flatMap((pool) => [...callOffBlocks(pool), ...wayBackBlocks(pool)]);
+  const remedies = isRedrawn
+    ? []
+    : pools.flatMap((pool) => [...callOffBlocks(pool), ...wayBackBlocks(pool)]);
   const shown = isRedrawn ? pools : pools.map(withWayBackBelow);
-  const tables = (isWide: boolean): readonly Block[] => (isWide ? wideStatusBlocks(shown) : fittingBlocks(call, shown));
+  const tables = (isWide: boolean): readonly Block[] =>
+    isWide ? wideStatusBlocks(shown) : fittingBlocks(call, shown);
   return {
     data: { pools: pools.map(dataOf), ...(others.length > 0 && { otherPools: others }) },
     blocks: ({ isWide }) => [...headlineBlocks(pools), ...withOthers(tables(isWide)), ...remedies],
-    html: () => historyPage(loaded, policy, nowOf(call), pools, withOthers(wideStatusBlocks(pools)), context),
+    html: () =>
+      historyPage(loaded, policy, nowOf(call), pools, withOthers(wideStatusBlocks(pools)), context),
     names: pools.flatMap(({ report }) => report.nodes.map(({ node }) => `node/${node}`)),
   };
 }
@@ -74,14 +89,17 @@ const maxListedNodes = 100;
 /** People get a summary if a line per node would be too much. A script that reads the table once always gets every node. */
 function fittingBlocks({ stdout, flags }: Call, pools: readonly ReportedPool[]): readonly Block[] {
   const isLarge = pools.reduce((sum, { report }) => sum + report.nodes.length, 0) > maxListedNodes;
-  if (isLarge && (stdout.isTTY || flags.watch)) return [...summaryBlocks(pools), ['Use -o wide to list every node.']];
+  if (isLarge && (stdout.isTTY || flags.watch))
+    return [...summaryBlocks(pools), ['Use -o wide to list every node.']];
   const tables = statusBlocks(pools);
   if (!stdout.isTTY || !flags.watch) return tables;
   const width = widthOf(stdout);
   const lines = textOf([...headlineBlocks(pools), ...tables], width)
     .trimEnd()
     .split('\n');
-  return lines.length <= heightOf(stdout) && lines.every((line) => line.length <= width) ? tables : summaryBlocks(pools);
+  return lines.length <= heightOf(stdout) && lines.every((line) => line.length <= width)
+    ? tables
+    : summaryBlocks(pools);
 }
 
 async function watch(call: Call, policy: PoolPolicy): Promise<void> {
@@ -94,14 +112,19 @@ async function watch(call: Call, policy: PoolPolicy): Promise<void> {
     show(loaded) {
       let text = '';
       const { isTTY, columns } = call.stdout;
-      print({ ...call, stdout: { isTTY, columns, write: (part) => (text += part) } }, answerOf(call, loaded, policy, context));
+      print(
+        { ...call, stdout: { isTTY, columns, write: (part) => (text += part) } },
+        answerOf(call, loaded, policy, context),
+      );
       if (last === undefined) tellUnknowns(call, loaded);
       if (last === undefined && text === '') writeLine(call.stderr, noPools);
       if (view !== undefined) view.update(text);
-      else if (text !== last) call.stdout.write(last === undefined ? text : separatorOf(call) + text);
+      else if (text !== last)
+        call.stdout.write(last === undefined ? text : separatorOf(call) + text);
       last = text;
     },
-    warn: (line) => (view === undefined ? writeLine(call.stderr, line) : view.log(line, call.stderr)),
+    warn: (line) =>
+      view === undefined ? writeLine(call.stderr, line) : view.log(line, call.stderr),
   });
 }
 

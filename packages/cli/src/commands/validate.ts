@@ -40,7 +40,9 @@ export async function execute(call: Call): Promise<number> {
     const noting = { ...call, stderr: { write: (text: string) => notes.push(text) } };
     const old = before.match(noting, object);
     const checked =
-      checkPool !== undefined && isPool(object) ? checkPool(object.value, old) : checkObject(object.value, old, profiles, options);
+      checkPool !== undefined && isPool(object)
+        ? checkPool(object.value, old)
+        : checkObject(object.value, old, profiles, options);
     return { line: lineOf(noting, object, checked), notes };
   };
   // A profile may come after its Shoot. Anything else is checked at once, so that a dump need not stay in memory.
@@ -50,7 +52,8 @@ export async function execute(call: Call): Promise<number> {
   let [hasPool, hasLostPods] = [false, false];
   const visit = (object: FileObject): unknown => {
     const entry = isShootOrProfile(object.value) || isPool(object) ? object : check(object);
-    const kind = 'value' in entry || entry.line.errors.length === 0 ? kindOf(object.value) : undefined;
+    const kind =
+      'value' in entry || entry.line.errors.length === 0 ? kindOf(object.value) : undefined;
     hasPool ||= kind === 'InPlacePool';
     if (kind === 'Pod') noteNamespace(podNamespaces, object.value);
     // Only pods that follow a pool are kept for it, so that a dump without one costs little memory.
@@ -62,7 +65,12 @@ export async function execute(call: Call): Promise<number> {
   await visitObjects(call, files, { visit });
   const commands = commandsFor({ flags: { filename: files, recursive: call.flags.recursive } });
   const checkPool = hasPool
-    ? (await import('../validation/in-place-pools.js')).poolCheckAmong(around, hasLostPods, [...podNamespaces], commands)
+    ? (await import('../validation/in-place-pools.js')).poolCheckAmong(
+        around,
+        hasLostPods,
+        [...podNamespaces],
+        commands,
+      )
     : undefined;
   const profiles = await readProfiles(
     call,
@@ -93,7 +101,12 @@ const isPool = ({ value }: FileObject): boolean => kindOf(value) === 'InPlacePoo
 /** A copy, because a string may keep the whole text of its file alive. */
 function slimNode({ metadata, spec, status }: Node): FileObject['value'] {
   const { name, labels } = metadata ?? {};
-  return structuredClone({ kind: 'Node', metadata: { name, labels }, spec, status: { ...status, images: undefined } });
+  return structuredClone({
+    kind: 'Node',
+    metadata: { name, labels },
+    spec,
+    status: { ...status, images: undefined },
+  });
 }
 
 /** Keeps a copy, for the same reason. */
@@ -102,17 +115,29 @@ function noteNamespace(namespaces: Set<string>, { metadata }: Pod): void {
   if (!namespaces.has(namespace)) namespaces.add(structuredClone(namespace));
 }
 
-function lineOf(call: Call, object: FileObject, { errors, depth, note, warnings = [] }: Checked): Line {
-  for (const warning of warnings) writeLine(call.stderr, `warning: ${object.where()}: ${nameOf(object.value)}: ${warning}`);
-  if (depth !== 'nothing' && !object.value['apiVersion']) writeLine(call.stderr, `warning: ${object.where()}: kubectl needs an apiVersion`);
-  if (note !== undefined) writeLine(call.stderr, `note: ${object.where()}: ${nameOf(object.value)}: ${note}`);
-  if (errors.length === 0 && kindOf(object.value) === 'OperatingSystemConfig') warnAboutNodeConfig(call, object);
+function lineOf(
+  call: Call,
+  object: FileObject,
+  { errors, depth, note, warnings = [] }: Checked,
+): Line {
+  for (const warning of warnings)
+    writeLine(call.stderr, `warning: ${object.where()}: ${nameOf(object.value)}: ${warning}`);
+  if (depth !== 'nothing' && !object.value['apiVersion'])
+    writeLine(call.stderr, `warning: ${object.where()}: kubectl needs an apiVersion`);
+  if (note !== undefined)
+    writeLine(call.stderr, `note: ${object.where()}: ${nameOf(object.value)}: ${note}`);
+  if (errors.length === 0 && kindOf(object.value) === 'OperatingSystemConfig')
+    warnAboutNodeConfig(call, object);
   return {
     where: object.where(),
     object: nameOf(object.value),
     checked: depth,
     errors: errors
-      .map((error) => ({ ...error, where: object.where(error.field), line: object.line(error.field) }))
+      .map((error) => ({
+        ...error,
+        where: object.where(error.field),
+        line: object.line(error.field),
+      }))
       .sort((a, b) => a.line - b.line),
   };
 }
@@ -131,16 +156,26 @@ const limits = [
 /** Gardener accepts these mistakes, so they are warnings here. Its OS extension adds the update command later. */
 function warnAboutNodeConfig(call: Call, object: FileObject): void {
   const { errors, warnings } = reviewConfigFile(object);
-  warnAbout(call, object, [...errors, ...warnings.filter(({ code }) => code !== 'OS_COMMAND_MISSING')]);
+  warnAbout(call, object, [
+    ...errors,
+    ...warnings.filter(({ code }) => code !== 'OS_COMMAND_MISSING'),
+  ]);
 }
 
 function filesOf({ flags, positionals }: Call): readonly string[] {
   const files = [...(flags.filename ?? []), ...positionals];
   if (files.length > 0) return files;
-  throw new Problem('USAGE', { where: 'kubectl inplace validate', detail: 'no file specified', help: 'pass -f FILE, or -f - for stdin' });
+  throw new Problem('USAGE', {
+    where: 'kubectl inplace validate',
+    detail: 'no file specified',
+    help: 'pass -f FILE, or -f - for stdin',
+  });
 }
 
 const linesOf = ({ object, errors, checked }: Line): readonly string[] => {
-  if (errors.length > 0) return errors.map(({ where, field, detail, rule }) => `${where}: ${field}: ${detail} (${rule})`);
+  if (errors.length > 0)
+    return errors.map(
+      ({ where, field, detail, rule }) => `${where}: ${field}: ${detail} (${rule})`,
+    );
   return checked === 'nothing' ? [] : [`${object} valid`];
 };

@@ -18,15 +18,33 @@ export const optionalRules: readonly AccessRule[] = [
 ];
 
 /** Optional, in kube-node-lease: to see which kubelets are alive. */
-export const nodeLeaseRules: readonly AccessRule[] = [{ apiGroups: ['coordination.k8s.io'], resources: ['leases'], verbs: ['list'] }];
+export const nodeLeaseRules: readonly AccessRule[] = [
+  { apiGroups: ['coordination.k8s.io'], resources: ['leases'], verbs: ['list'] },
+];
 
 /** Optional, for `waitForPods`: to tell a scale-down from pods that are not created. */
-export const workloadRules: readonly AccessRule[] = [{ apiGroups: ['apps'], resources: ['replicasets', 'statefulsets'], verbs: ['get'] }];
+export const workloadRules: readonly AccessRule[] = [
+  { apiGroups: ['apps'], resources: ['replicasets', 'statefulsets'], verbs: ['get'] },
+];
 
 /** What it needs in kube-system. RBAC cannot limit `create` to one name, so the manifests contain the Lease instead of that right. */
 export const systemRules = (pool: string, needsShootInfo: boolean): readonly AccessRule[] => [
-  { apiGroups: ['coordination.k8s.io'], resources: ['leases'], resourceNames: [conductorLease(pool).name], verbs: ['get', 'patch'] },
-  ...(needsShootInfo ? [{ apiGroups: [''], resources: ['configmaps'], resourceNames: [shootInfoReference.name], verbs: ['get'] }] : []),
+  {
+    apiGroups: ['coordination.k8s.io'],
+    resources: ['leases'],
+    resourceNames: [conductorLease(pool).name],
+    verbs: ['get', 'patch'],
+  },
+  ...(needsShootInfo
+    ? [
+        {
+          apiGroups: [''],
+          resources: ['configmaps'],
+          resourceNames: [shootInfoReference.name],
+          verbs: ['get'],
+        },
+      ]
+    : []),
 ];
 
 /** The pool's name becomes part of a label selector and of the Lease's name. */

@@ -12,7 +12,8 @@ const actionsOf = ({ checks = [], hooks = [] }: PoolPolicy) => [
   ...hooks.map((action) => ({ ...action, title: `hook ${action.name}` })),
 ];
 
-const titlesOf = (actions: readonly { readonly title: string }[]): string => actions.map(({ title }) => title).join(', ');
+const titlesOf = (actions: readonly { readonly title: string }[]): string =>
+  actions.map(({ title }) => title).join(', ');
 
 /** The right to edit the ConfigMap of a Deployment must not be the right to run code with its account. */
 export function refuseCommands(policy: PoolPolicy, where: string): void {
@@ -29,7 +30,10 @@ export function warnOfUnmountedDirectories({ stderr }: Stderr, policy: PoolPolic
   const help = 'use "secret: NAMESPACE/NAME" instead, or add a volume to the Deployment';
   for (const { title, secretDirectory } of actionsOf(policy))
     if (secretDirectory !== undefined)
-      writeLine(stderr, `warning: these manifests mount nothing at ${secretDirectory}, so ${title} will fail; ${help}`);
+      writeLine(
+        stderr,
+        `warning: these manifests mount nothing at ${secretDirectory}, so ${title} will fail; ${help}`,
+      );
 }
 
 /** A Lease holds only the names of checks and hooks. */
@@ -37,11 +41,18 @@ export function warnOfUnknownCalls({ stderr }: Stderr, running: PoolPolicy): voi
   const titles = titlesOf(actionsOf(running));
   if (titles === '') return;
   const help = 'run this command again with --policy and the file that defines them';
-  writeLine(stderr, `warning: no node will start, because the cluster stores only the names of checks and hooks (${titles}); ${help}`);
+  writeLine(
+    stderr,
+    `warning: no node will start, because the cluster stores only the names of checks and hooks (${titles}); ${help}`,
+  );
 }
 
 /** Names what the running rollout has and the new policy lacks, also if only one of its two times is gone. */
-export function warnOfDroppedCalls({ stderr }: Stderr, running: PoolPolicy, policy: PoolPolicy): void {
+export function warnOfDroppedCalls(
+  { stderr }: Stderr,
+  running: PoolPolicy,
+  policy: PoolPolicy,
+): void {
   const kept = new Map(actionsOf(policy).map(({ title, when = 'both' }) => [title, when]));
   const dropped = actionsOf(running).flatMap(({ title, when = 'both' }) => {
     const left = kept.get(title);
@@ -50,13 +61,17 @@ export function warnOfDroppedCalls({ stderr }: Stderr, running: PoolPolicy, poli
   });
   if (dropped.length === 0) return;
   const help = 'to keep them, use the policy file that defines them';
-  writeLine(stderr, `warning: --policy drops checks or hooks of the running rollout (${dropped.join(', ')}); ${help}`);
+  writeLine(
+    stderr,
+    `warning: --policy drops checks or hooks of the running rollout (${dropped.join(', ')}); ${help}`,
+  );
 }
 
 /** A dry run makes one plan, which would only say that it waits for the first answers. */
 export function withoutCalls({ stderr }: Stderr, policy: PoolPolicy): PoolPolicy {
   const { checks: _checks, hooks: _hooks, ...others } = policy;
   const titles = actionsOf(policy).map(({ title }) => title);
-  if (titles.length > 0) writeLine(stderr, `note: a dry run calls nothing, and leaves out ${listed(titles)}`);
+  if (titles.length > 0)
+    writeLine(stderr, `note: a dry run calls nothing, and leaves out ${listed(titles)}`);
   return others;
 }

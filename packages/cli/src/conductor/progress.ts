@@ -1,5 +1,10 @@
 import { durationText, groupBy, listed } from '@gardener-inplace/api/helpers';
-import type { Blocker, ConductorNode, ConductorPlan, RolloutForecast } from '@gardener-inplace/rollout';
+import type {
+  Blocker,
+  ConductorNode,
+  ConductorPlan,
+  RolloutForecast,
+} from '@gardener-inplace/rollout';
 import { timeText } from '@gardener-inplace/rollout/policy';
 import { type Advice, detailOf } from '../output/advice.js';
 import { table } from '../output/block.js';
@@ -22,12 +27,15 @@ export interface Progress {
   readonly timeZone?: string | undefined;
 }
 
-const doneOf = (nodes: readonly ConductorNode[]): number => nodes.filter(({ state }) => state === 'done').length;
+const doneOf = (nodes: readonly ConductorNode[]): number =>
+  nodes.filter(({ state }) => state === 'done').length;
 
 /** @example '3 of 12 nodes up to date, 2 unavailable (maxUnavailable 2), 1 failed' */
 export function countsOf({ nodes, maxUnavailable }: ConductorPlan): string {
   const failed = nodes.filter(({ state }) => state === 'failed').length;
-  const [held = 0, aside = 0] = ['HELD', 'SET_ASIDE'].map((code) => nodes.filter(({ blocker }) => blocker?.code === code).length);
+  const [held = 0, aside = 0] = ['HELD', 'SET_ASIDE'].map(
+    (code) => nodes.filter(({ blocker }) => blocker?.code === code).length,
+  );
   return [
     `${doneOf(nodes)} of ${counted(nodes.length, 'node')} up to date`,
     `${nodes.filter(({ isAway }) => isAway).length} unavailable (maxUnavailable ${maxUnavailable})`,
@@ -41,7 +49,8 @@ export function countsOf({ nodes, maxUnavailable }: ConductorPlan): string {
 export function expectedEnd({ forecast, now, timeZone }: Progress): readonly string[] {
   if (forecast?.endsAt === undefined) return [];
   const end = Math.max(Date.parse(forecast.endsAt), Date.parse(now));
-  const except = forecast.left.length === 0 ? '' : `, excluding ${counted(forecast.left.length, 'node')}`;
+  const except =
+    forecast.left.length === 0 ? '' : `, excluding ${counted(forecast.left.length, 'node')}`;
   const nextFullMinute = new Date(Math.ceil(end / 60_000) * 60_000);
   const toTheMinute = timeText(nextFullMinute, timeZone).replace(/(?<=T\d\d:\d\d):[\d.]+/, ':00');
   return [`expected end ${toTheMinute} (in ${durationText(end - Date.parse(now))})${except}`];
@@ -55,16 +64,26 @@ const ordinaryWaits = ['NO_FREE_SLOT', 'CANARY_UPDATING', 'WAVE_UPDATING', 'NODE
  *
  * @param endsAtStop whether `roll` is going to end with an error, which has the evidence and the remedies
  */
-export function waitOf(plan: ConductorPlan, advice: Advice, endsAtStop: boolean): string | undefined {
+export function waitOf(
+  plan: ConductorPlan,
+  advice: Advice,
+  endsAtStop: boolean,
+): string | undefined {
   const { state, blocker, nodes, poolStatus } = plan;
-  const failure = findFailure(poolStatus, (node) => nodes.find(({ name }) => name === node)?.blocker);
-  const unresolved = failure !== undefined && isBeingResolved(poolStatus, failure) ? undefined : failure;
+  const failure = findFailure(
+    poolStatus,
+    (node) => nodes.find(({ name }) => name === node)?.blocker,
+  );
+  const unresolved =
+    failure !== undefined && isBeingResolved(poolStatus, failure) ? undefined : failure;
   const stop = state === 'stopped' ? findCauseOfStop(plan) : unresolved;
   // If `roll` keeps running although it needs manual action, the log has to say why.
   const isBrief = endsAtStop && (state === 'stopped' || poolStatus.needsPerson === undefined);
-  if (stop !== undefined && isBrief) return `stopped: ${shortCause(stop)}; see ${advice.commands.explain(advice.argument())}`;
+  if (stop !== undefined && isBrief)
+    return `stopped: ${shortCause(stop)}; see ${advice.commands.explain(advice.argument())}`;
   if (stop !== undefined) return `stopped: ${detailOf(stop, advice)}`;
-  if (blocker === undefined || (state === 'rolling' && ordinaryWaits.includes(blocker.code))) return undefined;
+  if (blocker === undefined || (state === 'rolling' && ordinaryWaits.includes(blocker.code)))
+    return undefined;
   return `waiting: ${detailOf(blocker, advice)}`;
 }
 
@@ -73,7 +92,10 @@ export const awaitsAnswer = ({ code, cause }: Pick<Blocker, 'code' | 'cause'>): 
   code === 'CHECK_PENDING' || /(checks wait for hook [\w.-]+|\(no answer yet\))$/.test(cause);
 
 /** Why a node is skipped, unless it is merely not its turn. */
-export const skipOf = ({ name, state, blocker }: ConductorNode, advice: Advice): string | undefined =>
+export const skipOf = (
+  { name, state, blocker }: ConductorNode,
+  advice: Advice,
+): string | undefined =>
   state !== 'waiting' || blocker?.code === 'OTHER_ZONE_FIRST' || blocker?.code === 'BUDGET_IN_USE'
     ? undefined
     : blocker && detailOf(blocker, advice, [name]);
@@ -81,7 +103,9 @@ export const skipOf = ({ name, state, blocker }: ConductorNode, advice: Advice):
 /** The view for a terminal of this size. It lists only the nodes that need attention, failures first. */
 export function progressView(progress: Progress, height: number, width: number): string {
   const { pool, plan, advice } = progress;
-  const zones = [...groupBy(plan.nodes, ({ zone }) => zone ?? '<none>')].map(([zone, nodes]) => `${zone} ${doneOf(nodes)}/${nodes.length}`);
+  const zones = [...groupBy(plan.nodes, ({ zone }) => zone ?? '<none>')].map(
+    ([zone, nodes]) => `${zone} ${doneOf(nodes)}/${nodes.length}`,
+  );
   const wait = waitOf(plan, advice, progress.endsAtStop === true);
   const summary = [
     countsOf(plan),
@@ -89,29 +113,54 @@ export function progressView(progress: Progress, height: number, width: number):
     ...expectedEnd(progress),
     ...(wait === undefined ? [] : [wait]),
   ];
-  const head = [`${pool} ${progressBar(doneOf(plan.nodes), plan.nodes.length, 40)}`, ...wrapLines(summary, width)];
-  const rank = ({ state, isAway }: ConductorNode): number => (state === 'failed' ? 0 : isAway ? 1 : 2);
-  const notable = plan.nodes.filter((node) => node.isAway || skipOf(node, advice) !== undefined).sort((a, b) => rank(a) - rank(b));
+  const head = [
+    `${pool} ${progressBar(doneOf(plan.nodes), plan.nodes.length, 40)}`,
+    ...wrapLines(summary, width),
+  ];
+  const rank = ({ state, isAway }: ConductorNode): number =>
+    state === 'failed' ? 0 : isAway ? 1 : 2;
+  const notable = plan.nodes
+    .filter((node) => node.isAway || skipOf(node, advice) !== undefined)
+    .sort((a, b) => rank(a) - rank(b));
   // An empty line, the titles, and the line that counts the rest.
   const room = height - head.length - 3;
-  const reasons = reasonLines(notable, advice, Math.max(1, room - 1 - Math.min(notable.length, room / 2)), width);
+  const reasons = reasonLines(
+    notable,
+    advice,
+    Math.max(1, room - 1 - Math.min(notable.length, room / 2)),
+    width,
+  );
   const roomForRows = reasons.length === 0 ? room : room - reasons.length - 1;
   const rows = notable.slice(0, Math.max(0, roomForRows)).map((node) => rowOf(node, progress));
-  const more = notable.length > rows.length ? `and ${notable.length - rows.length} more; see ${advice.commands.status(pool)}\n` : '';
+  const more =
+    notable.length > rows.length
+      ? `and ${notable.length - rows.length} more; see ${advice.commands.status(pool)}\n`
+      : '';
   const below = reasons.length === 0 ? '' : `\n${textOf([reasons])}`;
-  return textOf([head, ...(rows.length > 0 ? [table(['NODE', 'STATE', 'FOR', 'NOTE'], rows)] : [])]) + more + below;
+  return (
+    textOf([head, ...(rows.length > 0 ? [table(['NODE', 'STATE', 'FOR', 'NOTE'], rows)] : [])]) +
+    more +
+    below
+  );
 }
 
 /** Each reason once, with its nodes: the first, and as many others as fit. */
-function reasonLines(nodes: readonly ConductorNode[], advice: Advice, height: number, width: number): readonly string[] {
-  const skippedFor = ({ state, blocker }: ConductorNode): Blocker | undefined => (state === 'waiting' ? blocker : undefined);
+function reasonLines(
+  nodes: readonly ConductorNode[],
+  advice: Advice,
+  height: number,
+  width: number,
+): readonly string[] {
+  const skippedFor = ({ state, blocker }: ConductorNode): Blocker | undefined =>
+    state === 'waiting' ? blocker : undefined;
   const causeOf = (node: ConductorNode): string => skippedFor(node)?.cause ?? node.detail ?? '';
   const explained = nodes.filter((node) => causeOf(node) !== '');
   const lines: string[] = [];
   for (const same of grouped(explained, causeOf)) {
     const names = same.map(({ name }) => name);
     const blocker = skippedFor(same[0]);
-    const sentence = blocker === undefined ? shorten(causeOf(same[0])) : detailOf(blocker, advice, names);
+    const sentence =
+      blocker === undefined ? shorten(causeOf(same[0])) : detailOf(blocker, advice, names);
     const next = wrapLines([`${listed(names, 3)}: ${sentence}`], width);
     if (lines.length > 0 && lines.length + next.length > height) break;
     lines.push(...next);

@@ -1,4 +1,11 @@
-import { type InPlacePool, type Machine, type MachineDeployment, marks, orchestrationTypeOf, resources } from '@gardener-inplace/api';
+import {
+  type InPlacePool,
+  type Machine,
+  type MachineDeployment,
+  marks,
+  orchestrationTypeOf,
+  resources,
+} from '@gardener-inplace/api';
 import { callSecretAccess } from '@gardener-inplace/controller';
 import {
   type AccessQuestion,
@@ -26,7 +33,10 @@ import { Problem } from '../problem/problem.js';
 import { clusterRules, systemRules } from './access.js';
 
 /** Undefined if the pool has no Lease yet. */
-export async function readLease({ target, options }: Cluster, pool: string): Promise<KubeObject | undefined> {
+export async function readLease(
+  { target, options }: Cluster,
+  pool: string,
+): Promise<KubeObject | undefined> {
   try {
     return await target.get(resources.leases, conductorLease(pool), options);
   } catch (error) {
@@ -44,8 +54,12 @@ export async function requireRights(
 ): Promise<void> {
   const question = { ...options, ...retries };
   await requireAccess(target, clusterRules, question);
-  await requireAccess(target, systemRules(pool, policy.window === 'shoot'), { ...question, namespace: conductorLease(pool).namespace });
-  for (const { namespace, rules } of callSecretAccess(policy)) await requireAccess(target, rules, { ...question, namespace });
+  await requireAccess(target, systemRules(pool, policy.window === 'shoot'), {
+    ...question,
+    namespace: conductorLease(pool).namespace,
+  });
+  for (const { namespace, rules } of callSecretAccess(policy))
+    await requireAccess(target, rules, { ...question, namespace });
 }
 
 /** How long the checks at the start wait for an API server. */
@@ -74,7 +88,8 @@ export async function outlastRestart<T>(
       const isMissing = error instanceof MissingAccessError;
       const mayPass = isMissing || (isKubeError(error) && retryFor(error).kind !== 'never');
       const left = end - systemClock.monotonic();
-      if (!mayPass || !isPatient() || left <= 0 || cluster.options.signal?.aborted === true) throw error;
+      if (!mayPass || !isPatient() || left <= 0 || cluster.options.signal?.aborted === true)
+        throw error;
       if (isMissing || (isKubeError(error) && error.code === 403)) {
         await refuseGarden(cluster);
         await requireRights(cluster, pool, policy, { patienceMilliseconds: left, onFailure });
@@ -96,11 +111,18 @@ export async function throwWithAdvice(
   if (error instanceof MissingAccessError) await refuseOtherKinds(call, cluster, pool);
   if (error instanceof StartError) throw new Problem(error.code, error.facts);
   if (!isKubeError(error) || error.code !== 403) throw error;
-  const refused = (help: string): Problem => new Problem(error.reason, { where: 'API server', detail: error.message, help });
+  const refused = (help: string): Problem =>
+    new Problem(error.reason, { where: 'API server', detail: error.message, help });
   await requireRights(cluster, pool, policy).catch((cause: unknown) => {
-    throw isKubeError(cause) ? refused('the server answers no access review either; check that it is ready, and log in again') : cause;
+    throw isKubeError(cause)
+      ? refused(
+          'the server answers no access review either; check that it is ready, and log in again',
+        )
+      : cause;
   });
-  throw refused('your roles allow this request; if it is refused again, check the admission policies and webhooks');
+  throw refused(
+    'your roles allow this request; if it is refused again, check the admission policies and webhooks',
+  );
 }
 
 /**
@@ -108,17 +130,37 @@ export async function throwWithAdvice(
  *
  * @throws Problem `NOT_MANUAL`
  */
-export async function refuseOtherKinds(call: Pick<Call, 'flags'>, cluster: Cluster, name: string): Promise<void> {
+export async function refuseOtherKinds(
+  call: Pick<Call, 'flags'>,
+  cluster: Cluster,
+  name: string,
+): Promise<void> {
   const { target, options } = cluster;
-  const pool = await target.get<InPlacePool>(resources.inPlacePools, { name }, options).catch(() => undefined);
-  const isLeased = pool === undefined && (await listPoolLeases(cluster).catch(() => [])).some(({ metadata }) => metadata?.name === name);
+  const pool = await target
+    .get<InPlacePool>(resources.inPlacePools, { name }, options)
+    .catch(() => undefined);
+  const isLeased =
+    pool === undefined &&
+    (await listPoolLeases(cluster).catch(() => [])).some(({ metadata }) => metadata?.name === name);
   if (pool === undefined && !isLeased) return;
-  const namesakes = await ifVisible(target.list(resources.nodes, { ...options, labelSelector: `${marks.pool}=${name}`, limit: 1 }));
+  const namesakes = await ifVisible(
+    target.list(resources.nodes, { ...options, labelSelector: `${marks.pool}=${name}`, limit: 1 }),
+  );
   if (namesakes?.items.length) return;
-  throw rolledByOthers(call, name, isLeased ? 'lease' : 'inplacepool', pool?.spec.orchestrationType === 'Manual');
+  throw rolledByOthers(
+    call,
+    name,
+    isLeased ? 'lease' : 'inplacepool',
+    pool?.spec.orchestrationType === 'Manual',
+  );
 }
 
-export const rolledByOthers = (call: Pick<Call, 'flags'>, name: string, kind: 'inplacepool' | 'lease', isManual = false): Problem =>
+export const rolledByOthers = (
+  call: Pick<Call, 'flags'>,
+  name: string,
+  kind: 'inplacepool' | 'lease',
+  isManual = false,
+): Problem =>
   new Problem('NOT_MANUAL', {
     where: `pool ${name}`,
     detail:
@@ -142,16 +184,26 @@ export async function requireManual(
   pool: string,
   nodeNames: readonly string[],
 ): Promise<boolean> {
-  const found = await listVisible<MachineDeployment>(cluster, resources.machineDeployments, cluster.namespace);
+  const found = await listVisible<MachineDeployment>(
+    cluster,
+    resources.machineDeployments,
+    cluster.namespace,
+  );
   const deployments = found.filter((deployment) => poolNameOf(deployment) === pool);
   let isVisible = false;
   for (const at of new Set(deployments.map(({ metadata }) => metadata?.namespace))) {
     // A seed holds the machines of many Shoots, whose pools may have the same name.
     const machines = await listVisible<Machine>(cluster, resources.machines, at);
     const named = machines.flatMap(({ metadata }) => metadata?.labels?.[marks.machineNode] ?? []);
-    if (named.length > 0 && nodeNames.length > 0 && !named.some((name) => nodeNames.includes(name))) continue;
+    if (named.length > 0 && nodeNames.length > 0 && !named.some((name) => nodeNames.includes(name)))
+      continue;
     isVisible = true;
-    if (!deployments.some((deployment) => deployment.metadata?.namespace === at && isAutomatic(deployment))) continue;
+    if (
+      !deployments.some(
+        (deployment) => deployment.metadata?.namespace === at && isAutomatic(deployment),
+      )
+    )
+      continue;
     throw new Problem('NOT_MANUAL', {
       where: `pool ${pool}`,
       detail: 'the pool selects its nodes automatically',
@@ -179,11 +231,21 @@ async function listVisible<T extends KubeObject>(
     } catch (error) {
       if (!isHidden(error)) throw error;
       if (isKubeError(error, 'NotFound') || attempt === attemptsDespiteRights) return [];
-      if ((await missingAccess(control, rules, { ...options, namespace, patienceMilliseconds: reviewMilliseconds })).length > 0) return [];
+      if (
+        (
+          await missingAccess(control, rules, {
+            ...options,
+            namespace,
+            patienceMilliseconds: reviewMilliseconds,
+          })
+        ).length > 0
+      )
+        return [];
       await sleep(systemClock, retryMilliseconds, options.signal);
     }
   }
 }
 
 const isAutomatic = (deployment: MachineDeployment): boolean =>
-  deployment.spec?.strategy?.type === 'InPlaceUpdate' && orchestrationTypeOf(deployment).value !== 'Manual';
+  deployment.spec?.strategy?.type === 'InPlaceUpdate' &&
+  orchestrationTypeOf(deployment).value !== 'Manual';

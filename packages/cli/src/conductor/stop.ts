@@ -9,7 +9,10 @@ import { conductorAdvice } from '../pools/pool-advice.js';
 import { Problem } from '../problem/problem.js';
 
 /** The plan's blocker may be about a node, although it is a failing workload that has stopped the rollout. */
-export const findCauseOfStop = ({ blocker, poolStatus: { needsPerson } }: ConductorPlan): Blocker | undefined =>
+export const findCauseOfStop = ({
+  blocker,
+  poolStatus: { needsPerson },
+}: ConductorPlan): Blocker | undefined =>
   needsPerson?.action?.workload === undefined ? blocker : needsPerson;
 
 export function throwIfStopped(call: Call, pool: string, plan: ConductorPlan): void {
@@ -19,7 +22,11 @@ export function throwIfStopped(call: Call, pool: string, plan: ConductorPlan): v
   const help = helpWithoutList(blocker, pool);
   if (help !== undefined) throw new Problem(blocker.code, { ...facts, help });
   const remedies = listRemedies(blocker, plan, conductorAdvice(call, pool, plan));
-  throw new Problem(blocker.code, { ...facts, help: 'resolve this, then run this command again to continue', remedies });
+  throw new Problem(blocker.code, {
+    ...facts,
+    help: 'resolve this, then run this command again to continue',
+    remedies,
+  });
 }
 
 function helpWithoutList({ code }: Blocker, pool: string): string | undefined {
@@ -36,12 +43,23 @@ function listRemedies(blocker: Blocker, plan: ConductorPlan, advice: Advice): re
   const remedies = [...unblockFix(blocker, plan, advice), ...clausesOf(helpOf(blocker, advice))];
   const [failure] = advice.failures();
   if (blocker.code !== 'NODES_FAILED' || failure === undefined) return remedies;
-  return [...remedies, `to go on without ${failure.node}, run ${advice.commands.setAside(failure.node, 'repair')}`];
+  return [
+    ...remedies,
+    `to go on without ${failure.node}, run ${advice.commands.setAside(failure.node, 'repair')}`,
+  ];
 }
 
 /** A fix goes to the node on which the workload has failed, so what blocks that node comes first. */
-function unblockFix({ action }: Blocker, { nodes }: ConductorPlan, advice: Advice): readonly string[] {
-  const node = action?.workload === undefined ? undefined : nodes.find(({ name }) => name === action.node);
-  if (node?.state !== 'waiting' || node.blocker === undefined || node.blocker.code === 'SET_ASIDE') return [];
-  return [`unblock the update of ${node.name}: ${shortSentence(sentenceOf(node.blocker, advice, [node.name]), node.blocker)}`];
+function unblockFix(
+  { action }: Blocker,
+  { nodes }: ConductorPlan,
+  advice: Advice,
+): readonly string[] {
+  const node =
+    action?.workload === undefined ? undefined : nodes.find(({ name }) => name === action.node);
+  if (node?.state !== 'waiting' || node.blocker === undefined || node.blocker.code === 'SET_ASIDE')
+    return [];
+  return [
+    `unblock the update of ${node.name}: ${shortSentence(sentenceOf(node.blocker, advice, [node.name]), node.blocker)}`,
+  ];
 }

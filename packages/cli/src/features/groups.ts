@@ -9,10 +9,13 @@ export interface Group {
 
 /** Nodes that declare the same, largest group first. */
 export function groupsOf(nodes: readonly Node[]): readonly Group[] {
-  const featuresOf = ({ status }: Node): readonly string[] => [...new Set(status?.declaredFeatures ?? [])].sort();
+  const featuresOf = ({ status }: Node): readonly string[] =>
+    [...new Set(status?.declaredFeatures ?? [])].sort();
   return [...groupBy(nodes, (node) => featuresOf(node).join()).values()]
     .map((same) => ({ features: featuresOf(same[0]), nodes: same.map(nameOf) }))
-    .sort((a, b) => b.nodes.length - a.nodes.length || (a.features.join() < b.features.join() ? -1 : 1));
+    .sort(
+      (a, b) => b.nodes.length - a.nodes.length || (a.features.join() < b.features.join() ? -1 : 1),
+    );
 }
 
 /** The control plane is never older than the newest kubelet. */
@@ -20,7 +23,10 @@ export const newestKubelet = (nodes: readonly Node[]): string | undefined =>
   nodes
     .map(({ status }) => status?.nodeInfo?.kubeletVersion)
     .filter((version) => version !== undefined)
-    .reduce<string | undefined>((newest, version) => (newest === undefined || isLater(version, newest) ? version : newest), undefined);
+    .reduce<string | undefined>(
+      (newest, version) => (newest === undefined || isLater(version, newest) ? version : newest),
+      undefined,
+    );
 
 function isLater(a: string, b: string): boolean {
   const order = orderVersions(a, b);

@@ -2,7 +2,15 @@ import type { Preflight } from '@gardener-inplace/declared-features';
 import { type Block, table } from '../output/block.js';
 
 /** What a change of kubelets does to pods, for people. */
-export function preflightBlocks({ changes, refused, ignored, stranded, order, blocked, unreadable }: Preflight): readonly Block[] {
+export function preflightBlocks({
+  changes,
+  refused,
+  ignored,
+  stranded,
+  order,
+  blocked,
+  unreadable,
+}: Preflight): readonly Block[] {
   const consequences = [
     pods('Pods rejected when their kubelet restarts', refused),
     pods('Pods that keep running without the feature', ignored),
@@ -11,12 +19,16 @@ export function preflightBlocks({ changes, refused, ignored, stranded, order, bl
       ({ node, features, pods: victims }) =>
         `Do not update ${node}: ${features.join(', ')} would be missing for ${victims.length} of its pods`,
     ),
-    unreadable.map(({ namespace, name, detail }) => `Not checked: pod ${namespace}/${name}: ${detail}`),
+    unreadable.map(
+      ({ namespace, name, detail }) => `Not checked: pod ${namespace}/${name}: ${detail}`,
+    ),
   ].filter(({ length }) => length > 0);
   // A newer kubelet may refuse what an older one passed over, though both declare the same.
   if (changes.length === 0 && consequences.length === 0) return [nothingDeclared];
   return [
-    changes.length === 0 ? nothingDeclared : table(['COUNT', 'GAINS', 'LOSES', 'NODES'], alike(changes)),
+    changes.length === 0
+      ? nothingDeclared
+      : table(['COUNT', 'GAINS', 'LOSES', 'NODES'], alike(changes)),
     ...consequences,
     ...(order.length === 0 ? [] : [[`Safe update order: ${order.join(', ')}`]]),
   ];
@@ -26,14 +38,22 @@ const nothingDeclared = ['No declared features would change.'];
 
 /** Nodes that gain and lose the same share a row. */
 function alike(changes: Preflight['changes']): readonly (readonly (string | number)[])[] {
-  const rows = new Map<string, { readonly gains: string; readonly loses: string; readonly nodes: string[] }>();
+  const rows = new Map<
+    string,
+    { readonly gains: string; readonly loses: string; readonly nodes: string[] }
+  >();
   for (const { node, gained, lost } of changes) {
     const [gains, loses] = [gained.join(','), lost.join(',')];
     const row = rows.get(`${gains}/${loses}`) ?? { gains, loses, nodes: [] };
     row.nodes.push(node);
     rows.set(`${gains}/${loses}`, row);
   }
-  return [...rows.values()].map(({ gains, loses, nodes }) => [nodes.length, gains, loses, nodes.join(',')]);
+  return [...rows.values()].map(({ gains, loses, nodes }) => [
+    nodes.length,
+    gains,
+    loses,
+    nodes.join(','),
+  ]);
 }
 
 const pods = (title: string, affected: Preflight['refused']): readonly string[] =>
@@ -41,5 +61,8 @@ const pods = (title: string, affected: Preflight['refused']): readonly string[] 
     ? []
     : [
         `${title}:`,
-        ...affected.map(({ namespace, name, node, missing }) => `  ${namespace}/${name} on ${node} needs ${missing.join(', ')}`),
+        ...affected.map(
+          ({ namespace, name, node, missing }) =>
+            `  ${namespace}/${name} on ${node} needs ${missing.join(', ')}`,
+        ),
       ];

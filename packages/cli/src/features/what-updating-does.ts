@@ -14,6 +14,10 @@ export async function whatUpdatingDoes(call: Call, kubeletVersion: string): Prom
     change: { kubeletVersion },
     ...(controlPlaneVersion !== undefined && { controlPlaneVersion }),
   });
-  print(call, { data: answer, blocks: () => preflightBlocks(answer), names: answer.order.map((name) => `node/${name}`) });
+  print(call, {
+    data: answer,
+    blocks: () => preflightBlocks(answer),
+    names: answer.order.map((name) => `node/${name}`),
+  });
   return answer.stranded.length + answer.blocked.length === 0 ? 0 : 1;
 }

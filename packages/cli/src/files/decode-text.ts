@@ -8,8 +8,13 @@ const byteOrderMarks = [
   ['utf-16be', [0xfe, 0xff]],
 ] as const;
 
-export function encodingOf(bytes: Uint8Array): { readonly encoding: string; readonly markLength: number } {
-  const [encoding, mark] = byteOrderMarks.find(([, known]) => known.every((byte, index) => bytes[index] === byte)) ?? ['utf-8', []];
+export function encodingOf(bytes: Uint8Array): {
+  readonly encoding: string;
+  readonly markLength: number;
+} {
+  const [encoding, mark] = byteOrderMarks.find(([, known]) =>
+    known.every((byte, index) => bytes[index] === byte),
+  ) ?? ['utf-8', []];
   return { encoding, markLength: mark.length };
 }
 
@@ -24,7 +29,9 @@ const strictUtf8 = new TextDecoder('utf-8', { fatal: true });
 export function decodeText(name: string, bytes: Uint8Array, firstLine = 1): string {
   const { encoding } = encodingOf(bytes);
   try {
-    const text = (encoding === 'utf-8' ? strictUtf8 : new TextDecoder(encoding, { fatal: true })).decode(bytes);
+    const text = (
+      encoding === 'utf-8' ? strictUtf8 : new TextDecoder(encoding, { fatal: true })
+    ).decode(bytes);
     if (!text.includes('\0')) return text;
   } catch {
     // The place is found below.
@@ -32,7 +39,11 @@ export function decodeText(name: string, bytes: Uint8Array, firstLine = 1): stri
   const lenient = new TextDecoder(encoding).decode(bytes);
   const where = `${name}:${firstLine - 1 + lenient.slice(0, lenient.search(/[\0\uFFFD]/)).split('\n').length}`;
   if (bytes[0] === 0x1f && bytes[1] === 0x8b)
-    throw new Problem('NOT_TEXT', { where: name, detail: 'the file is compressed', help: 'unpack it, or pipe it through gunzip to -f -' });
+    throw new Problem('NOT_TEXT', {
+      where: name,
+      detail: 'the file is compressed',
+      help: 'unpack it, or pipe it through gunzip to -f -',
+    });
   throw new Problem('NOT_TEXT', {
     where,
     detail: lenient.includes('\0')

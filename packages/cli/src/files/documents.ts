@@ -1,4 +1,9 @@
-import { lineFinder, parseYamlDocuments, YamlError, type YamlOptions } from '@gardener-inplace/kube-runtime/yaml';
+import {
+  lineFinder,
+  parseYamlDocuments,
+  YamlError,
+  type YamlOptions,
+} from '@gardener-inplace/kube-runtime/yaml';
 import { Problem } from '../problem/problem.js';
 import { parseJson, repeatedKey } from './json-text.js';
 import { requireRoomToParse } from './memory.js';
@@ -19,7 +24,8 @@ export interface FileDocument {
 const forbidden = /[\0-\u0008\v\f\u000E-\u001F\u007F-\u0084\u0086-\u009F\uFEFF]/;
 
 /** @throws Problem `NOT_YAML` with the place, `TOO_LARGE`. */
-export const documentsOf = (file: TextFile, options?: YamlOptions): readonly FileDocument[] => fromJson(file) ?? fromYaml(file, options);
+export const documentsOf = (file: TextFile, options?: YamlOptions): readonly FileDocument[] =>
+  fromJson(file) ?? fromYaml(file, options);
 
 /**
  * Reading YAML finds repeated keys. In JSON that takes another pass, which is not worth it for a dump of a cluster.
@@ -28,30 +34,48 @@ export const documentsOf = (file: TextFile, options?: YamlOptions): readonly Fil
  */
 export function refuseRepeatedJsonKeys(file: TextFile): void {
   const found = fromJson(file) && repeatedKey(file.text);
-  if (found) throw notYaml(`${file.name}:${lineFinder(file.text)(found.at)}`, `${givenTwice(found.key)}: remove one`);
+  if (found)
+    throw notYaml(
+      `${file.name}:${lineFinder(file.text)(found.at)}`,
+      `${givenTwice(found.key)}: remove one`,
+    );
 }
 
 const givenTwice = (key: string): string => `the key ${key.slice(0, 80)} is given twice`;
 
 /** Undefined unless the text is JSON. */
-export function fromJson({ name, text, line: first = 1 }: TextFile): readonly FileDocument[] | undefined {
+export function fromJson({
+  name,
+  text,
+  line: first = 1,
+}: TextFile): readonly FileDocument[] | undefined {
   if (!/^\s*[{[]/.test(text)) return undefined;
   requireRoomToParse(`${name}:${first}`, text);
   const lineAt = lineFinder(text);
   try {
-    return parseJson(text).map(({ value, offset }) => ({ value, line: (field) => first - 1 + lineAt(offset(field)), size: text.length }));
+    return parseJson(text).map(({ value, offset }) => ({
+      value,
+      line: (field) => first - 1 + lineAt(offset(field)),
+      size: text.length,
+    }));
   } catch {
     return undefined;
   }
 }
 
 /** @throws Problem `NOT_YAML` with the place, `TOO_LARGE`. */
-export function fromYaml({ name, text, line: first = 1 }: TextFile, options?: YamlOptions): readonly FileDocument[] {
+export function fromYaml(
+  { name, text, line: first = 1 }: TextFile,
+  options?: YamlOptions,
+): readonly FileDocument[] {
   requireRoomToParse(`${name}:${first}`, text);
   const odd = forbidden.exec(text);
   if (odd !== null) {
     const character = `U+${odd[0].charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}`;
-    throw notYaml(`${name}:${first - 1 + lineFinder(text)(odd.index)}`, `YAML forbids the invisible character ${character}`);
+    throw notYaml(
+      `${name}:${first - 1 + lineFinder(text)(odd.index)}`,
+      `YAML forbids the invisible character ${character}`,
+    );
   }
   try {
     return parseYamlDocuments(text, options).map(({ value, line }) => ({
@@ -60,19 +84,28 @@ export function fromYaml({ name, text, line: first = 1 }: TextFile, options?: Ya
       size: text.length,
     }));
   } catch (error) {
-    throw error instanceof YamlError ? notYaml(`${name}:${first - 1 + error.line}:${error.column}`, messageOf(error, text)) : error;
+    throw error instanceof YamlError
+      ? notYaml(`${name}:${first - 1 + error.line}:${error.column}`, messageOf(error, text))
+      : error;
   }
 }
 
 function messageOf({ code, reason, line, column }: YamlError, text: string): string {
   if (code === 'TOO_DEEP') return `${reason}: convert it to JSON`;
   if (code !== 'REPEATED_KEY') return reason;
-  const [key = ''] = (text.split(/\r\n?|\n/, line).at(-1) ?? '').slice(column - 1).split(/[:,}]/, 1);
+  const [key = ''] = (text.split(/\r\n?|\n/, line).at(-1) ?? '')
+    .slice(column - 1)
+    .split(/[:,}]/, 1);
   return `${givenTwice(key.trim())}: remove one, or put --- between two objects`;
 }
 
-const notYaml = (where: string, detail: string): Problem => new Problem('NOT_YAML', { where, detail, help: 'fix the YAML syntax' });
+const notYaml = (where: string, detail: string): Problem =>
+  new Problem('NOT_YAML', { where, detail, help: 'fix the YAML syntax' });
 
 /** What a download that broke off leaves. */
 export const cutOff = (where: string, detail: string): Problem =>
-  new Problem('NOT_YAML', { where, detail: `${detail}, so the file seems to be cut off`, help: 'export the objects again' });
+  new Problem('NOT_YAML', {
+    where,
+    detail: `${detail}, so the file seems to be cut off`,
+    help: 'export the objects again',
+  });

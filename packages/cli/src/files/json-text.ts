@@ -34,7 +34,8 @@ const [quote, openBrace, closeBrace, openBracket, closeBracket] = [0x22, 0x7b, 0
 /** Where the value that begins at an offset ends. Well-formed JSON is passed over; anything else ends somewhere, or after the text. */
 const afterValue = (text: string, start: number): number => {
   if (text[start] === '"') return afterString(text, start);
-  if (text[start] !== '{' && text[start] !== '[') return Math.max(after(scalar, text, start), start + 1);
+  if (text[start] !== '{' && text[start] !== '[')
+    return Math.max(after(scalar, text, start), start + 1);
   let depth = 0;
   // By character code: a dump of a large cluster has a hundred million characters.
   for (let at = start; at < text.length; at += 1) {
@@ -65,7 +66,11 @@ function* placesIn(text: string, start: number): Generator<readonly [name: strin
   const isMap = text[start] === '{';
   if (!isMap && text[start] !== '[') return;
   let index = 0;
-  for (let at = after(separators, text, start + 1); at < text.length && text[at] !== '}' && text[at] !== ']'; index += 1) {
+  for (
+    let at = after(separators, text, start + 1);
+    at < text.length && text[at] !== '}' && text[at] !== ']';
+    index += 1
+  ) {
     const end = isMap ? afterString(text, at) : at;
     const value = isMap ? after(separators, text, end) : at;
     yield [isMap ? (JSON.parse(text.slice(at, end)) as string) : String(index), { at, value }];
@@ -75,9 +80,15 @@ function* placesIn(text: string, start: number): Generator<readonly [name: strin
 
 /** Finds fields in JSON that was parsed already. Each map and list is looked through once, and no further than somebody asks. */
 function offsets(text: string, start: number): JsonValue['offset'] {
-  const opened = new Map<number, { readonly found: Map<string, Place>; readonly others: ReturnType<typeof placesIn> }>();
+  const opened = new Map<
+    number,
+    { readonly found: Map<string, Place>; readonly others: ReturnType<typeof placesIn> }
+  >();
   const placeIn = (container: number, name: string): Place | undefined => {
-    const { found, others } = opened.get(container) ?? { found: new Map<string, Place>(), others: placesIn(text, container) };
+    const { found, others } = opened.get(container) ?? {
+      found: new Map<string, Place>(),
+      others: placesIn(text, container),
+    };
     opened.set(container, { found, others });
     while (!found.has(name)) {
       const { value, done } = others.next();
@@ -120,7 +131,9 @@ export function parseJson(text: string): readonly JsonValue[] {
 }
 
 /** The first key that an object of well-formed JSON has twice, and its offset. `JSON.parse` keeps the last value without a word. */
-export function repeatedKey(text: string): { readonly key: string; readonly at: number } | undefined {
+export function repeatedKey(
+  text: string,
+): { readonly key: string; readonly at: number } | undefined {
   const open: Set<string>[] = [];
   for (let at = 0; at < text.length; at += 1) {
     if (text[at] === '{') open.push(new Set());

@@ -26,7 +26,8 @@ export const unreadable = (path: string, { code }: NodeJS.ErrnoException): Probl
 
 const statOf = (path: string) => stat(path).catch(() => undefined);
 
-export const isFolder = async (path: string): Promise<boolean> => (await statOf(path))?.isDirectory() === true;
+export const isFolder = async (path: string): Promise<boolean> =>
+  (await statOf(path))?.isDirectory() === true;
 
 /**
  * The files that the values of a flag stand for, each once. As in kubectl, a value is a file, a folder, `-` or several of these with
@@ -35,7 +36,11 @@ export const isFolder = async (path: string): Promise<boolean> => (await statOf(
  * @param skip Called if subfolders are left out.
  * @throws Problem `FILE_UNREADABLE`, or `NO_OBJECT` for a folder without YAML and JSON files.
  */
-export async function listFiles(source: Source, values: readonly string[], skip?: () => void): Promise<readonly ListedFile[]> {
+export async function listFiles(
+  source: Source,
+  values: readonly string[],
+  skip?: () => void,
+): Promise<readonly ListedFile[]> {
   const files = new Map<unknown, ListedFile>();
   const add = async (path: string, isFound: boolean): Promise<void> => {
     const real = await realpath(path).catch(() => path);
@@ -43,7 +48,8 @@ export async function listFiles(source: Source, values: readonly string[], skip?
   };
   for (const path of (await Promise.all(values.map(pathsIn))).flat()) {
     if (path === '-') files.set(files.size, { path, name: 'stdin', isFound: false });
-    else if (await isFolder(path)) for (const found of await filesIn(source, path, skip)) await add(found, true);
+    else if (await isFolder(path))
+      for (const found of await filesIn(source, path, skip)) await add(found, true);
     else await add(path, false);
   }
   return [...files.values()];
@@ -53,27 +59,38 @@ export async function listFiles(source: Source, values: readonly string[], skip?
 async function pathsIn(value: string): Promise<readonly string[]> {
   if (!value.includes(',') || (await statOf(value)) !== undefined) return [value];
   const parts = value.split(',').filter((part) => part !== '');
-  return parts.includes('-') || (await Promise.all(parts.map(statOf))).some(Boolean) ? parts : [value];
+  return parts.includes('-') || (await Promise.all(parts.map(statOf))).some(Boolean)
+    ? parts
+    : [value];
 }
 
 /** In the order of names. Like kubectl, it follows no link to a folder, so it cannot go round in circles. */
-async function filesIn({ flags, stderr }: Source, top: string, skip?: () => void): Promise<readonly string[]> {
+async function filesIn(
+  { flags, stderr }: Source,
+  top: string,
+  skip?: () => void,
+): Promise<readonly string[]> {
   const files: string[] = [];
   const skipped: string[] = [];
   const walk = async (folder: string): Promise<void> => {
-    const entries = await readdir(folder, { withFileTypes: true }).catch((error: NodeJS.ErrnoException) => {
-      throw unreadable(folder, error);
-    });
+    const entries = await readdir(folder, { withFileTypes: true }).catch(
+      (error: NodeJS.ErrnoException) => {
+        throw unreadable(folder, error);
+      },
+    );
     for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1))) {
       const path = join(folder, entry.name);
-      const leadsToFolder = entry.isDirectory() || (entry.isSymbolicLink() && (await isFolder(path)));
+      const leadsToFolder =
+        entry.isDirectory() || (entry.isSymbolicLink() && (await isFolder(path)));
       if (entry.isDirectory() && flags?.recursive) await walk(path);
       else if (leadsToFolder && !entry.name.startsWith('.')) skipped.push(path);
       else if (!leadsToFolder && /\.(ya?ml|json)$/i.test(entry.name)) files.push(path);
     }
   };
   await walk(top);
-  const advice = flags?.recursive ? 'links to folders are not followed' : 'add -R to read subfolders';
+  const advice = flags?.recursive
+    ? 'links to folders are not followed'
+    : 'add -R to read subfolders';
   if (files.length === 0) {
     throw new Problem('NO_OBJECT', {
       where: top,

@@ -10,12 +10,17 @@ type Plain = Readonly<Record<string, unknown>>;
 type Part = Required<TextFile>;
 type Parse = (part: Part) => readonly FileDocument[];
 
-export const isListKind = (kind: unknown): kind is string => typeof kind === 'string' && kind.endsWith('List');
+export const isListKind = (kind: unknown): kind is string =>
+  typeof kind === 'string' && kind.endsWith('List');
 
 /** The items of a typed list such as PodList need not repeat their kind. */
 export function itemOf({ kind, apiVersion }: Plain, item: unknown): unknown {
   if (!isRecord(item) || !isListKind(kind) || kind === 'List') return item;
-  return { ...(apiVersion !== undefined && { apiVersion }), kind: kind.slice(0, -'List'.length), ...item };
+  return {
+    ...(apiVersion !== undefined && { apiVersion }),
+    kind: kind.slice(0, -'List'.length),
+    ...item,
+  };
 }
 
 function search(pattern: RegExp, bytes: string, from: number): number {
@@ -24,7 +29,8 @@ function search(pattern: RegExp, bytes: string, from: number): number {
 }
 
 /** Where the next YAML document begins, or a log of `kubectl cluster-info dump`. */
-export const yamlEnd = (bytes: string, from: number): number => search(/(?<![^\n])(?:(?:---|\.\.\.)\s|==== START logs for )/g, bytes, from);
+export const yamlEnd = (bytes: string, from: number): number =>
+  search(/(?<![^\n])(?:(?:---|\.\.\.)\s|==== START logs for )/g, bytes, from);
 
 /** How the text of a List is cut into what comes before its items, each item, and what comes after them. */
 interface Layout {
@@ -45,7 +51,8 @@ function bracketLayout(reader: FileReader, parse: Parse): Layout | undefined {
   const takeValue = async (opening: string): Promise<Part> => {
     const find = (bytes: string): number => endOfValue(opening + bytes) - opening.length;
     const end = await reader.seek(find);
-    if (end < 0) throw cutOff(`${reader.name}:${reader.line}`, 'a bracket or a quote is never closed');
+    if (end < 0)
+      throw cutOff(`${reader.name}:${reader.line}`, 'a bracket or a quote is never closed');
     const part = await reader.take(() => end);
     return { ...part, text: opening + part.text };
   };
@@ -55,7 +62,8 @@ function bracketLayout(reader: FileReader, parse: Parse): Layout | undefined {
     nextItem: async () => {
       for (;;) {
         reader.skip(Math.max(await reader.seek((bytes) => bytes.search(/[^\s,]/)), 0));
-        if (!reader.bytes.startsWith('#')) return reader.bytes.startsWith(']') ? undefined : takeValue('');
+        if (!reader.bytes.startsWith('#'))
+          return reader.bytes.startsWith(']') ? undefined : takeValue('');
         await reader.take((bytes) => bytes.indexOf('\n'));
       }
     },
@@ -72,7 +80,10 @@ function blockLayout(reader: FileReader, parse: Parse): Layout | undefined {
   const head = /^(["']?items["']?:(?:[ \t]*(?:#.*)?\r?\n)+)( *)-\s/m.exec(reader.bytes);
   if (head === null) return undefined;
   const [, key = '', indent = ''] = head;
-  const [dash, outside] = [new RegExp(`^${indent}-\\s`), new RegExp(`\\n {0,${indent.length}}[^\\s#\\]}\\xE2]`, 'g')];
+  const [dash, outside] = [
+    new RegExp(`^${indent}-\\s`),
+    new RegExp(`\\n {0,${indent.length}}[^\\s#\\]}\\xE2]`, 'g'),
+  ];
   const itemEnd = (bytes: string): number => search(outside, bytes, 0) + 1 || -1;
   // Two Lists without --- between them: the second key is enough for the error.
   const tailEnd = (bytes: string): number => {
@@ -102,7 +113,10 @@ function blockLayout(reader: FileReader, parse: Parse): Layout | undefined {
 }
 
 /** If a List begins at the reader's place: its items as they are read, and then the List without them. */
-export function itemsOfList(reader: FileReader, hasBrackets: boolean): AsyncIterable<FileDocument> | undefined {
+export function itemsOfList(
+  reader: FileReader,
+  hasBrackets: boolean,
+): AsyncIterable<FileDocument> | undefined {
   const anchors = createAnchors();
   const parse: Parse = (part) => fromJson(part) ?? fromYaml(part, { anchors });
   const layout = (hasBrackets ? bracketLayout : blockLayout)(reader, parse);
@@ -115,11 +129,17 @@ export function itemsOfList(reader: FileReader, hasBrackets: boolean): AsyncIter
   } catch {
     // These items belong to something else, or the document has a mistake, which is reported when it is parsed as a whole.
   }
-  if (!isRecord(head) || !('items' in head) || ('kind' in head && !isListKind(head['kind']))) return undefined;
+  if (!isRecord(head) || !('items' in head) || ('kind' in head && !isListKind(head['kind'])))
+    return undefined;
   return readItems(reader, head, layout, parse);
 }
 
-async function* readItems(reader: FileReader, head: Plain, layout: Layout, parse: Parse): AsyncGenerator<FileDocument> {
+async function* readItems(
+  reader: FileReader,
+  head: Plain,
+  layout: Layout,
+  parse: Parse,
+): AsyncGenerator<FileDocument> {
   const { line } = reader;
   reader.skip(layout.headLength);
   const typed = (list: Plain, items: readonly FileDocument[]): readonly FileDocument[] =>
@@ -128,7 +148,8 @@ async function* readItems(reader: FileReader, head: Plain, layout: Layout, parse
   let waiting: Shelf | undefined;
   for (let part = await layout.nextItem(); part !== undefined; part = await layout.nextItem()) {
     const items = waiting ? [] : typed(head, layout.parseItem(part));
-    if (!('kind' in head) && items.some(({ value }) => isRecord(value) && !('kind' in value))) waiting = new Shelf();
+    if (!('kind' in head) && items.some(({ value }) => isRecord(value) && !('kind' in value)))
+      waiting = new Shelf();
     if (waiting) waiting.add(part);
     else yield* items;
   }
@@ -150,7 +171,11 @@ class Shelf {
     this.parts.push(part);
     this.length += part.text.length;
     if (this.length < mebibyte / 4) return;
-    const pack = Buffer.from(process.getBuiltinModule('node:zlib').deflateRawSync(JSON.stringify(this.parts), { level: 4 }));
+    const pack = Buffer.from(
+      process
+        .getBuiltinModule('node:zlib')
+        .deflateRawSync(JSON.stringify(this.parts), { level: 4 }),
+    );
     this.packs.push(pack);
     [this.packed, this.parts, this.length] = [this.packed + pack.length, [], 0];
     if (this.packed < 256 * mebibyte) return;
@@ -163,7 +188,9 @@ class Shelf {
 
   *[Symbol.iterator](): Generator<Part> {
     for (let pack = this.packs.shift(); pack !== undefined; pack = this.packs.shift())
-      yield* JSON.parse(process.getBuiltinModule('node:zlib').inflateRawSync(pack).toString()) as Part[];
+      yield* JSON.parse(
+        process.getBuiltinModule('node:zlib').inflateRawSync(pack).toString(),
+      ) as Part[];
     yield* this.parts;
   }
 }

@@ -14,9 +14,14 @@ const reserved = 24 * mebibyte;
  */
 function heapLimit(): number {
   const flags = [process.env['NODE_OPTIONS'], ...process.execArgv].join(' ');
-  const stated = Number([...flags.matchAll(/--max[-_]old[-_]space[-_]size=(\d+)/g)].at(-1)?.[1]) * mebibyte || Infinity;
+  const stated =
+    Number([...flags.matchAll(/--max[-_]old[-_]space[-_]size=(\d+)/g)].at(-1)?.[1]) * mebibyte ||
+    Infinity;
   // Loading `node:v8` would slow down the start for small files, which never ask.
-  return Math.min(stated, process.getBuiltinModule('node:v8').getHeapStatistics().heap_size_limit - 48 * mebibyte);
+  return Math.min(
+    stated,
+    process.getBuiltinModule('node:v8').getHeapStatistics().heap_size_limit - 48 * mebibyte,
+  );
 }
 
 /** A command needs about as much again to work with what it has read. */
@@ -59,7 +64,11 @@ function sizeOf(value: unknown, depth = 0): number {
  *
  * @returns A function that throws the Problem `TOO_LARGE` when a value, with the further bytes that it holds on to, is one too many.
  */
-export function createMemoryGuard(): (where: () => string, value: unknown, further?: number) => void {
+export function createMemoryGuard(): (
+  where: () => string,
+  value: unknown,
+  further?: number,
+) => void {
   let [used, room] = [0, Infinity];
   return (where, value, further = 0) => {
     used += sizeOf(value) + further;

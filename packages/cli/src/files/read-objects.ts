@@ -43,15 +43,24 @@ export interface Visitor {
  * @returns Why objects may be missing, such as "subfolders were skipped".
  * @throws Problem with the place: `FILE_UNREADABLE`, `NOT_TEXT`, `NOT_YAML`, `NOT_AN_OBJECT`, `NO_OBJECT`, `TOO_LARGE`.
  */
-export async function visitObjects(source: Source, paths: readonly string[], { visit, skip, mayBeEmpty }: Visitor): Promise<string[]> {
+export async function visitObjects(
+  source: Source,
+  paths: readonly string[],
+  { visit, skip, mayBeEmpty }: Visitor,
+): Promise<string[]> {
   const gaps = new Set<string>();
   const files = await listFiles(source, paths, () => gaps.add('subfolders were skipped'));
   const { stderr = { write: () => undefined } } = source;
   const guard = createMemoryGuard();
   const blank: string[] = [];
   let count = 0;
-  const read = async (file: ListedFile, reader: FileReader, report: (line: () => string) => void): Promise<void> => {
-    const progress = (): string => `Reading ${file.name}: ${count} objects, ${Math.round(reader.size / 1e6)} MB`;
+  const read = async (
+    file: ListedFile,
+    reader: FileReader,
+    report: (line: () => string) => void,
+  ): Promise<void> => {
+    const progress = (): string =>
+      `Reading ${file.name}: ${count} objects, ${Math.round(reader.size / 1e6)} MB`;
     let hasContent = false;
     for await (const document of splitDocuments(reader)) {
       hasContent ||= document.value !== null;
@@ -59,7 +68,12 @@ export async function visitObjects(source: Source, paths: readonly string[], { v
       for (const object of opened(file.name, document, file.isFound ? skip : undefined)) {
         count += 1;
         const kept = visit(object);
-        if (kept !== undefined) guard(object.where, kept === object ? object.value : kept, kept === object ? 1000 + size : 0);
+        if (kept !== undefined)
+          guard(
+            object.where,
+            kept === object ? object.value : kept,
+            kept === object ? 1000 + size : 0,
+          );
         if (kept === object) size = 0;
         report(progress);
       }
@@ -69,10 +83,15 @@ export async function visitObjects(source: Source, paths: readonly string[], { v
   };
   await withProgress(stderr, async (report) => {
     // One after the other: stdin can be read only once, and messages keep the order of the files.
-    for (const file of files) await FileReader.use(source, file, (reader) => read(file, reader, report));
+    for (const file of files)
+      await FileReader.use(source, file, (reader) => read(file, reader, report));
   });
   if (count === 0 && !mayBeEmpty) throw noObject(paths.join(', '));
-  for (const name of blank) writeLine(stderr, `warning: ${name}: the file is empty; if an export failed, objects are missing`);
+  for (const name of blank)
+    writeLine(
+      stderr,
+      `warning: ${name}: the file is empty; if an export failed, objects are missing`,
+    );
   if (blank.length > 0) gaps.add('a file is empty');
   return [...gaps];
 }
@@ -99,7 +118,11 @@ export const isShootOrProfile = ({ kind }: FileObject['value']): boolean =>
  * The objects that a command looks for among others; one that is the same in two files counts once. The first of each other kind is
  * there too, so that an error can say what the files hold instead.
  */
-export async function readFiles(source: Source, paths: readonly string[], isWanted = isShootOrProfile): Promise<Objects> {
+export async function readFiles(
+  source: Source,
+  paths: readonly string[],
+  isWanted = isShootOrProfile,
+): Promise<Objects> {
   const objects: FileObject[] = [];
   const firsts = new Map<string, FileObject>();
   await visitObjects(source, paths, {
@@ -107,7 +130,8 @@ export async function readFiles(source: Source, paths: readonly string[], isWant
       const wanted = isWanted(object.value);
       const key = wanted ? keyOf(object.value) : identityOf(object.value).kind;
       const first = firsts.get(key);
-      if (first !== undefined && (!wanted || isDeepStrictEqual(first.value, object.value))) return undefined;
+      if (first !== undefined && (!wanted || isDeepStrictEqual(first.value, object.value)))
+        return undefined;
       firsts.set(key, first ?? object);
       objects.push(object);
       return object;
@@ -117,8 +141,14 @@ export async function readFiles(source: Source, paths: readonly string[], isWant
 }
 
 /** Like {@link readObjects}, for texts that were read already. */
-export function objectsIn(files: readonly TextFile[], path: string, options?: YamlOptions): Objects {
-  const [first, ...others] = files.flatMap((file) => documentsOf(file, options).flatMap((document) => opened(file.name, document)));
+export function objectsIn(
+  files: readonly TextFile[],
+  path: string,
+  options?: YamlOptions,
+): Objects {
+  const [first, ...others] = files.flatMap((file) =>
+    documentsOf(file, options).flatMap((document) => opened(file.name, document)),
+  );
   if (first === undefined) throw noObject(path);
   return [first, ...others];
 }
@@ -143,12 +173,22 @@ export function settingsIn(
   path: string,
   refusedIn: (value: FileObject['value']) => readonly string[],
 ): FileObject {
-  const read = (isString: (steps: readonly string[]) => boolean): FileObject => onlyObject(objectsIn(files, path, { isString }));
+  const read = (isString: (steps: readonly string[]) => boolean): FileObject =>
+    onlyObject(objectsIn(files, path, { isString }));
   const refused = refusedIn(read(() => false).value).map(stepsOf);
-  return read((steps) => refused.some((field) => field.length > 0 && field.every((step, index) => step === steps[index])));
+  return read((steps) =>
+    refused.some(
+      (field) => field.length > 0 && field.every((step, index) => step === steps[index]),
+    ),
+  );
 }
 
-function opened(name: string, { value, line }: Omit<FileDocument, 'size'>, skip?: Visitor['skip'], depth = 0): readonly FileObject[] {
+function opened(
+  name: string,
+  { value, line }: Omit<FileDocument, 'size'>,
+  skip?: Visitor['skip'],
+  depth = 0,
+): readonly FileObject[] {
   if (value === null || value === undefined) return [];
   const where = (field = ''): string => `${name}:${line(field)}`;
   if (!isRecord(value)) {
@@ -161,9 +201,20 @@ function opened(name: string, { value, line }: Omit<FileDocument, 'size'>, skip?
   }
   // Go writes a list without items as null.
   const items = value['items'] === null ? [] : value['items'];
-  if (!isListKind(value['kind']) || !Array.isArray(items)) return [{ value, where, line: (field = '') => line(field) }];
-  if (depth > 20) throw new Problem('NOT_AN_OBJECT', { where: where(), detail: 'Lists are nested too deeply', help: 'pass one List' });
+  if (!isListKind(value['kind']) || !Array.isArray(items))
+    return [{ value, where, line: (field = '') => line(field) }];
+  if (depth > 20)
+    throw new Problem('NOT_AN_OBJECT', {
+      where: where(),
+      detail: 'Lists are nested too deeply',
+      help: 'pass one List',
+    });
   return items.flatMap((item: unknown, index) =>
-    opened(name, { value: itemOf(value, item), line: (field) => line(`items[${index}].${field}`) }, skip, depth + 1),
+    opened(
+      name,
+      { value: itemOf(value, item), line: (field) => line(`items[${index}].${field}`) },
+      skip,
+      depth + 1,
+    ),
   );
 }

@@ -17,7 +17,14 @@ interface PodSpecField {
 const maxDepth = 100;
 
 /** These kinds must have a template, so a missing one is an error. In other kinds, `spec.template` may be a template of anything. */
-const builtInWorkloads = new Set<unknown>(['Deployment', 'StatefulSet', 'DaemonSet', 'ReplicaSet', 'ReplicationController', 'Job']);
+const builtInWorkloads = new Set<unknown>([
+  'Deployment',
+  'StatefulSet',
+  'DaemonSet',
+  'ReplicaSet',
+  'ReplicationController',
+  'Job',
+]);
 
 /**
  * The Pods in a file, and one Pod for each pod template of its other objects, whatever their kind.
@@ -26,7 +33,9 @@ const builtInWorkloads = new Set<unknown>(['Deployment', 'StatefulSet', 'DaemonS
  */
 export async function readPods(call: Pick<Call, 'stdin'>, path: string): Promise<readonly Pod[]> {
   const objects = await readFiles(call, [path], (value) => podSpecsIn(value).length > 0);
-  const pods = objects.flatMap((object) => podSpecsIn(object.value).map((found) => checkedPod(object, found)));
+  const pods = objects.flatMap((object) =>
+    podSpecsIn(object.value).map((found) => checkedPod(object, found)),
+  );
   if (pods.length > 0) return pods;
   throw new Problem('NO_POD', {
     where: objects[0].where(),
@@ -40,13 +49,16 @@ function podSpecsIn(object: FileObject['value']): readonly PodSpecField[] {
   if (kind === 'Pod') return [specAt(object, 'spec')];
   // The group of a custom resource has a dot. Volcano, for example, has a Job of its own.
   const isBuiltIn = !stringAt(object, 'apiVersion').includes('.');
-  if (isBuiltIn && kind === 'CronJob') return [specAt(object, 'spec.jobTemplate.spec.template.spec')];
+  if (isBuiltIn && kind === 'CronJob')
+    return [specAt(object, 'spec.jobTemplate.spec.template.spec')];
   if (isBuiltIn && builtInWorkloads.has(kind)) return [specAt(object, 'spec.template.spec')];
   return Object.entries(content).flatMap(([name, value]) => search(value, name, 1));
 }
 
 function specAt(object: unknown, field: string): PodSpecField {
-  const spec = field.split('.').reduce((value: unknown, name) => (isRecord(value) ? value[name] : undefined), object);
+  const spec = field
+    .split('.')
+    .reduce((value: unknown, name) => (isRecord(value) ? value[name] : undefined), object);
   return { field, spec };
 }
 
@@ -59,16 +71,25 @@ function isPodSpec(value: Readonly<Record<string, unknown>>, field: string): boo
 
 function search(value: unknown, field: string, depth: number): readonly PodSpecField[] {
   if (depth > maxDepth) return [{ field, spec: undefined, isTooDeep: true }];
-  if (Array.isArray(value)) return value.flatMap((item, index) => search(item, `${field}[${index}]`, depth + 1));
+  if (Array.isArray(value))
+    return value.flatMap((item, index) => search(item, `${field}[${index}]`, depth + 1));
   if (!isRecord(value)) return [];
-  const nested = Object.entries(value).flatMap(([name, member]) => search(member, `${field}.${name}`, depth + 1));
+  const nested = Object.entries(value).flatMap(([name, member]) =>
+    search(member, `${field}.${name}`, depth + 1),
+  );
   return isPodSpec(value, field) ? [{ field, spec: value }, ...nested] : nested;
 }
 
 function checkedPod({ where }: FileObject, { field, spec, isTooDeep }: PodSpecField): Pod {
   const help = 'correct the object';
-  if (isTooDeep) throw new Problem('STRUCTURE', { where: where(), detail: 'the object is nested too deeply to find its templates', help });
-  const problemAt = (place: string, detail: string) => new Problem('STRUCTURE', { where: `${where(place)} ${place}`, detail, help });
+  if (isTooDeep)
+    throw new Problem('STRUCTURE', {
+      where: where(),
+      detail: 'the object is nested too deeply to find its templates',
+      help,
+    });
+  const problemAt = (place: string, detail: string) =>
+    new Problem('STRUCTURE', { where: `${where(place)} ${place}`, detail, help });
   const pod: unknown = { apiVersion: 'v1', kind: 'Pod', spec };
   const [error] = checkStructure('Pod', pod, { unknownFields: 'ignore' });
   if (error !== undefined) throw problemAt(field + error.field.slice('spec'.length), error.detail);

@@ -41,7 +41,10 @@ const mostWarnings = 10;
  *
  * @throws Problem `STRUCTURE` for an object that is not what its kind says, or what reading throws.
  */
-export async function readPoolObjects(call: Pick<Call, 'stdin' | 'stderr'>, paths: readonly string[]): Promise<ClusterObjects> {
+export async function readPoolObjects(
+  call: Pick<Call, 'stdin' | 'stderr'>,
+  paths: readonly string[],
+): Promise<ClusterObjects> {
   const found = new Map<Kind, Map<unknown, object>>();
   const warnings = createTally(mostWarnings);
   const copies = createTally(1);
@@ -56,7 +59,10 @@ export async function readPoolObjects(call: Pick<Call, 'stdin' | 'stderr'>, path
     const objects = found.get(kind) ?? new Map<unknown, object>();
     found.set(kind, objects);
     // A pod stays on its node, so a namesake on another one is another pod.
-    const key = identityOf(value).name === '' ? objects.size : [keyOf(value), stringAt(value, 'spec', 'nodeName')].join('/');
+    const key =
+      identityOf(value).name === ''
+        ? objects.size
+        : [keyOf(value), stringAt(value, 'spec', 'nodeName')].join('/');
     if (objects.has(key)) {
       copies.add(() => `${nameOf(value)} at ${where()}`);
       return undefined;
@@ -65,11 +71,13 @@ export async function readPoolObjects(call: Pick<Call, 'stdin' | 'stderr'>, path
     objects.set(key, slim);
     return slim;
   };
-  const skip = (where: string): void => warnings.add(() => `${where}: skipping what is not an object`);
+  const skip = (where: string): void =>
+    warnings.add(() => `${where}: skipping what is not an object`);
   const gaps = await visitObjects(call, paths, { visit, skip });
   if (warnings.count() > 0) gaps.push('parts of the files were skipped');
   for (const line of warnings.lines) writeLine(call.stderr, `warning: ${line}`);
-  if (warnings.count() > mostWarnings) writeLine(call.stderr, `warning: and ${warnings.count() - mostWarnings} more like these`);
+  if (warnings.count() > mostWarnings)
+    writeLine(call.stderr, `warning: and ${warnings.count() - mostWarnings} more like these`);
   if (copies.count() > 0)
     writeLine(
       call.stderr,
@@ -96,7 +104,11 @@ export async function readPoolObjects(call: Pick<Call, 'stdin' | 'stderr'>, path
 function createTally(most: number) {
   const lines: string[] = [];
   let count = 0;
-  return { lines, count: () => count, add: (line: () => string): void => void (count++ < most && lines.push(line())) };
+  return {
+    lines,
+    count: () => count,
+    add: (line: () => string): void => void (count++ < most && lines.push(line())),
+  };
 }
 
 /** The kind of an object that pools are made of. */
@@ -104,12 +116,14 @@ function checkedKind(object: FileObject, warn: (line: () => string) => void): Ki
   const { value, where } = object;
   const { kind: given, namespace, name } = identityOf(value);
   if (given === 'Lease' || given === 'PersistentVolume') return given;
-  if (given === 'ConfigMap') return namespace === shootInfoName.namespace && name === shootInfoName.name ? given : undefined;
+  if (given === 'ConfigMap')
+    return namespace === shootInfoName.namespace && name === shootInfoName.name ? given : undefined;
   const stated = kindOf(value);
   const error = stated === undefined ? kindError(value) : undefined;
   if (error?.type === 'NotSupported') throw structureProblem(object, error);
   // kubectl writes the kind of a List last.
-  if (error !== undefined && 'apiVersion' in value && 'items' in value) throw cutOff(where(), 'the list has no kind');
+  if (error !== undefined && 'apiVersion' in value && 'items' in value)
+    throw cutOff(where(), 'the list has no kind');
   if (error !== undefined) warn(() => `${where()}: skipping an object without a kind`);
   const kind = kinds.find((each) => each === stated);
   if (kind !== undefined) typed(object, kind);
@@ -119,5 +133,11 @@ function checkedKind(object: FileObject, warn: (line: () => string) => void): Ki
 
 function shootInfoIn(data: unknown): Pick<ClusterObjects, 'shootInfo'> {
   if (!isRecord(data)) return {};
-  return { shootInfo: Object.fromEntries(Object.entries(data).filter((entry): entry is [string, string] => typeof entry[1] === 'string')) };
+  return {
+    shootInfo: Object.fromEntries(
+      Object.entries(data).filter(
+        (entry): entry is [string, string] => typeof entry[1] === 'string',
+      ),
+    ),
+  };
 }

@@ -31,7 +31,11 @@ export class FileReader {
   private readonly chunks: AsyncGenerator<string>;
 
   /** Opens a file, and closes it when `read` ends. */
-  static async use<T>(source: Source, file: ListedFile, read: (reader: FileReader) => Promise<T>): Promise<T> {
+  static async use<T>(
+    source: Source,
+    file: ListedFile,
+    read: (reader: FileReader) => Promise<T>,
+  ): Promise<T> {
     const reader = new FileReader(source, file);
     try {
       return await read(reader);
@@ -62,7 +66,11 @@ export class FileReader {
    * @throws Problem `TOO_LARGE`
    */
   async seek(find: FindEnd): Promise<number> {
-    for (let hasMore = true; ; hasMore = await this.fill(Math.min(2 * this.bytes.length, longestPart) + 1)) {
+    for (
+      let hasMore = true;
+      ;
+      hasMore = await this.fill(Math.min(2 * this.bytes.length, longestPart) + 1)
+    ) {
       const end = find(this.bytes);
       if (end >= 0 || !hasMore) return end;
       // Binary data is refused as such, however long it is.
@@ -75,13 +83,18 @@ export class FileReader {
   /** The text of the next bytes, by default of all that were read. */
   peek(length = this.bytes.length): Required<TextFile> {
     const { name, line } = this;
-    return { name, line, text: decodeText(name, Buffer.from(this.bytes.slice(0, length), 'latin1'), line) };
+    return {
+      name,
+      line,
+      text: decodeText(name, Buffer.from(this.bytes.slice(0, length), 'latin1'), line),
+    };
   }
 
   skip(length: number): void {
     // In a file of one line, a search of all the bytes would run to their end for every object.
     const skipped = this.bytes.slice(0, length);
-    for (let at = skipped.indexOf('\n'); at >= 0; at = skipped.indexOf('\n', at + 1)) this.line += 1;
+    for (let at = skipped.indexOf('\n'); at >= 0; at = skipped.indexOf('\n', at + 1))
+      this.line += 1;
     this.bytes = this.bytes.slice(length);
   }
 
@@ -105,12 +118,18 @@ export class FileReader {
 
 async function* chunksOf({ stdin, signal }: Source, { path }: ListedFile): AsyncGenerator<Buffer> {
   try {
-    for await (const chunk of path === '-' ? (stdin ?? []) : (createReadStream(path) as AsyncIterable<Buffer>)) {
+    for await (const chunk of path === '-'
+      ? (stdin ?? [])
+      : (createReadStream(path) as AsyncIterable<Buffer>)) {
       signal?.throwIfAborted();
-      yield typeof chunk === 'string' ? Buffer.from(chunk) : Buffer.from(chunk.buffer, chunk.byteOffset, chunk.byteLength);
+      yield typeof chunk === 'string'
+        ? Buffer.from(chunk)
+        : Buffer.from(chunk.buffer, chunk.byteOffset, chunk.byteLength);
     }
   } catch (error) {
-    throw signal?.aborted ? error : unreadable(path === '-' ? 'stdin' : path, error as NodeJS.ErrnoException);
+    throw signal?.aborted
+      ? error
+      : unreadable(path === '-' ? 'stdin' : path, error as NodeJS.ErrnoException);
   }
 }
 
@@ -126,7 +145,9 @@ async function* asUtf8(chunks: AsyncIterable<Buffer>): AsyncGenerator<string> {
       if (encoding !== 'utf-8') decoder = new TextDecoder(encoding);
       [chunk, start] = [start.subarray(markLength), undefined];
     }
-    yield (decoder ? Buffer.from(decoder.decode(chunk, { stream: true })) : chunk).toString('latin1');
+    yield (decoder ? Buffer.from(decoder.decode(chunk, { stream: true })) : chunk).toString(
+      'latin1',
+    );
   }
   if (start !== undefined) yield start.toString('latin1');
   // UTF-16 that ends within a character becomes a byte that is refused.
@@ -141,6 +162,7 @@ async function* asUtf8(chunks: AsyncIterable<Buffer>): AsyncGenerator<string> {
 export async function readTexts(source: Source, path: string): Promise<readonly TextFile[]> {
   const files: TextFile[] = [];
   // One after the other: a folder may hold more files than a process may open.
-  for (const file of await listFiles(source, [path])) files.push(await FileReader.use(source, file, (reader) => reader.take(() => -1)));
+  for (const file of await listFiles(source, [path]))
+    files.push(await FileReader.use(source, file, (reader) => reader.take(() => -1)));
   return files;
 }

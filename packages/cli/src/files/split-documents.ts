@@ -30,10 +30,16 @@ export async function* splitDocuments(reader: FileReader): AsyncGenerator<FileDo
   }
 }
 
-async function nextDocuments(reader: FileReader, isLong: boolean): Promise<Iterable<FileDocument> | AsyncIterable<FileDocument>> {
+async function nextDocuments(
+  reader: FileReader,
+  isLong: boolean,
+): Promise<Iterable<FileDocument> | AsyncIterable<FileDocument>> {
   const hasBrackets = /^\s*[{[]/.test(reader.bytes);
   const findEnd = hasBrackets ? endOfValue : documentEnd;
-  const items = isLong && findEnd(reader.bytes.slice(0, short)) < 0 ? itemsOfList(reader, hasBrackets) : undefined;
+  const items =
+    isLong && findEnd(reader.bytes.slice(0, short)) < 0
+      ? itemsOfList(reader, hasBrackets)
+      : undefined;
   if (items !== undefined) return items;
   if (!hasBrackets) return fromYaml(await reader.take(documentEnd));
   // One JSON value may follow another. What only begins like JSON is YAML, and ends with its document.
@@ -45,14 +51,16 @@ async function nextDocuments(reader: FileReader, isLong: boolean): Promise<Itera
 }
 
 /** A document's own `---` is on its first line, or follows directives such as `%YAML 1.1`. */
-const documentEnd = (bytes: string): number => yamlEnd(bytes, bytes.startsWith('%') ? bytes.indexOf('\n---') + 2 : 1);
+const documentEnd = (bytes: string): number =>
+  yamlEnd(bytes, bytes.startsWith('%') ? bytes.indexOf('\n---') + 2 : 1);
 
 /** A log need not end with a line break, and may be of any length. */
 async function skipLog(reader: FileReader): Promise<void> {
   const { line } = reader;
   while (!reader.bytes.includes(logEnd)) {
     reader.skip(Math.max(reader.bytes.length - logEnd.length, 0));
-    if (!(await reader.fill(reader.bytes.length + 1))) throw cutOff(`${reader.name}:${line}`, 'the log that begins here has no end');
+    if (!(await reader.fill(reader.bytes.length + 1)))
+      throw cutOff(`${reader.name}:${line}`, 'the log that begins here has no end');
   }
   reader.skip(reader.bytes.indexOf(logEnd));
   await reader.take((bytes) => bytes.indexOf('\n'));

@@ -1,4 +1,10 @@
-import { commandToken, globalFlags, maxPositionals, type Token, tokensOf } from '../command-line/arguments.js';
+import {
+  commandToken,
+  globalFlags,
+  maxPositionals,
+  type Token,
+  tokensOf,
+} from '../command-line/arguments.js';
 import { type Call, type Command, flagAbout, flagValues } from '../command-line/command.js';
 import { type FlagName, flagNames, flagRow, type FlagValues } from '../command-line/flags.js';
 import type { RunOptions } from '../run-options.js';
@@ -13,16 +19,24 @@ const lookupMilliseconds = 2_000;
 const isPlainChoice = (choice: string): boolean => /^[\w./@+,=-][\w./@+,=:-]*(\t.*)?$/.test(choice);
 
 /** What could replace the last word, in the form that kubectl asks for: a line each, then `:0` for file names or `:4` for none. */
-export async function completions(words: readonly string[], commands: readonly Command[], options: RunOptions): Promise<string> {
+export async function completions(
+  words: readonly string[],
+  commands: readonly Command[],
+  options: RunOptions,
+): Promise<string> {
   const last = words.at(-1) ?? '';
   const isInline = /^-[^=]+=/.test(last);
   const before = isInline ? words : words.slice(0, -1);
   const command = commands.find((each) => each.name === commandToken(before)?.value);
   const tokens = tokensOf(before, command);
-  const [name, ...positionals] = tokens.filter(({ flag }) => flag === undefined).map(({ value = '' }) => value);
+  const [name, ...positionals] = tokens
+    .filter(({ flag }) => flag === undefined)
+    .map(({ value = '' }) => value);
   const open = tokens.at(-1);
   const flag = flagNames.find(
-    (each) => each === open?.flag && (isInline || (flagRow(each, command).type === 'string' && open.value === undefined)),
+    (each) =>
+      each === open?.flag &&
+      (isInline || (flagRow(each, command).type === 'string' && open.value === undefined)),
   );
   const typed = isInline ? last.slice(last.indexOf('=') + 1) : last;
   const flags = flagsIn(flag === undefined ? tokens : tokens.slice(0, -1), options);
@@ -32,48 +46,72 @@ export async function completions(words: readonly string[], commands: readonly C
     if (flag !== undefined) return valueChoices(call, command, flag, typed);
     if (isInline || (name !== undefined && command === undefined)) return [];
     if (last.startsWith('-')) return flagChoices(command);
-    return command === undefined ? commandChoices(commands) : argumentChoices(call, command, commands);
+    return command === undefined
+      ? commandChoices(commands)
+      : argumentChoices(call, command, commands);
   };
   const found = await choices();
-  const lines = found === 'files' ? [':0'] : [...found.filter((choice) => choice.startsWith(typed) && isPlainChoice(choice)), ':4'];
+  const lines =
+    found === 'files'
+      ? [':0']
+      : [...found.filter((choice) => choice.startsWith(typed) && isPlainChoice(choice)), ':4'];
   return lines.map((line) => `${line}\n`).join('');
 }
 
 /** The flags that say where names are looked up. Not every shell expands `~` before it asks. */
 function flagsIn(tokens: readonly Token[], { env }: RunOptions): FlagValues {
   const valuesOf = (name: FlagName): readonly string[] =>
-    tokens.filter(({ flag }) => flag === name).map(({ value = 'true' }) => value.replace(/^~(?=\/)/, () => env['HOME'] ?? '~'));
+    tokens
+      .filter(({ flag }) => flag === name)
+      .map(({ value = 'true' }) => value.replace(/^~(?=\/)/, () => env['HOME'] ?? '~'));
   const names = [...globalFlags, 'target-kubeconfig'] as const;
   const switches = ['all-namespaces', 'recursive'] as const;
   return {
     ...Object.fromEntries(names.map((name) => [name, valuesOf(name).at(-1)])),
-    ...Object.fromEntries(switches.map((name) => [name, /^[1t]/i.test(valuesOf(name).at(-1) ?? '')])),
+    ...Object.fromEntries(
+      switches.map((name) => [name, /^[1t]/i.test(valuesOf(name).at(-1) ?? '')]),
+    ),
     ...(valuesOf('filename').length > 0 && { filename: valuesOf('filename') }),
   };
 }
 
-const commandChoices = (commands: readonly Command[]): Choices => commands.map(({ name, summary }) => `${name}\t${summary}`);
+const commandChoices = (commands: readonly Command[]): Choices =>
+  commands.map(({ name, summary }) => `${name}\t${summary}`);
 
 const flagChoices = (command: Command | undefined): Choices =>
   [...(command?.flags ?? globalFlags), 'help' as const].map(
-    (name) => `--${name}\t${command === undefined ? flagRow(name).about : flagAbout(command, name)}`,
+    (name) =>
+      `--${name}\t${command === undefined ? flagRow(name).about : flagAbout(command, name)}`,
   );
 
-async function valueChoices(call: Call, command: Command | undefined, flag: FlagName, typed: string): Promise<Choices> {
+async function valueChoices(
+  call: Call,
+  command: Command | undefined,
+  flag: FlagName,
+  typed: string,
+): Promise<Choices> {
   const { type, value } = flagRow(flag, command);
   if (type === 'boolean') return ['true', 'false'];
   if (value === 'FILE') return 'files';
-  if (flag === 'time-zone') return ['UTC', ...Intl.supportedValuesOf('timeZone').filter((zone) => zone !== 'UTC')];
+  if (flag === 'time-zone')
+    return ['UTC', ...Intl.supportedValuesOf('timeZone').filter((zone) => zone !== 'UTC')];
   if (flag === 'window') return ['shoot'];
   if (flag === 'feature-gates') return ['InPlaceNodeUpdates=true', 'InPlaceNodeUpdates=false'];
-  if (flag === 'context' || flag === 'namespace' || flag === 'pool') return lookUp(call, [flag.toUpperCase()]);
+  if (flag === 'context' || flag === 'namespace' || flag === 'pool')
+    return lookUp(call, [flag.toUpperCase()]);
   if (flag !== 'pools') return flagValues(command, flag);
   const earlier = typed.split(',').slice(0, -1);
-  return (await lookUp(call, ['POOL'])).filter((pool) => !earlier.includes(pool)).map((pool) => [...earlier, pool].join(','));
+  return (await lookUp(call, ['POOL']))
+    .filter((pool) => !earlier.includes(pool))
+    .map((pool) => [...earlier, pool].join(','));
 }
 
 /** The usage line says what a command takes: words in lower case stand for themselves. */
-async function argumentChoices(call: Call, command: Command, commands: readonly Command[]): Promise<Choices> {
+async function argumentChoices(
+  call: Call,
+  command: Command,
+  commands: readonly Command[],
+): Promise<Choices> {
   if (call.positionals.length >= maxPositionals(command)) return [];
   const kinds: readonly string[] = command.positionals?.match(/\w+/g) ?? [];
   if (kinds.includes('FILE')) return 'files';
@@ -85,7 +123,8 @@ async function argumentChoices(call: Call, command: Command, commands: readonly 
 /** Prints nothing and fails with nothing: completion must not disturb the line that is being typed. */
 async function lookUp(call: Call, kinds: readonly string[]): Promise<readonly string[]> {
   const { namesOf } = await import('./names.js');
-  const limits = call.flags['request-timeout'] === undefined ? [AbortSignal.timeout(lookupMilliseconds)] : [];
+  const limits =
+    call.flags['request-timeout'] === undefined ? [AbortSignal.timeout(lookupMilliseconds)] : [];
   const signal = AbortSignal.any([...limits, ...(call.signal ? [call.signal] : [])]);
   const quiet: Call = { ...call, stdin: undefined, stderr: { write: () => undefined }, signal };
   return [...new Set(await namesOf(quiet, kinds).catch(() => []))].sort();

@@ -2,7 +2,15 @@ import { groupBy } from '@gardener-inplace/api/helpers';
 import { cluster } from '../command-groups/flag-sets.js';
 import { type Command, flagAbout } from '../command-line/command.js';
 import { type FlagName, flagText } from '../command-line/flags.js';
-import { filled, joined, textWidth, widthOf, wrapAfter, wrapLines, wrapRow } from '../output/wrap.js';
+import {
+  filled,
+  joined,
+  textWidth,
+  widthOf,
+  wrapAfter,
+  wrapLines,
+  wrapRow,
+} from '../output/wrap.js';
 import type { Output } from '../run-options.js';
 
 /** The overview begins with the first example of each. */
@@ -19,7 +27,9 @@ export function overview(commands: readonly Command[], output: Output): string {
     ...wrapLines(['kubectl inplace: check, follow and control in-place node updates'], width),
     '',
     'examples:',
-    ...commands.filter(({ name }) => firstCommands.includes(name)).map(({ example }) => `  ${example.split('\n')[0]}`),
+    ...commands
+      .filter(({ name }) => firstCommands.includes(name))
+      .map(({ example }) => `  ${example.split('\n')[0]}`),
     '',
     'usage: kubectl inplace [FLAGS] COMMAND [ARGUMENTS] [FLAGS]',
     ...groupedList(
@@ -28,7 +38,12 @@ export function overview(commands: readonly Command[], output: Output): string {
       ({ name, summary }) => wrapRow(`  ${name.padEnd(nameWidth)}  `, summary, width).join('\n'),
     ),
     '',
-    ...wrapLines(['Run kubectl inplace COMMAND --help for details. Exit codes: 0 success, 1 error, 130 interrupted.'], width),
+    ...wrapLines(
+      [
+        'Run kubectl inplace COMMAND --help for details. Exit codes: 0 success, 1 error, 130 interrupted.',
+      ],
+      width,
+    ),
   ]);
 }
 
@@ -37,9 +52,15 @@ export const groupedList = (
   commands: readonly Command[],
   heading: (title: string) => readonly string[],
   line: (command: Command) => string,
-): readonly string[] => [...groupBy(commands, ({ group }) => group)].flatMap(([title, rows]) => ['', ...heading(title), ...rows.map(line)]);
+): readonly string[] =>
+  [...groupBy(commands, ({ group }) => group)].flatMap(([title, rows]) => [
+    '',
+    ...heading(title),
+    ...rows.map(line),
+  ]);
 
-export const summarySentence = ({ summary }: Command): string => `${summary.charAt(0).toUpperCase()}${summary.slice(1)}.`;
+export const summarySentence = ({ summary }: Command): string =>
+  `${summary.charAt(0).toUpperCase()}${summary.slice(1)}.`;
 
 /** An empty line comes before each paragraph. */
 const paragraphs = ({ about = [] }: Command, width: number): readonly string[] =>
@@ -53,14 +74,18 @@ export const exampleLines = ({ example }: Command, width: number): readonly stri
   });
 
 export const usageLine = ({ name, positionals }: Command): string =>
-  ['kubectl inplace', name, ...(positionals === undefined ? [] : [positionals]), '[FLAGS]'].join(' ');
+  ['kubectl inplace', name, ...(positionals === undefined ? [] : [positionals]), '[FLAGS]'].join(
+    ' ',
+  );
 
 /** Everything about one command. */
 export function commandHelp(command: Command, output: Output): string {
   const width = helpWidth(output);
   const { flags, exitCodes = {} } = command;
   // Where a command connects to no cluster, -n is a flag of its own.
-  const connection: readonly FlagName[] = flags.includes('kubeconfig') ? cluster.filter((name) => flags.includes(name)) : [];
+  const connection: readonly FlagName[] = flags.includes('kubeconfig')
+    ? cluster.filter((name) => flags.includes(name))
+    : [];
   const own = [...flags.filter((name) => !connection.includes(name)), 'help' as const];
   const codes = Object.entries(exitCodes).map(([code, meaning]) => `exit code ${code}: ${meaning}`);
   return joined([
@@ -77,9 +102,16 @@ export function commandHelp(command: Command, output: Output): string {
   ]);
 }
 
-function flagSection(title: string, names: readonly FlagName[], command: Command, width: number): readonly string[] {
+function flagSection(
+  title: string,
+  names: readonly FlagName[],
+  command: Command,
+  width: number,
+): readonly string[] {
   if (names.length === 0) return [];
   const flagWidth = Math.max(...names.map((name) => flagText(name, command).length));
-  const lines = names.flatMap((name) => wrapRow(`  ${flagText(name, command).padEnd(flagWidth)}  `, flagAbout(command, name), width));
+  const lines = names.flatMap((name) =>
+    wrapRow(`  ${flagText(name, command).padEnd(flagWidth)}  `, flagAbout(command, name), width),
+  );
   return ['', title, ...lines];
 }

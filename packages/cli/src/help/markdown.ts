@@ -7,8 +7,12 @@ import { exampleLines, groupedList, summarySentence, usageLine } from './help.js
 /** The whole help as one Markdown page. */
 export function markdownHelp(commands: readonly Command[]): string {
   // The wording of a flag that most commands use, if several do.
-  const uses = commands.flatMap((command) => command.flags.map((name) => ({ name, line: flagLine(command, name) })));
-  const byUse = [...groupBy(uses, ({ line }) => line).values()].filter(({ length }) => length > 1).sort((a, b) => a.length - b.length);
+  const uses = commands.flatMap((command) =>
+    command.flags.map((name) => ({ name, line: flagLine(command, name) })),
+  );
+  const byUse = [...groupBy(uses, ({ line }) => line).values()]
+    .filter(({ length }) => length > 1)
+    .sort((a, b) => a.length - b.length);
   const shared = new Map(byUse.map(([first]) => [first!.name, first!.line]));
   return [
     '# Commands',
@@ -43,8 +47,15 @@ const flagLine = (command: Command, name: Command['flags'][number]): string =>
 
 function flagItems(command: Command, shared: ReadonlyMap<string, string>): readonly string[] {
   const names = command.flags.filter((name) => shared.get(name) === flagLine(command, name));
-  const own = command.flags.filter((name) => !names.includes(name)).map((name) => flagLine(command, name));
-  return [...own, ...(names.length === 0 ? [] : [`[Shared](#shared-flags): ${names.map((name) => `\`--${name}\``).join(', ')}`])].map(item);
+  const own = command.flags
+    .filter((name) => !names.includes(name))
+    .map((name) => flagLine(command, name));
+  return [
+    ...own,
+    ...(names.length === 0
+      ? []
+      : [`[Shared](#shared-flags): ${names.map((name) => `\`--${name}\``).join(', ')}`]),
+  ].map(item);
 }
 
 const section = (command: Command, shared: ReadonlyMap<string, string>): readonly string[] => [
@@ -61,5 +72,8 @@ const section = (command: Command, shared: ReadonlyMap<string, string>): readonl
   `Usage: \`${usageLine(command)}\``,
   ...(command.flags.length === 0 ? [] : ['']),
   ...flagItems(command, shared),
-  ...Object.entries(command.exitCodes ?? {}).flatMap(([code, meaning]) => ['', ...wrap(`Exit code ${code}: ${meaning}.`)]),
+  ...Object.entries(command.exitCodes ?? {}).flatMap(([code, meaning]) => [
+    '',
+    ...wrap(`Exit code ${code}: ${meaning}.`),
+  ]),
 ];

@@ -26,7 +26,25 @@ const deployment = [
 
 export const components: Readonly<Record<string, Component>> = {
   controller: { flags: [...deployment, 'pools', 'policy'], manifests: controller },
-  webhook: { flags: [...deployment, 'kubernetes-version', 'ca-file', 'tls-secret'], manifests: webhook },
-  agent: { flags: ['image', 'namespace', 'pools', 'secrets', 'no-heartbeat', 'in-place-pools', 'config', 'uninstall'], manifests: agent },
-  conductor: { flags: ['image', 'namespace', 'pools', 'memory', 'policy', ...policyFlags], manifests: conductor },
+  webhook: {
+    flags: [...deployment, 'kubernetes-version', 'ca-file', 'tls-secret'],
+    manifests: webhook,
+  },
+  agent: {
+    flags: [
+      'image',
+      'namespace',
+      'pools',
+      'secrets',
+      'no-heartbeat',
+      'in-place-pools',
+      'config',
+      'uninstall',
+    ],
+    manifests: agent,
+  },
+  conductor: {
+    flags: ['image', 'namespace', 'pools', 'memory', 'policy', ...policyFlags],
+    manifests: conductor,
+  },
 };

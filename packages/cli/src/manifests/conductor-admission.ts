@@ -1,7 +1,13 @@
 import { marks } from '@gardener-inplace/api';
 import type { Manifest } from '@gardener-inplace/kube-runtime';
 
-const drainMarks = [marks.cordonOwner, marks.drain, marks.drainRefused, marks.drainNotBefore, marks.excludedByUs];
+const drainMarks = [
+  marks.cordonOwner,
+  marks.drain,
+  marks.drainRefused,
+  marks.drainNotBefore,
+  marks.excludedByUs,
+];
 
 /** The conductor's labels and annotations on a Node: the selection, its drain, the request to stage, and a canary's protection. */
 const ownMarks = {
@@ -19,9 +25,14 @@ const ownMarks = {
 const foreignFields = ['metadata.finalizers', 'metadata.ownerReferences', 'metadata.generateName'];
 
 /** CEL that gives the optional value of a field. */
-const fieldOf = (object: 'object' | 'oldObject', path: string): string => [object, ...path.split('.')].join('.?');
+const fieldOf = (object: 'object' | 'oldObject', path: string): string =>
+  [object, ...path.split('.')].join('.?');
 
-const refusing = (expression: string, message: string): object => ({ expression, message, reason: 'Forbidden' });
+const refusing = (expression: string, message: string): object => ({
+  expression,
+  message,
+  reason: 'Forbidden',
+});
 
 /** CEL that holds if the entries of a map or the fields of an object are unchanged, apart from those for which `isOwn` holds. */
 const unchangedExcept = (now: string, before: string, isOwn: string): string =>
@@ -37,19 +48,29 @@ const onlyOwnKeys = (map: keyof typeof ownMarks): object =>
     `the conductor may change only the ${map} ${ownMarks[map].join(', ')}`,
   );
 
-const isUnchanged = (path: string): string => `${fieldOf('object', path)} == ${fieldOf('oldObject', path)}`;
+const isUnchanged = (path: string): string =>
+  `${fieldOf('object', path)} == ${fieldOf('oldObject', path)}`;
 
 /** The taint that closes a node names its owner. No other taint may change, and no other field of `spec` but the cordon. */
 function onlyOwnTaint(owner: string): readonly object[] {
-  const others = (object: 'object' | 'oldObject'): string => `${taintsOf(object)}.filter(taint, !(${isOwnTaint(owner)}))`;
+  const others = (object: 'object' | 'oldObject'): string =>
+    `${taintsOf(object)}.filter(taint, !(${isOwnTaint(owner)}))`;
   const message = `the conductor may not change spec, except for its cordon and the taint ${marks.closed}=${owner}:NoSchedule`;
   return [
-    refusing(unchangedExcept('dyn(object).?spec', 'dyn(oldObject).?spec', 'key in ["taints", "unschedulable"]'), message),
+    refusing(
+      unchangedExcept(
+        'dyn(object).?spec',
+        'dyn(oldObject).?spec',
+        'key in ["taints", "unschedulable"]',
+      ),
+      message,
+    ),
     refusing(`${others('object')} == ${others('oldObject')}`, message),
   ];
 }
 
-const taintsOf = (object: 'object' | 'oldObject'): string => `${fieldOf(object, 'spec.taints')}.orValue([])`;
+const taintsOf = (object: 'object' | 'oldObject'): string =>
+  `${fieldOf(object, 'spec.taints')}.orValue([])`;
 
 const isOwnTaint = (owner: string): string =>
   `taint.key == "${marks.closed}" && taint.?value.orValue("") == "${owner}" && taint.effect == "NoSchedule"`;
@@ -57,7 +78,8 @@ const isOwnTaint = (owner: string): string =>
 const cordonOwnerOf = (object: 'object' | 'oldObject'): string =>
   `${fieldOf(object, 'metadata.annotations')}[?"${marks.cordonOwner}"].orValue("")`;
 
-const isCordoned = (object: 'object' | 'oldObject'): string => `${fieldOf(object, 'spec.unschedulable')}.orValue(false)`;
+const isCordoned = (object: 'object' | 'oldObject'): string =>
+  `${fieldOf(object, 'spec.unschedulable')}.orValue(false)`;
 
 const isReleased = (owner: string): string =>
   `${cordonOwnerOf('oldObject')} == "${owner}" && ${cordonOwnerOf('object')} == "" && (${isCordoned('oldObject')} || !${isCordoned('object')})`;
@@ -100,7 +122,8 @@ function onlyOwnExclusion(owner: string): object {
 
 /** A node that has left the pool while it was closed or cordoned may still be given back. */
 function onlyOwnPool(pool: string, owner: string): object {
-  const isClosed = (object: 'object' | 'oldObject'): string => `${taintsOf(object)}.exists(taint, ${isOwnTaint(owner)})`;
+  const isClosed = (object: 'object' | 'oldObject'): string =>
+    `${taintsOf(object)}.exists(taint, ${isOwnTaint(owner)})`;
   const onlyDrainMarks = unchangedExcept(
     fieldOf('object', 'metadata.annotations'),
     fieldOf('oldObject', 'metadata.annotations'),
@@ -111,8 +134,18 @@ function onlyOwnPool(pool: string, owner: string): object {
     fieldOf('oldObject', 'metadata.labels'),
     `key == "${marks.excludeFromLoadBalancers}"`,
   );
-  const isGivenBack = [isReleased(owner), onlyDrainMarks, onlyExclusion, isUnchanged('spec.taints')];
-  const isOpened = [isClosed('oldObject'), `!${isClosed('object')}`, isUnchanged('metadata.labels'), isUnchanged('metadata.annotations')];
+  const isGivenBack = [
+    isReleased(owner),
+    onlyDrainMarks,
+    onlyExclusion,
+    isUnchanged('spec.taints'),
+  ];
+  const isOpened = [
+    isClosed('oldObject'),
+    `!${isClosed('object')}`,
+    isUnchanged('metadata.labels'),
+    isUnchanged('metadata.annotations'),
+  ];
   return refusing(
     `${fieldOf('oldObject', 'metadata.labels')}[?"${marks.pool}"].orValue("") == "${pool}" || (${isOpened.join(' && ')}) || (${isGivenBack.join(' && ')})`,
     `the conductor may change only nodes of pool ${pool}`,
@@ -123,15 +156,24 @@ function onlyOwnPool(pool: string, owner: string): object {
  * RBAC can only allow patching every field of every node. This policy (Kubernetes 1.30 or later) narrows that to the conductor's own
  * marks on the nodes of its pool. It has the name of the service account, and matches the requests of no other user.
  */
-export function conductorAdmission(pool: string, { name, namespace }: { name: string; namespace: string }): readonly Manifest[] {
+export function conductorAdmission(
+  pool: string,
+  { name, namespace }: { name: string; namespace: string },
+): readonly Manifest[] {
   const apiVersion = 'admissionregistration.k8s.io/v1';
   const metadata = { name, labels: { 'app.kubernetes.io/name': name } };
   const user = `system:serviceaccount:${namespace}:${name}`;
   const spec = {
     failurePolicy: 'Fail',
-    matchConstraints: { resourceRules: [{ apiGroups: [''], apiVersions: ['*'], operations: ['UPDATE'], resources: ['nodes'] }] },
+    matchConstraints: {
+      resourceRules: [
+        { apiGroups: [''], apiVersions: ['*'], operations: ['UPDATE'], resources: ['nodes'] },
+      ],
+    },
     // An error in this condition would refuse a kubelet too, so it tolerates a missing name.
-    matchConditions: [{ name: 'conductor', expression: `request.userInfo.?username.orValue("") == "${user}"` }],
+    matchConditions: [
+      { name: 'conductor', expression: `request.userInfo.?username.orValue("") == "${user}"` },
+    ],
     validations: [
       onlyOwnPool(pool, name),
       onlyOwnKeys('labels'),
@@ -139,11 +181,18 @@ export function conductorAdmission(pool: string, { name, namespace }: { name: st
       ...onlyOwnTaint(name),
       onlyOwnCordon(name),
       onlyOwnExclusion(name),
-      ...foreignFields.map((path) => refusing(isUnchanged(path), `the conductor may not change ${path}`)),
+      ...foreignFields.map((path) =>
+        refusing(isUnchanged(path), `the conductor may not change ${path}`),
+      ),
     ],
   };
   return [
     { apiVersion, kind: 'ValidatingAdmissionPolicy', metadata, spec },
-    { apiVersion, kind: 'ValidatingAdmissionPolicyBinding', metadata, spec: { policyName: name, validationActions: ['Deny'] } },
+    {
+      apiVersion,
+      kind: 'ValidatingAdmissionPolicyBinding',
+      metadata,
+      spec: { policyName: name, validationActions: ['Deny'] },
+    },
   ];
 }

@@ -1,10 +1,22 @@
 import { callSecretAccess, eventAccess } from '@gardener-inplace/controller';
-import { accessManifests, configTypes, defineConfig, type Manifest, programManifests } from '@gardener-inplace/kube-runtime';
+import {
+  accessManifests,
+  configTypes,
+  defineConfig,
+  type Manifest,
+  programManifests,
+} from '@gardener-inplace/kube-runtime';
 import { stringifyYaml } from '@gardener-inplace/kube-runtime/yaml';
 import type { PoolPolicy } from '@gardener-inplace/rollout';
 import { conductorLease } from '@gardener-inplace/rollout/conductor';
 import type { Call } from '../command-line/command.js';
-import { clusterRules, nodeLeaseRules, optionalRules, systemRules, workloadRules } from '../conductor/access.js';
+import {
+  clusterRules,
+  nodeLeaseRules,
+  optionalRules,
+  systemRules,
+  workloadRules,
+} from '../conductor/access.js';
 import { refuseCommands, warnOfUnmountedDirectories } from '../conductor/calls.js';
 import { forGardener, readPolicy, warnOfPolicy } from '../files/read-policy.js';
 import { conductorAdmission } from './conductor-admission.js';
@@ -18,7 +30,11 @@ interface Options {
 }
 
 /** The objects' name is also a label value, which may have 63 characters. */
-const poolName = { ...configTypes.label('Name of a manual pool.'), maxLength: 45, title: 'a lowercase DNS label of at most 45 characters' };
+const poolName = {
+  ...configTypes.label('Name of a manual pool.'),
+  maxLength: 45,
+  title: 'a lowercase DNS label of at most 45 characters',
+};
 
 const probePort = 8081;
 
@@ -28,12 +44,19 @@ const fields = {
   pools: { type: 'array', items: poolName, description: 'Manual pools, separated by commas.' },
   memoryMebibytes: configTypes.mebibytes('Memory of each container.'),
 };
-const format = defineConfig<Options>(configTypes.object('Options of the roll Deployments.', fields, ['image', 'namespace', 'pools']));
+const format = defineConfig<Options>(
+  configTypes.object('Options of the roll Deployments.', fields, ['image', 'namespace', 'pools']),
+);
 
 /** One Deployment per pool, so that each has its own policy and can be removed by itself. */
 export async function conductor(call: Call): Promise<readonly Manifest[]> {
   const { image, namespace, pools, memory } = call.flags;
-  const given = { image, namespace, pools: pools?.split(','), memoryMebibytes: mebibytesOf(memory) };
+  const given = {
+    image,
+    namespace,
+    pools: pools?.split(','),
+    memoryMebibytes: mebibytesOf(memory),
+  };
   const options = locatingProblems(call, undefined, () => format.check(given, 'conductor'));
   const policy = await readPolicy(call);
   refuseCommands(policy, '--policy');
@@ -42,7 +65,11 @@ export async function conductor(call: Call): Promise<readonly Manifest[]> {
   return [...new Set(options.pools)].flatMap((pool) => poolManifests(pool, policy, options));
 }
 
-function poolManifests(pool: string, policy: PoolPolicy, { image, namespace, memoryMebibytes = 512 }: Options): readonly Manifest[] {
+function poolManifests(
+  pool: string,
+  policy: PoolPolicy,
+  { image, namespace, memoryMebibytes = 512 }: Options,
+): readonly Manifest[] {
   const lease = conductorLease(pool);
   const { name } = lease;
   const subject = { kind: 'ServiceAccount', name, namespace } as const;
@@ -72,7 +99,11 @@ function poolManifests(pool: string, policy: PoolPolicy, { image, namespace, mem
     // First, so that the limits are in place before the rights.
     ...conductorAdmission(pool, subject),
     // It has no annotations here, so applying it again keeps the record of a running rollout.
-    { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata: { ...lease, labels: { 'app.kubernetes.io/name': name } } },
+    {
+      apiVersion: 'coordination.k8s.io/v1',
+      kind: 'Lease',
+      metadata: { ...lease, labels: { 'app.kubernetes.io/name': name } },
+    },
     ...accessManifests({
       program: name,
       rules: [...clusterRules, ...optionalRules, ...(policy.waitForPods ? workloadRules : [])],
@@ -86,8 +117,15 @@ function poolManifests(pool: string, policy: PoolPolicy, { image, namespace, mem
       subject,
     }),
     ...accessManifests({ program: name, namespace: 'default', rules: eventAccess, subject }),
-    ...accessManifests({ program: name, namespace: 'kube-node-lease', rules: nodeLeaseRules, subject }),
-    ...callSecretAccess(policy).flatMap((access) => accessManifests({ program: name, name: `${name}:calls`, subject, ...access })),
+    ...accessManifests({
+      program: name,
+      namespace: 'kube-node-lease',
+      rules: nodeLeaseRules,
+      subject,
+    }),
+    ...callSecretAccess(policy).flatMap((access) =>
+      accessManifests({ program: name, name: `${name}:calls`, subject, ...access }),
+    ),
     // The conductor may be evicted at any moment, also from a node that it has selected.
     ...program.filter(({ kind }) => kind !== 'PodDisruptionBudget'),
   ];

@@ -19,8 +19,17 @@ export async function controller(call: Call): Promise<readonly Manifest[]> {
   const { controllerManifests } = await import('@gardener-inplace/controller');
   const policy = call.flags.policy !== undefined && { policy: await readPolicy(call) };
   const generate: Generate = (given = {}) => {
-    const config = { ...poolKeys(call, { probePort: 9781 }), ...given, ...policy, namespace: call.flags.namespace ?? given['namespace'] };
-    return controllerManifests({ ...deploymentOptions(call), config, pools: listOf(call.flags.pools) } as ControllerManifestOptions);
+    const config = {
+      ...poolKeys(call, { probePort: 9781 }),
+      ...given,
+      ...policy,
+      namespace: call.flags.namespace ?? given['namespace'],
+    };
+    return controllerManifests({
+      ...deploymentOptions(call),
+      config,
+      pools: listOf(call.flags.pools),
+    } as ControllerManifestOptions);
   };
   const file = await readConfig(call, generate);
   const manifests = locatingProblems(call, file, () => generate(file?.value));
@@ -33,20 +42,43 @@ export async function controller(call: Call): Promise<readonly Manifest[]> {
 
 export async function webhook(call: Call): Promise<readonly Manifest[]> {
   const { featureGateWarnings, webhookManifests } = await import('@gardener-inplace/admission');
-  const { namespace, 'ca-file': caFile, 'tls-secret': tlsSecret, 'kubernetes-version': version } = call.flags;
-  const selfSigned = call.flags['in-place-pools'] === true && tlsSecret === undefined ? 'self-signed' : undefined;
+  const {
+    namespace,
+    'ca-file': caFile,
+    'tls-secret': tlsSecret,
+    'kubernetes-version': version,
+  } = call.flags;
+  const selfSigned =
+    call.flags['in-place-pools'] === true && tlsSecret === undefined ? 'self-signed' : undefined;
   const authority = caFile === undefined ? selfSigned : (await readTexts(call, caFile))[0]?.text;
   const generate: Generate = ({ kubernetesVersion, featureGates: gates = {}, ...others } = {}) => {
     // On by default, as in `kubectl inplace validate`. With the gate off, the webhook refuses every new in-place pool.
     const featureGates = isRecord(gates) ? { InPlaceNodeUpdates: true, ...gates } : gates;
-    const forPools = poolKeys(call, { port: 9743, probePort: 9782, controllerNamespace: namespace });
-    const config = { ...forPools, ...others, kubernetesVersion: version ?? kubernetesVersion, ...(!forPools && { featureGates }) };
-    return webhookManifests({ ...deploymentOptions(call), namespace, config, authority, tlsSecret } as WebhookManifestOptions);
+    const forPools = poolKeys(call, {
+      port: 9743,
+      probePort: 9782,
+      controllerNamespace: namespace,
+    });
+    const config = {
+      ...forPools,
+      ...others,
+      kubernetesVersion: version ?? kubernetesVersion,
+      ...(!forPools && { featureGates }),
+    };
+    return webhookManifests({
+      ...deploymentOptions(call),
+      namespace,
+      config,
+      authority,
+      tlsSecret,
+    } as WebhookManifestOptions);
   };
   const file = await readConfig(call, generate);
-  for (const warning of featureGateWarnings(file?.value['featureGates'] ?? {})) writeLine(call.stderr, `warning: ${warning}`);
+  for (const warning of featureGateWarnings(file?.value['featureGates'] ?? {}))
+    writeLine(call.stderr, `warning: ${warning}`);
   const manifests = locatingProblems(call, file, () => generate(file?.value));
-  if (namespace !== 'garden' && manifests.target.some(checksGardenKinds)) writeLine(call.stderr, unreachableWarning);
+  if (namespace !== 'garden' && manifests.target.some(checksGardenKinds))
+    writeLine(call.stderr, unreachableWarning);
   return forCluster(call, manifests);
 }
 
@@ -56,24 +88,41 @@ const unreachableWarning =
 
 /** Whether an object registers a webhook for kinds that gardener-apiserver serves. */
 const checksGardenKinds = ({ webhooks }: Manifest): boolean =>
-  Array.isArray(webhooks) && webhooks.some(({ name }: { readonly name: string }) => /^(shoots|(namespaced)?cloudprofiles)\./.test(name));
+  Array.isArray(webhooks) &&
+  webhooks.some(({ name }: { readonly name: string }) =>
+    /^(shoots|(namespaced)?cloudprofiles)\./.test(name),
+  );
 
 export async function agent(call: Call): Promise<readonly Manifest[]> {
   const { agentManifests } = await import('@gardener-inplace/node-agent');
   const { image, namespace, pools, secrets } = call.flags;
-  const options = { pools: listOf(pools), secrets: listOf(secrets), ...(call.flags['no-heartbeat'] && { heartbeat: false }) };
+  const options = {
+    pools: listOf(pools),
+    secrets: listOf(secrets),
+    ...(call.flags['no-heartbeat'] && { heartbeat: false }),
+  };
   if (call.flags['in-place-pools']) {
     const generate = (config?: FileObject['value']) =>
-      agentManifests({ ...options, inPlacePools: { image, namespace, config, uninstall: call.flags.uninstall } } as AgentManifestOptions);
+      agentManifests({
+        ...options,
+        inPlacePools: { image, namespace, config, uninstall: call.flags.uninstall },
+      } as AgentManifestOptions);
     const file = await readConfig(call, generate);
     return locatingProblems(call, file, () => generate(file?.value));
   }
   if (call.flags.uninstall || call.flags.config !== undefined) {
     const detail = '--config and --uninstall are for the DaemonSet of --in-place-pools';
-    throw new Problem('USAGE', { where: 'kubectl inplace manifests agent', detail, help: 'add that flag, or leave them out' });
+    throw new Problem('USAGE', {
+      where: 'kubectl inplace manifests agent',
+      detail,
+      help: 'add that flag, or leave them out',
+    });
   }
   if ((image ?? namespace) !== undefined)
-    writeLine(call.stderr, 'The agent runs as a systemd unit, so --image and --namespace have no effect.');
+    writeLine(
+      call.stderr,
+      'The agent runs as a systemd unit, so --image and --namespace have no effect.',
+    );
   return locatingProblems(call, undefined, () => agentManifests(options));
 }
 
@@ -84,7 +133,10 @@ const poolKeys = ({ flags }: Call, own: object): object | undefined =>
 type Generate = (config?: FileObject['value']) => ControllerManifests;
 
 /** Reads `--config` as the program itself does. A trial run of the generator tells which fields take no boolean. */
-async function readConfig(call: Call, generate: (config?: FileObject['value']) => unknown): Promise<FileObject | undefined> {
+async function readConfig(
+  call: Call,
+  generate: (config?: FileObject['value']) => unknown,
+): Promise<FileObject | undefined> {
   const { config: path } = call.flags;
   if (path === undefined) return undefined;
   return settingsIn(await readTexts(call, path), path, (value) => {
@@ -93,7 +145,9 @@ async function readConfig(call: Call, generate: (config?: FileObject['value']) =
       return [];
     } catch (error) {
       if (!(error instanceof ConfigError)) throw error;
-      return error.problems.flatMap((problem) => /^(?:inPlacePools\.)?config\.(.+)/.exec(problem.path ?? '')?.[1] ?? []);
+      return error.problems.flatMap(
+        (problem) => /^(?:inPlacePools\.)?config\.(.+)/.exec(problem.path ?? '')?.[1] ?? [],
+      );
     }
   });
 }
@@ -117,8 +171,12 @@ function deploymentOptions({ flags }: Call): Readonly<Record<string, unknown>> {
   };
 }
 
-function forCluster({ flags, stderr }: Call, { control, target }: ControllerManifests): readonly Manifest[] {
-  if (flags.for === undefined && target.length > 0) writeLine(stderr, 'Run again with --for target, and apply that to the target cluster.');
+function forCluster(
+  { flags, stderr }: Call,
+  { control, target }: ControllerManifests,
+): readonly Manifest[] {
+  if (flags.for === undefined && target.length > 0)
+    writeLine(stderr, 'Run again with --for target, and apply that to the target cluster.');
   if (flags.for === undefined || flags.for === 'control') return control;
   if (flags.for === 'target' && target.length > 0) return target;
   throw new Problem('USAGE', {
@@ -147,20 +205,33 @@ const flagOfOption = new Map<string, FlagName>([
 ]);
 
 /** Reports a generator's problems at the flag or the line that caused them. */
-export function locatingProblems<T>(call: Call, file: FileObject | undefined, generate: () => T): T {
+export function locatingProblems<T>(
+  call: Call,
+  file: FileObject | undefined,
+  generate: () => T,
+): T {
   const locate = ({ path: given = '', detail, help }: ConfigErrorFacts): ConfigErrorFacts => {
     const path = given.replace(/^inPlacePools\./, '');
     if (path.startsWith('config.policy.') && call.flags.policy !== undefined)
       return { object: call.flags.policy, path: path.replace('config.policy.', ''), detail, help };
     const flag = flagOfOption.get(path.replace(/\[\d+\]$/, ''));
     const field = path.replace(/^config\.?/, '');
-    return file !== undefined && field !== path && (flag === undefined || call.flags[flag] === undefined)
+    return file !== undefined &&
+      field !== path &&
+      (flag === undefined || call.flags[flag] === undefined)
       ? { object: file.where(field), path: field, detail, help }
-      : { object: `kubectl inplace manifests ${call.positionals[0]}`, path: `--${flag}`, detail, help };
+      : {
+          object: `kubectl inplace manifests ${call.positionals[0]}`,
+          path: `--${flag}`,
+          detail,
+          help,
+        };
   };
   try {
     return generate();
   } catch (error) {
-    throw error instanceof ConfigError ? new ConfigError(error.code, locate(error.facts), error.problems.slice(1).map(locate)) : error;
+    throw error instanceof ConfigError
+      ? new ConfigError(error.code, locate(error.facts), error.problems.slice(1).map(locate))
+      : error;
   }
 }

@@ -39,23 +39,30 @@ export interface Advice {
   readonly controllerNamespace?: string | undefined;
 }
 
-const poolFor = (name: string, advice: Advice): string | undefined => (advice.isAmbiguous(name) ? advice.pool.name : undefined);
+const poolFor = (name: string, advice: Advice): string | undefined =>
+  advice.isAmbiguous(name) ? advice.pool.name : undefined;
 const setAside = (name: string, as: 'gone' | 'repair' | 'accepted', advice: Advice): string =>
   advice.commands.setAside(name, as, poolFor(name, advice));
 
 /** By action. One that is about the whole pool gets no nodes. Undefined leaves the library's help as it is. */
-export const requests: Readonly<Record<BlockerAction['type'], (nodes: readonly string[], advice: Advice) => string | undefined>> = {
+export const requests: Readonly<
+  Record<BlockerAction['type'], (nodes: readonly string[], advice: Advice) => string | undefined>
+> = {
   retry: (nodes, { commands }) => nodes[0] && `run ${commands.retry(nodes)}`,
   resume: (_, advice) => `run ${advice.commands.resume(advice.argument())}`,
   release: (nodes, { commands }) => nodes[0] && `run ${commands.release(nodes)}`,
   select([node], advice) {
     if (advice.isRollable()) return `run ${advice.commands.roll(advice.pool.name)}`;
-    return node && `run ${advice.commands.select(node, advice.isShared(node) ? advice.pool.name : undefined)}`;
+    return (
+      node &&
+      `run ${advice.commands.select(node, advice.isShared(node) ? advice.pool.name : undefined)}`
+    );
   },
   deselect: (nodes, { commands }) => nodes[0] && `run ${commands.deselect(nodes)}`,
   'give-up': ([node], advice) => node && `run ${setAside(node, 'gone', advice)}`,
   accept: ([name], advice) => name && `run ${setAside(name, 'accepted', advice)}`,
-  'undo-set-aside': ([name], advice) => name && `run ${advice.commands.undoSetAside(name, poolFor(name, advice))}`,
+  'undo-set-aside': ([name], advice) =>
+    name && `run ${advice.commands.undoSetAside(name, poolFor(name, advice))}`,
   inspect: (nodes, { commands }) => nodes[0] && `see ${commands.describe(nodes)}`,
   'check-drain': ([node], advice) => `run ${advice.commands.drainCheck(node ?? advice.argument())}`,
 };
@@ -65,25 +72,43 @@ function wayBackHint(advice: Advice): string {
   return advice.wayBack === 'below' ? ' (see below)' : '';
 }
 
-function requestOf(action: BlockerAction, nodes: readonly string[], advice: Advice): string | undefined {
+function requestOf(
+  action: BlockerAction,
+  nodes: readonly string[],
+  advice: Advice,
+): string | undefined {
   const request = requests[action.type](nodes, advice);
-  const intro = action.intro?.replace(" (see the kubectl plugin's explain)", () => wayBackHint(advice));
+  const intro = action.intro?.replace(" (see the kubectl plugin's explain)", () =>
+    wayBackHint(advice),
+  );
   return request && (intro === undefined ? request : `${intro} ${request}`);
 }
 
 /** A blocker of the pool asks for a retry whatever has become of the failed nodes. Their own lines know whether one can help. */
-function retryRequest(action: BlockerAction, named: readonly string[], advice: Advice): string | undefined {
-  const failures = advice.failures().filter(({ node }) => named.length === 0 || named.includes(node));
-  const retried = failures.filter(({ type, node }) => type === 'retry' && advice.isMember(node)).map(({ node }) => node);
+function retryRequest(
+  action: BlockerAction,
+  named: readonly string[],
+  advice: Advice,
+): string | undefined {
+  const failures = advice
+    .failures()
+    .filter(({ node }) => named.length === 0 || named.includes(node));
+  const retried = failures
+    .filter(({ type, node }) => type === 'retry' && advice.isMember(node))
+    .map(({ node }) => node);
   const [first] = failures;
-  if (first === undefined || retried.length > 0) return requestOf(action, first === undefined ? named : retried, advice);
+  if (first === undefined || retried.length > 0)
+    return requestOf(action, first === undefined ? named : retried, advice);
   if (first.type !== 'retry') return requestOf(first, [first.workload ?? first.node], advice);
   const command = setAside(first.node, 'repair', advice);
   return `${first.node} has left the pool, so restore its labels and retry it; to go on without it, run ${command}`;
 }
 
 const undoHelp = (help: string, advice: Advice): string =>
-  help.replace(/undo the decision about (\S+)/, (_, name: string) => requests['undo-set-aside']([name], advice) ?? '');
+  help.replace(
+    /undo the decision about (\S+)/,
+    (_, name: string) => requests['undo-set-aside']([name], advice) ?? '',
+  );
 
 /** Help that depends on this program, for blockers without an action, warnings and an agent's problems. */
 const helps = new Map<string, (help: string, advice: Advice) => string>([
@@ -91,12 +116,18 @@ const helps = new Map<string, (help: string, advice: Advice) => string>([
   [
     'RECORD_UNREADABLE',
     (help, { pool }) =>
-      pool.kind === 'lease' ? `it is the annotation inplace.gardener.cloud/nodes-record of the pool's Lease; ${help}` : help,
+      pool.kind === 'lease'
+        ? `it is the annotation inplace.gardener.cloud/nodes-record of the pool's Lease; ${help}`
+        : help,
   ],
   ['SET_ASIDE', undoHelp],
   ['POLICY_UNKNOWN', (help) => `${help} with --policy`],
   ['CHECK_MISSING', () => 'pass the file that defines it to roll with --policy'],
-  ['NOBODY_LEADS', (help, { commands, controllerNamespace: where }) => (where ? `${help}, starting with ${commands.pods(where)}` : help)],
+  [
+    'NOBODY_LEADS',
+    (help, { commands, controllerNamespace: where }) =>
+      where ? `${help}, starting with ${commands.pods(where)}` : help,
+  ],
   [
     'ACCESS_MISSING',
     (_, { commands, pool }) =>
@@ -125,35 +156,61 @@ export function helpOf(
 }
 
 /** The cause, and what to do about it. */
-export function sentenceOf(blocker: Blocker, advice: Advice, shownWith: readonly string[] = []): string {
+export function sentenceOf(
+  blocker: Blocker,
+  advice: Advice,
+  shownWith: readonly string[] = [],
+): string {
   // It is true of the node, but must not pass for the state of the pool.
   if (advice.needsPerson && blocker.help === blockerCodes.DONE.help) return blocker.cause;
   return `${blocker.cause}; ${helpOf(blocker, advice, shownWith)}`;
 }
 
 /** A blocker's sentence for text output. Only its cause is shortened, so that an advised command stays whole. */
-export const shortSentence = (sentence: string, blocker: Pick<Blocker, 'cause'> | undefined): string =>
+export const shortSentence = (
+  sentence: string,
+  blocker: Pick<Blocker, 'cause'> | undefined,
+): string =>
   blocker !== undefined && sentence.startsWith(blocker.cause)
     ? shorten(blocker.cause) + sentence.slice(blocker.cause.length)
     : shorten(sentence);
 
 /** The same for nodes that one sentence can be about. */
-export function sentenceKeyOf({ node, missingNode = node, blocker: { cause, help, action } }: NodeReport): string {
+export function sentenceKeyOf({
+  node,
+  missingNode = node,
+  blocker: { cause, help, action },
+}: NodeReport): string {
   const subject = action?.node === missingNode ? undefined : action?.node;
   return JSON.stringify([cause, help, action?.type, subject]);
 }
 
 /** The blocker's `detail` for text output, which leaves out help that is the same for every blocker with its code. */
-export const detailOf = (blocker: Blocker, advice: Advice, shownWith: readonly string[] = []): string =>
-  shortSentence(blocker.detail === blocker.cause ? blocker.cause : sentenceOf(blocker, advice, shownWith), blocker);
+export const detailOf = (
+  blocker: Blocker,
+  advice: Advice,
+  shownWith: readonly string[] = [],
+): string =>
+  shortSentence(
+    blocker.detail === blocker.cause ? blocker.cause : sentenceOf(blocker, advice, shownWith),
+    blocker,
+  );
 
-const withHelp = <Found extends PoolWarning | AgentProblem>(found: Found, advice: Advice): Found => ({
+const withHelp = <Found extends PoolWarning | AgentProblem>(
+  found: Found,
+  advice: Advice,
+): Found => ({
   ...found,
   help: helpOf(found, advice),
 });
 
 /** The report of a pool, with commands in its sentences. */
-export const advisedReport = <Report extends { readonly nodes: readonly NodeReport[]; readonly warnings: readonly PoolWarning[] }>(
+export const advisedReport = <
+  Report extends {
+    readonly nodes: readonly NodeReport[];
+    readonly warnings: readonly PoolWarning[];
+  },
+>(
   report: Report,
   advice: Advice,
 ): Report => ({
@@ -162,13 +219,23 @@ export const advisedReport = <Report extends { readonly nodes: readonly NodeRepo
   nodes: report.nodes.map((node) => ({
     ...node,
     detail: sentenceOf(node.blocker, advice, [node.missingNode ?? node.node]),
-    ...(node.agentProblems && { agentProblems: node.agentProblems.map((each) => withHelp(each, advice)) }),
+    ...(node.agentProblems && {
+      agentProblems: node.agentProblems.map((each) => withHelp(each, advice)),
+    }),
   })),
 });
 
 /** The forecast, with commands in its reasons. Nodes with the same reason keep the same sentence. */
 export function advisedForecast(rollout: RolloutForecast, advice: Advice): RolloutForecast {
-  const unselected = rollout.nodes.filter(({ blocker }) => blocker?.action?.type === 'select').map(({ name }) => name);
-  const reasonOf = (blocker: Blocker): string => sentenceOf(blocker, advice, blocker.action?.type === 'select' ? unselected : []);
-  return { ...rollout, nodes: rollout.nodes.map((node) => (node.blocker ? { ...node, reason: reasonOf(node.blocker) } : node)) };
+  const unselected = rollout.nodes
+    .filter(({ blocker }) => blocker?.action?.type === 'select')
+    .map(({ name }) => name);
+  const reasonOf = (blocker: Blocker): string =>
+    sentenceOf(blocker, advice, blocker.action?.type === 'select' ? unselected : []);
+  return {
+    ...rollout,
+    nodes: rollout.nodes.map((node) =>
+      node.blocker ? { ...node, reason: reasonOf(node.blocker) } : node,
+    ),
+  };
 }

@@ -9,7 +9,8 @@ type Words = readonly string[];
 const mostNodes = 10;
 
 /** Names may come from files, and paths may have spaces. */
-const quoted = (word: string): string => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", String.raw`'\''`)}'`);
+const quoted = (word: string): string =>
+  /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", String.raw`'\''`)}'`;
 const lineOf = (...words: Words): string => words.map(quoted).join(' ');
 const flag = (name: string, value: string | undefined): Words => (value ? [name, value] : []);
 
@@ -18,48 +19,82 @@ const namesPerCommand = 10;
 
 function inParts(names: Words): readonly Words[] {
   const length = Math.ceil(names.length / namesPerCommand);
-  return Array.from({ length }, (_, index) => names.slice(index * namesPerCommand, (index + 1) * namesPerCommand));
+  return Array.from({ length }, (_, index) =>
+    names.slice(index * namesPerCommand, (index + 1) * namesPerCommand),
+  );
 }
 
 function namespaceFlags({ flags }: Pick<Call, 'flags'>, ofPool: string | undefined): Words {
   if (ofPool === undefined) return flags['all-namespaces'] ? ['-A'] : flag('-n', flags.namespace);
-  const isOfContext = flags.namespace === undefined && !flags['all-namespaces'] && flags.filename === undefined;
+  const isOfContext =
+    flags.namespace === undefined && !flags['all-namespaces'] && flags.filename === undefined;
   return isOfContext ? [] : flag('-n', ofPool);
 }
 
 /** @param namespace of the pool that the advice is about, which is empty if it has none. Default: as in the call. */
 export function commandsFor(call: Pick<Call, 'flags'>, namespace?: string) {
-  const { kubeconfig, context, 'target-kubeconfig': target, filename, recursive, policy } = call.flags;
+  const {
+    kubeconfig,
+    context,
+    'target-kubeconfig': target,
+    filename,
+    recursive,
+    policy,
+  } = call.flags;
   const control = [...flag('--kubeconfig', kubeconfig), ...flag('--context', context)];
-  const cluster = [...namespaceFlags(call, namespace), ...control, ...flag('--target-kubeconfig', target)];
+  const cluster = [
+    ...namespaceFlags(call, namespace),
+    ...control,
+    ...flag('--target-kubeconfig', target),
+  ];
   // What came through stdin cannot be read again.
   const files = filename?.some((paths) => paths.split(',').includes('-')) ? undefined : filename;
-  const source = files === undefined ? cluster : [...files.flatMap((path) => ['-f', path]), ...(recursive ? ['-R'] : [])];
+  const source =
+    files === undefined
+      ? cluster
+      : [...files.flatMap((path) => ['-f', path]), ...(recursive ? ['-R'] : [])];
 
   const inCluster = (...words: Words): string => lineOf('kubectl', 'inplace', ...words, ...cluster);
   const reading = (...words: Words): string =>
-    lineOf('kubectl', 'inplace', ...words, ...source, ...flag('--policy', policy === '-' ? undefined : policy));
-  const kubectl = (...words: Words): string => lineOf('kubectl', ...words, ...(target ? ['--kubeconfig', target] : control));
+    lineOf(
+      'kubectl',
+      'inplace',
+      ...words,
+      ...source,
+      ...flag('--policy', policy === '-' ? undefined : policy),
+    );
+  const kubectl = (...words: Words): string =>
+    lineOf('kubectl', ...words, ...(target ? ['--kubeconfig', target] : control));
   const some = (nodes: Words): Words => nodes.slice(0, mostNodes);
   return {
     status: (pool?: string) => reading('status', ...(pool === undefined ? [] : [pool])),
     watch: (pool: string) => inCluster('status', pool, '--watch'),
     explain: (name: string) => reading('explain', name),
     drainCheck: (name: string) => reading('drain-check', name),
-    features: (version: string) => lineOf('kubectl', 'inplace', 'features', '--kubelet-version', version, ...source),
-    agentRoles: (pool: string) => lineOf('kubectl', 'inplace', 'manifests', 'agent', '--pools', pool),
+    features: (version: string) =>
+      lineOf('kubectl', 'inplace', 'features', '--kubelet-version', version, ...source),
+    agentRoles: (pool: string) =>
+      lineOf('kubectl', 'inplace', 'manifests', 'agent', '--pools', pool),
     retry: (nodes: Words) => inCluster('retry', ...some(nodes)),
     // The command replaces a hold, so it repeats the one that the node has.
     cancelDrain: (node: string, { until, reason }: Hold = {}) =>
-      inCluster('hold', node, '--cancel-drain', ...flag('--until', until), ...(reason ? [`--reason=${reason}`] : [])),
+      inCluster(
+        'hold',
+        node,
+        '--cancel-drain',
+        ...flag('--until', until),
+        ...(reason ? [`--reason=${reason}`] : []),
+      ),
     release: (nodes: Words) => inCluster('release', ...some(nodes)),
     releaseFailed: (node: string) => inCluster('release', node, '--failed'),
     pause: (pools: Words) => inCluster('pause', ...pools),
     resume: (pool: string) => inCluster('resume', pool),
     roll: (pool: string) => inCluster('roll', pool),
     select: (node: string, pool?: string) => inCluster('select', node, ...flag('--pool', pool)),
-    setAside: (name: string, as: SetAside['as'], pool?: string) => inCluster('set-aside', name, '--because', as, ...flag('--pool', pool)),
-    undoSetAside: (name: string, pool?: string) => inCluster('set-aside', name, '--undo', ...flag('--pool', pool)),
+    setAside: (name: string, as: SetAside['as'], pool?: string) =>
+      inCluster('set-aside', name, '--because', as, ...flag('--pool', pool)),
+    undoSetAside: (name: string, pool?: string) =>
+      inCluster('set-aside', name, '--undo', ...flag('--pool', pool)),
     deselect: (nodes: Words) => kubectl('label', 'node', ...some(nodes), `${marks.selected}-`),
     describe: (nodes: Words) => kubectl('describe', 'node', ...some(nodes)),
     pods: (where: string) => kubectl('get', 'pods', '-n', where),
@@ -70,9 +105,14 @@ export function commandsFor(call: Pick<Call, 'flags'>, namespace?: string) {
         kubectl('cordon', ...part),
       ]),
     uncordon: (nodes: Words) =>
-      inParts(nodes).flatMap((part) => [kubectl('annotate', 'node', ...part, `${marks.cordonOwner}-`), kubectl('uncordon', ...part)]),
+      inParts(nodes).flatMap((part) => [
+        kubectl('annotate', 'node', ...part, `${marks.cordonOwner}-`),
+        kubectl('uncordon', ...part),
+      ]),
     deletePods: (where: string, pods: Words) =>
-      inParts(pods).map((part) => kubectl('delete', 'pod', '-n', where, ...part, '--ignore-not-found', '--wait=false')),
+      inParts(pods).map((part) =>
+        kubectl('delete', 'pod', '-n', where, ...part, '--ignore-not-found', '--wait=false'),
+      ),
   };
 }
 

@@ -13,12 +13,14 @@ export type Block = Table | readonly string[];
 export const table = (titles: Table['titles'], rows: Table['rows']): Table => ({ titles, rows });
 
 /** Lines under a title; nothing if there are no lines. */
-export const section = (title: string, lines: readonly string[]): readonly Block[] => (lines.length === 0 ? [] : [[title, ...lines]]);
+export const section = (title: string, lines: readonly string[]): readonly Block[] =>
+  lines.length === 0 ? [] : [[title, ...lines]];
 
 export const isTable = (block: Block): block is Table => 'titles' in block;
 
 /** Only a time that is a word of its own, because one in quotes or in a path must stay as it was typed. */
-const fractionOfTime = /(?<=(?:^|[ (])\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)\.\d+(?=(?:Z|[+-]\d\d:\d\d)[.,;:)]*(?: |$))/g;
+const fractionOfTime =
+  /(?<=(?:^|[ (])\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)\.\d+(?=(?:Z|[+-]\d\d:\d\d)[.,;:)]*(?: |$))/g;
 
 /** Objects store times with any precision. Text shows them all to the second, as kubectl does. */
 export const withWholeSeconds = (text: string): string => text.replaceAll(fractionOfTime, '');
@@ -26,7 +28,8 @@ export const withWholeSeconds = (text: string): string => text.replaceAll(fracti
 const shown = (text: string): string => withWholeSeconds(sanitize(text));
 
 /** Lines as they are shown. */
-export const shownLines = (lines: readonly string[], width = Infinity): string => joined(wrapLines(lines.map(shown), width));
+export const shownLines = (lines: readonly string[], width = Infinity): string =>
+  joined(wrapLines(lines.map(shown), width));
 
 /** Cells as they are shown. */
 export const shownRows = ({ rows }: Table): readonly (readonly string[])[] =>

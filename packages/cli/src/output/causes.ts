@@ -29,8 +29,11 @@ export class ShownCauses {
   private readonly titles = new Map<string, string>();
 
   add(title: string, cause: string): void {
-    const longClauses = clausesOf(shorten(cause)).filter(({ length }) => length > longestRepeatedClause);
-    for (const text of [cause, ...longClauses].map(withoutPrefix)) if (!this.titles.has(text)) this.titles.set(text, title);
+    const longClauses = clausesOf(shorten(cause)).filter(
+      ({ length }) => length > longestRepeatedClause,
+    );
+    for (const text of [cause, ...longClauses].map(withoutPrefix))
+      if (!this.titles.has(text)) this.titles.set(text, title);
   }
 
   /** Where the cause, or else its main clause, was shown. */
@@ -67,7 +70,12 @@ export class ReasonWriter {
    * @param sentence the blocker's cause, followed by what to do
    * @param refersBack whether a line without a new cause says where its cause is
    */
-  lines(title: string, blocker: Pick<Blocker, 'code' | 'cause'>, sentence: string, refersBack = true): readonly string[] {
+  lines(
+    title: string,
+    blocker: Pick<Blocker, 'code' | 'cause'>,
+    sentence: string,
+    refersBack = true,
+  ): readonly string[] {
     const news = this.shown.findNews(blocker);
     const earlierTitle = this.shown.findTitle(blocker.cause);
     const help = sentence.slice(`${blocker.cause}; `.length);
@@ -77,7 +85,10 @@ export class ReasonWriter {
     this.shown.add(title, blocker.cause);
     this.helps.add(help);
 
-    const reference = refersBack && earlierTitle !== undefined && news === '' ? `same cause as ${earlierTitle}` : news;
+    const reference =
+      refersBack && earlierTitle !== undefined && news === ''
+        ? `same cause as ${earlierTitle}`
+        : news;
     return withRemedies(reference === '' ? title : `${title}: ${reference}`, newHelp);
   }
 }

@@ -3,12 +3,19 @@ import { stringifyYaml } from '@gardener-inplace/kube-runtime/yaml';
 import { escapedInQuotes } from './sanitize.js';
 
 /** JSON that a terminal can show; parsed it is the same value. */
-export const jsonOf = (data: unknown): string => `${escapedInQuotes(JSON.stringify(data, undefined, 2))}\n`;
+export const jsonOf = (data: unknown): string =>
+  `${escapedInQuotes(JSON.stringify(data, undefined, 2))}\n`;
 
 /** YAML likewise, which kubectl reads back as the same value. */
 export function yamlOf(data: unknown): string {
-  const fields = isRecord(data) ? Object.entries(data).filter(([, value]) => value !== undefined) : [];
-  return escapedInQuotes(fields.length === 0 ? stringifyYaml(data) : fields.map(([name, value]) => fieldOf(name, value)).join(''));
+  const fields = isRecord(data)
+    ? Object.entries(data).filter(([, value]) => value !== undefined)
+    : [];
+  return escapedInQuotes(
+    fields.length === 0
+      ? stringifyYaml(data)
+      : fields.map(([name, value]) => fieldOf(name, value)).join(''),
+  );
 }
 
 /** Writing takes twenty times the memory of its result, so a long list is written in parts. */

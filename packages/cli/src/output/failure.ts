@@ -4,7 +4,8 @@ import { type Blocker, blockerCodes, type PoolStatus } from '@gardener-inplace/r
 import { shorten } from './sanitize.js';
 import { clausesOf } from './wrap.js';
 
-const isAboutWorkload = (blocker: Blocker | undefined): boolean => blocker?.action?.workload !== undefined;
+const isAboutWorkload = (blocker: Blocker | undefined): boolean =>
+  blocker?.action?.workload !== undefined;
 
 /**
  * The failure because of which no node starts, except to take a fix. It is confirmed some minutes before it needs manual action.
@@ -23,7 +24,12 @@ export function findFailure(
   const namesUnhealthyNode = (each: Blocker | undefined): boolean =>
     unhealthy.some(({ name }) => each?.cause.split(/[ ,:]/).includes(name));
   const cause = `${first.name} has been unhealthy since its update`;
-  const unexplained = { code: 'NODE_WORSE', cause, detail: cause, help: blockerCodes.NODE_WORSE.help };
+  const unexplained = {
+    code: 'NODE_WORSE',
+    cause,
+    detail: cause,
+    help: blockerCodes.NODE_WORSE.help,
+  };
   return [needsPerson, blocker, ...reasons].find(namesUnhealthyNode) ?? unexplained;
 }
 
@@ -31,7 +37,10 @@ export function findFailure(
 const phasesOfUpdate: readonly string[] = ['Selected', 'Draining', 'Ready', 'Updating'];
 
 /** Whether a fix is being installed or tried, and nothing fails meanwhile. */
-export function isBeingResolved({ nodes, blocker, needsPerson }: PoolStatus, { cause, action }: Blocker): boolean {
+export function isBeingResolved(
+  { nodes, blocker, needsPerson }: PoolStatus,
+  { cause, action }: Blocker,
+): boolean {
   if (needsPerson !== undefined) return false;
   if (action?.workload !== undefined) {
     // The planner advises to wait only if the pool has a new version, or the workload has begun to run.
@@ -41,7 +50,9 @@ export function isBeingResolved({ nodes, blocker, needsPerson }: PoolStatus, { c
   // Without a blocker, a node is about to start.
   if (blocker === undefined) return true;
   const unhealthy = nodes.filter(({ isIll }) => isIll === true);
-  return unhealthy.every(({ phase, reason }) => phasesOfUpdate.includes(phase) || reason === 'STARTING');
+  return unhealthy.every(
+    ({ phase, reason }) => phasesOfUpdate.includes(phase) || reason === 'STARTING',
+  );
 }
 
 /**
@@ -67,7 +78,8 @@ export function shortCause({ code, cause, action }: Blocker): string {
 /** A cause may quote an agent's message, which can have any length. */
 const longestCause = 200;
 
-export const cutShort = (text: string): string => (text.length <= longestCause ? text : `${text.slice(0, longestCause)}...`);
+export const cutShort = (text: string): string =>
+  text.length <= longestCause ? text : `${text.slice(0, longestCause)}...`;
 
 function problemIn(cause: string, workload: string): string {
   if (cause.includes(`${workload} failed at `)) return 'has failed';

@@ -1,7 +1,12 @@
 // The first lines of `status`: the state and the cause of each pool that is not complete, in one sentence.
 import { listed } from '@gardener-inplace/api/helpers';
 import { holdsSlot } from '@gardener-inplace/node-state';
-import { type Blocker, blockerCodes, type NodeReport, type PoolStatus } from '@gardener-inplace/rollout';
+import {
+  type Blocker,
+  blockerCodes,
+  type NodeReport,
+  type PoolStatus,
+} from '@gardener-inplace/rollout';
 import type { ReportedPool } from '../pools/pool.js';
 import type { Block } from './block.js';
 import { cutShort, findFailure, isBeingResolved, shortCause } from './failure.js';
@@ -21,7 +26,10 @@ interface Headline {
 /** @example 'reboot: stopped. Deployment default/web crashes on updated node metal-1.' */
 export function headlineBlocks(pools: readonly ReportedPool[]): readonly Block[] {
   const titleOf = poolTitles(pools);
-  const unfinished = pools.filter(({ report }) => !report.isComplete && (report.isRolling === true || report.poolStatus.state !== 'done'));
+  const unfinished = pools.filter(
+    ({ report }) =>
+      !report.isComplete && (report.isRolling === true || report.poolStatus.state !== 'done'),
+  );
   const lines = unfinished
     .map((pool) => ({ pool, ...describePool(pool) }))
     .toSorted((a, b) => states.indexOf(a.state) - states.indexOf(b.state))
@@ -41,9 +49,12 @@ function describePool(pool: ReportedPool): Headline {
   const isMoving = state === 'rolling';
   if (needsPerson !== undefined) {
     const cause = describeNeed(pool, needsPerson);
-    return isMoving ? { state: 'updating', cause: `${cause}, which needs manual action` } : { state: 'stopped', cause };
+    return isMoving
+      ? { state: 'updating', cause: `${cause}, which needs manual action` }
+      : { state: 'stopped', cause };
   }
-  if (failure !== undefined) return { state: isMoving ? 'updating' : 'waiting', cause: shortCause(failure) };
+  if (failure !== undefined)
+    return { state: isMoving ? 'updating' : 'waiting', cause: shortCause(failure) };
   if (blocker?.code === 'PAUSED') return { state: 'paused', cause: progress(pool) };
   if (pool.absence !== undefined) return { state: 'waiting', cause: pool.absence.summary };
   return isMoving ? describeMovingPool(pool) : { state: 'waiting', cause: describeWait(pool) };
@@ -55,27 +66,46 @@ function describeFailure(pool: ReportedPool, failure: Blocker): Headline {
   const cause = shortCause(failure);
   const blocked = findBlockedFix(pool, failure);
   if (blocked !== undefined)
-    return { state: 'stopped', cause: `${cause}, and the update of ${blocked.node} is blocked (${reasonOf(blocked)})` };
+    return {
+      state: 'stopped',
+      cause: `${cause}, and the update of ${blocked.node} is blocked (${reasonOf(blocked)})`,
+    };
   if (!isBeingResolved(poolStatus, failure)) return { state: 'stopped', cause };
   const state = poolStatus.state === 'rolling' ? 'updating' : 'waiting';
   const workload = failure.action?.workload;
-  return { state, cause: workload === undefined ? cause : `the other nodes follow once ${workload} runs on an updated node again` };
+  return {
+    state,
+    cause:
+      workload === undefined
+        ? cause
+        : `the other nodes follow once ${workload} runs on an updated node again`,
+  };
 }
 
 /** The node that is to end the stop, if its drain is refused or it has a reason of its own not to start. */
 function findBlockedFix(pool: ReportedPool, failure: Blocker): NodeReport | undefined {
   const refused = pool.report.nodes.find((node) => isUnderWay(node) && isStuck(node));
-  const unhealthy = failure.action?.workload === undefined ? undefined : reportOfNode(pool, failure.action.node);
-  const hasOwnReason = unhealthy?.phase === 'Candidate' && ![failure.code, 'SET_ASIDE', 'SLOT'].includes(unhealthy.waitsFor);
+  const unhealthy =
+    failure.action?.workload === undefined ? undefined : reportOfNode(pool, failure.action.node);
+  const hasOwnReason =
+    unhealthy?.phase === 'Candidate' &&
+    ![failure.code, 'SET_ASIDE', 'SLOT'].includes(unhealthy.waitsFor);
   return hasOwnReason ? unhealthy : refused;
 }
 
 /** The blocker of a pool only counts or names its failed updates. Their nodes say what went wrong. */
-function describeNeed({ report }: ReportedPool, need: NonNullable<PoolStatus['needsPerson']>): string {
-  const failed = report.poolStatus.nodes.filter(({ reason }) => reason === 'FAILED' || reason === 'OVERDUE');
+function describeNeed(
+  { report }: ReportedPool,
+  need: NonNullable<PoolStatus['needsPerson']>,
+): string {
+  const failed = report.poolStatus.nodes.filter(
+    ({ reason }) => reason === 'FAILED' || reason === 'OVERDUE',
+  );
   if (failed.length === 0 || need.action?.type !== 'retry') {
     const cause = shortCause(need);
-    return need.node === undefined || cause.includes(need.node) ? cause : `on ${need.node}, ${cause}`;
+    return need.node === undefined || cause.includes(need.node)
+      ? cause
+      : `on ${need.node}, ${cause}`;
   }
   const names = failed.map(({ name }) => name);
   const [message = '', ...otherMessages] = new Set(failed.map(({ detail }) => detail?.trim()));
@@ -87,8 +117,12 @@ function describeNeed({ report }: ReportedPool, need: NonNullable<PoolStatus['ne
 function describeSoak({ report }: ReportedPool, soak: Blocker): string {
   const cause = shortCause(soak);
   const words = cause.split(/[ ,]/);
-  const [problem] = report.nodes.filter(({ node }) => words.includes(node)).flatMap(({ podProblems = [] }) => podProblems);
-  return problem === undefined || cause.includes(problem) ? cause : `${cause}, and ${problem} there`;
+  const [problem] = report.nodes
+    .filter(({ node }) => words.includes(node))
+    .flatMap(({ podProblems = [] }) => podProblems);
+  return problem === undefined || cause.includes(problem)
+    ? cause
+    : `${cause}, and ${problem} there`;
 }
 
 /** A node counts as being updated while its drain is refused, and while its health is in doubt. */
@@ -99,18 +133,26 @@ function describeMovingPool(pool: ReportedPool): Headline {
   if (podProblem !== undefined) return { state: 'waiting', cause: podProblem };
   const [first] = underWay;
   if (first !== undefined && underWay.every(isStuck))
-    return { state: 'waiting', cause: `the drain of ${first.node} is held up by ${shortCause(first.blocker)}` };
-  if (blocker !== undefined && isAboutHealth(blocker) && !isLeftToGardener(pool)) return { state: 'waiting', cause: shortCause(blocker) };
+    return {
+      state: 'waiting',
+      cause: `the drain of ${first.node} is held up by ${shortCause(first.blocker)}`,
+    };
+  if (blocker !== undefined && isAboutHealth(blocker) && !isLeftToGardener(pool))
+    return { state: 'waiting', cause: shortCause(blocker) };
   return { state: 'updating', cause: progress(pool) };
 }
 
 /** A pod that fails on an updated node, and so keeps a PodDisruptionBudget from allowing the next drain. */
-function findAwaitedPod({ report }: ReportedPool, underWay: readonly NodeReport[]): string | undefined {
+function findAwaitedPod(
+  { report }: ReportedPool,
+  underWay: readonly NodeReport[],
+): string | undefined {
   for (const { node, isUpdated, podProblems = [] } of report.nodes) {
     if (!isUpdated) continue;
     for (const problem of podProblems) {
       const [, pod] = problem.split(' ');
-      if (underWay.some(({ blocker }) => blocker.cause.includes(` ${pod} (`))) return `on updated node ${node}, ${problem}`;
+      if (underWay.some(({ blocker }) => blocker.cause.includes(` ${pod} (`)))
+        return `on updated node ${node}, ${problem}`;
     }
   }
   return undefined;
@@ -118,15 +160,19 @@ function findAwaitedPod({ report }: ReportedPool, underWay: readonly NodeReport[
 
 /** Only `roll` and this project's controller stop for an unhealthy node. */
 function isLeftToGardener({ orchestration, report, unseenProgram }: ReportedPool): boolean {
-  const hasOurController = orchestration !== 'Unknown' && report.leader !== 'machine-controller-manager';
+  const hasOurController =
+    orchestration !== 'Unknown' && report.leader !== 'machine-controller-manager';
   return !hasOurController && unseenProgram !== 'roll';
 }
 
-const codes: Readonly<Record<string, (typeof blockerCodes)[keyof typeof blockerCodes]>> = blockerCodes;
+const codes: Readonly<Record<string, (typeof blockerCodes)[keyof typeof blockerCodes]>> =
+  blockerCodes;
 
-const isAboutHealth = ({ code }: Blocker): boolean => code === 'CANARY_TRIAL' || codes[code]?.traits?.includes('proof') === true;
+const isAboutHealth = ({ code }: Blocker): boolean =>
+  code === 'CANARY_TRIAL' || codes[code]?.traits?.includes('proof') === true;
 
-const isUnderWay = ({ phase }: NodeReport): boolean => phase === 'Selected' || (holdsSlot(phase) && phase !== 'Failed');
+const isUnderWay = ({ phase }: NodeReport): boolean =>
+  phase === 'Selected' || (holdsSlot(phase) && phase !== 'Failed');
 
 const reportOfNode = ({ report }: ReportedPool, name: string | undefined): NodeReport | undefined =>
   report.nodes.find(({ node, missingNode = node }) => missingNode === name);
@@ -141,7 +187,8 @@ function progress({ report, total }: ReportedPool): string {
 
 const namesOf = (nodes: readonly NodeReport[]): string => listed(nodes.map(displayName), 3);
 
-const nodesAre = (nodes: readonly NodeReport[]): string => `${namesOf(nodes)} ${nodes.length === 1 ? 'is' : 'are'}`;
+const nodesAre = (nodes: readonly NodeReport[]): string =>
+  `${namesOf(nodes)} ${nodes.length === 1 ? 'is' : 'are'}`;
 
 /** The causes of these codes are no sentence without their nodes. */
 const phrases: Readonly<Record<string, string>> = {
@@ -155,7 +202,9 @@ const phrases: Readonly<Record<string, string>> = {
 function describeWait(pool: ReportedPool): string {
   const { report } = pool;
   // A pool whose strategy is unknown has no blocker while its nodes wait to be selected.
-  const blocker = report.poolStatus.blocker ?? report.nodes.find(({ waitsFor }) => waitsFor === 'SELECTION')?.blocker;
+  const blocker =
+    report.poolStatus.blocker ??
+    report.nodes.find(({ waitsFor }) => waitsFor === 'SELECTION')?.blocker;
   if (blocker === undefined) return progress(pool);
   if (blocker.code === 'SOAKING') return describeSoak(pool, blocker);
   const cause = shortCause(blocker);
@@ -165,8 +214,11 @@ function describeWait(pool: ReportedPool): string {
   if (first === undefined) return cause;
   const phrase = phrases[blocker.code];
   if (phrase !== undefined) return `${nodesAre(affected)} ${phrase}`;
-  const isAboutSomeNodes = affected.length < waiting.length || /\b(the|its) (node|agent|kubelet)\b/.test(cause);
-  return isAboutSomeNodes && !cause.includes(displayName(first)) ? `${cause} (${namesOf(affected)})` : cause;
+  const isAboutSomeNodes =
+    affected.length < waiting.length || /\b(the|its) (node|agent|kubelet)\b/.test(cause);
+  return isAboutSomeNodes && !cause.includes(displayName(first))
+    ? `${cause} (${namesOf(affected)})`
+    : cause;
 }
 
 /** The name of a node or a field keeps its case. */

@@ -13,7 +13,11 @@ ${blocksHtml(blocks)}</html>
 `;
 
 export const blocksHtml = (blocks: readonly Block[]): string =>
-  blocks.map((block) => (isTable(block) ? tableHtml(block) : `<pre>${escaped(shownLines(block))}</pre>\n`)).join('');
+  blocks
+    .map((block) =>
+      isTable(block) ? tableHtml(block) : `<pre>${escaped(shownLines(block))}</pre>\n`,
+    )
+    .join('');
 
 /** One line of untrusted text, safe in an element or a quoted attribute. */
 export const htmlText = (text: string): string => escaped(sanitize(text));
@@ -39,9 +43,17 @@ const row = (cells: readonly string[], open: string, close: string): string =>
   `<tr>${cells.map((cell) => `<${open}>${cellText(cell)}</${close}>`).join('')}</tr>`;
 
 /** An invisible word joiner keeps a cell from becoming a formula when the table is pasted into a spreadsheet. */
-const cellText = (text: string): string => (/^\s*[=+@-]./u.test(text) ? '&NoBreak;' : '') + escaped(text);
+const cellText = (text: string): string =>
+  (/^\s*[=+@-]./u.test(text) ? '&NoBreak;' : '') + escaped(text);
 
-const entities: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;', "'": '&#39;' };
+const entities: Readonly<Record<string, string>> = {
+  '&': '&amp;',
+  '<': '&lt;',
+  '>': '&gt;',
+  '"': '&quot;',
+  "'": '&#39;',
+};
 
 /** Names come from clusters and files: none of them may become markup. */
-const escaped = (text: string): string => text.replaceAll(/[&<>"']/g, (character) => entities[character] ?? character);
+const escaped = (text: string): string =>
+  text.replaceAll(/[&<>"']/g, (character) => entities[character] ?? character);

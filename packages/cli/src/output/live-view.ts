@@ -21,7 +21,9 @@ export function createLiveView(output: Output): LiveView {
   const erase = (): string => (shown.length === 0 ? '' : `${csi}${rowsOf(shown, output)}F${csi}J`);
   // With wrapping off, double-width characters cannot spill onto a line that `erase` does not know about. Only commands may be longer.
   const draw = (lines: readonly string[]): string => {
-    const drawn = lines.map((line) => (line.length > widthOf(output) ? `${csi}?7h${line}${csi}?7l` : line));
+    const drawn = lines.map((line) =>
+      line.length > widthOf(output) ? `${csi}?7h${line}${csi}?7l` : line,
+    );
     return `${csi}?7l${joined(drawn)}${csi}?7h`;
   };
   return {
@@ -29,7 +31,9 @@ export function createLiveView(output: Output): LiveView {
       const all = text === '' ? [] : text.replace(/\n$/, '').split('\n').map(sanitize);
       const lines = output.isTTY ? clipped(all, output) : all;
       if (joined(lines) === joined(shown)) return;
-      output.write(output.isTTY ? erase() + draw(lines) : `${shown.length > 1 ? '\n' : ''}${joined(lines)}`);
+      output.write(
+        output.isTTY ? erase() + draw(lines) : `${shown.length > 1 ? '\n' : ''}${joined(lines)}`,
+      );
       shown = lines;
     },
     log(line, to = output) {
@@ -50,7 +54,8 @@ const hasCommand = (line: string): boolean => line.includes('kubectl ') && /^[ -
 function clipped(lines: readonly string[], output: Output): readonly string[] {
   const height = heightOf(output);
   const width = widthOf(output);
-  const cut = (line: string): string => (line.length <= width || hasCommand(line) ? line : `${line.slice(0, width - 1)}…`);
+  const cut = (line: string): string =>
+    line.length <= width || hasCommand(line) ? line : `${line.slice(0, width - 1)}…`;
   const visible = lines.slice(0, height + 1).map(cut);
   if (rowsOf(visible, output) <= height) return visible;
   while (rowsOf(visible, output) >= height) visible.pop();

@@ -32,6 +32,18 @@ export function podProblemLines(
   const unnamed = podProblems.filter((problem) => !own.cause.includes(problem));
   const lines = unnamed.map((problem) => `warning: ${problem}; ${help}`);
   const isSaid = needsPerson !== undefined || blocker?.cause === own.cause;
-  if (blocker === undefined || isSaid || !podProblems.some((problem) => blocker.cause.includes(problem))) return lines;
-  return [...lines, ...writer.lines(`its pool waits (${blocker.shownAs ?? blocker.code})`, blocker, sentenceOf(blocker, advice))];
+  if (
+    blocker === undefined ||
+    isSaid ||
+    !podProblems.some((problem) => blocker.cause.includes(problem))
+  )
+    return lines;
+  return [
+    ...lines,
+    ...writer.lines(
+      `its pool waits (${blocker.shownAs ?? blocker.code})`,
+      blocker,
+      sentenceOf(blocker, advice),
+    ),
+  ];
 }

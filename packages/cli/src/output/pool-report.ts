@@ -1,4 +1,10 @@
-import type { NodeReport, NodesPlan, PoolPolicy, PoolReport, PoolWarning } from '@gardener-inplace/rollout';
+import type {
+  NodeReport,
+  NodesPlan,
+  PoolPolicy,
+  PoolReport,
+  PoolWarning,
+} from '@gardener-inplace/rollout';
 import type { Call } from '../command-line/command.js';
 import type { LoadedPools } from '../pools/find-pool.js';
 import { adviceFor } from '../pools/pool-advice.js';
@@ -10,7 +16,8 @@ import { findFailure } from './failure.js';
 import { shorten } from './sanitize.js';
 import { kernelsText, poolVersionText, versionPhrases } from './versions.js';
 
-const urgencyOf = (warning: PoolWarning): number => (isAboutProgram(warning) ? 2 : Number(warning.code === 'DELETES_PROTECTED_PODS'));
+const urgencyOf = (warning: PoolWarning): number =>
+  isAboutProgram(warning) ? 2 : Number(warning.code === 'DELETES_PROTECTED_PODS');
 
 export const reportPools = (
   call: Pick<Call, 'flags' | 'now'>,
@@ -24,12 +31,26 @@ export const reportPools = (
     const { report, absence } = figures;
     const known = adviceFor(call, loaded, pool, () => report);
     const needsPerson = report.poolStatus.needsPerson !== undefined;
-    const advice = { ...known, wait: waitOf(figures, known), needsPerson, controllerNamespace: absence?.namespace };
+    const advice = {
+      ...known,
+      wait: waitOf(figures, known),
+      needsPerson,
+      controllerNamespace: absence?.namespace,
+    };
     const orchestration = isAuto === undefined ? 'Unknown' : isAuto ? 'Auto' : 'Manual';
     const unmatched = namespaceWarnings(pool.policy(policy), loaded.objects);
     // Some views show only the first warnings.
-    const warnings = [...report.warnings, ...unmatched].toSorted((a, b) => urgencyOf(b) - urgencyOf(a));
-    return { ...figures, namespace, pool: name, orchestration, advice, report: advisedReport({ ...report, warnings }, advice) };
+    const warnings = [...report.warnings, ...unmatched].toSorted(
+      (a, b) => urgencyOf(b) - urgencyOf(a),
+    );
+    return {
+      ...figures,
+      namespace,
+      pool: name,
+      orchestration,
+      advice,
+      report: advisedReport({ ...report, warnings }, advice),
+    };
   });
 
 /** The code of a node in text output. */
@@ -38,17 +59,24 @@ export const reasonOf = ({ blocker, waitsFor }: NodeReport): string => blocker.s
 export const isAboutProgram = ({ code }: PoolWarning): boolean => code === 'NOBODY_LEADS';
 
 /** A wait ends by itself only while the pool's program runs, and may not in a pool that needs manual action. */
-function waitOf({ report, absence, doubt, unseenProgram }: PoolFigures, { commands, pool }: Advice): string | undefined {
+function waitOf(
+  { report, absence, doubt, unseenProgram }: PoolFigures,
+  { commands, pool }: Advice,
+): string | undefined {
   if (absence !== undefined) return `but ${absence.summary}`;
   if (report.poolStatus.needsPerson !== undefined) return 'but the pool needs manual action';
-  if (findFailure(report.poolStatus, () => undefined) !== undefined) return 'the rollout goes on once the failure is over';
+  if (findFailure(report.poolStatus, () => undefined) !== undefined)
+    return 'the rollout goes on once the failure is over';
   if (doubt?.isStale) return 'provided that a controller runs';
   if (unseenProgram === 'roll') return `if roll has stopped, run ${commands.roll(pool.name)}`;
   return unseenProgram && `the rollout goes on while ${unseenProgram} runs`;
 }
 
 /** A wait that needs manual action has lasted too long. */
-export const adviceForNeed = (advice: Advice): Advice => ({ ...advice, wait: 'find out why this does not end' });
+export const adviceForNeed = (advice: Advice): Advice => ({
+  ...advice,
+  wait: 'find out why this does not end',
+});
 
 /**
  * Why the pool needs manual action, and what to do. Empty if it needs none, or if one of the `shown` nodes says so by its failure.
@@ -63,32 +91,61 @@ export function needLines(
   subject = '',
 ): readonly string[] {
   const { needsPerson: need } = poolStatus;
-  if (need === undefined || shown.some(({ phase, waitsFor }) => phase === 'Failed' && waitsFor === need.code)) return [];
-  return writer.lines(`${subject}needs manual action (${need.code})`, need, sentenceOf(need, adviceForNeed(advice)), false);
+  if (
+    need === undefined ||
+    shown.some(({ phase, waitsFor }) => phase === 'Failed' && waitsFor === need.code)
+  )
+    return [];
+  return writer.lines(
+    `${subject}needs manual action (${need.code})`,
+    need,
+    sentenceOf(need, adviceForNeed(advice)),
+    false,
+  );
 }
 
-export const needLinesWithName = (pool: ReportedPool, shown?: readonly NodeReport[]): readonly string[] =>
-  needLines(pool, shown, new ReasonWriter(), `pool ${pool.pool} `);
+export const needLinesWithName = (
+  pool: ReportedPool,
+  shown?: readonly NodeReport[],
+): readonly string[] => needLines(pool, shown, new ReasonWriter(), `pool ${pool.pool} `);
 
 /** The same for several pools, each by its name. */
-export const needsOf = (pools: readonly ReportedPool[]): readonly string[] => pools.flatMap((pool) => needLinesWithName(pool));
+export const needsOf = (pools: readonly ReportedPool[]): readonly string[] =>
+  pools.flatMap((pool) => needLinesWithName(pool));
 
 /** Why the pool is not complete, if none of its nodes waits for anything. It may have no nodes at all. */
-export function waitLines({ report: { poolStatus, nodes }, advice }: ReportedPool): readonly string[] {
+export function waitLines({
+  report: { poolStatus, nodes },
+  advice,
+}: ReportedPool): readonly string[] {
   const { blocker, needsPerson } = poolStatus;
-  const isSaid = needsPerson !== undefined || nodes.some(({ waitsFor }) => waitsFor !== 'DONE' && waitsFor !== 'IDLE');
+  const isSaid =
+    needsPerson !== undefined ||
+    nodes.some(({ waitsFor }) => waitsFor !== 'DONE' && waitsFor !== 'IDLE');
   if (blocker === undefined || isSaid) return [];
-  return [`waits (${blocker.shownAs ?? blocker.code}): ${shortSentence(sentenceOf(blocker, advice), blocker)}`];
+  return [
+    `waits (${blocker.shownAs ?? blocker.code}): ${shortSentence(sentenceOf(blocker, advice), blocker)}`,
+  ];
 }
 
 /** A plan for nodes without Machines, in the form of the report of a pool with Machines. */
-export function reportOfPlan({ poolStatus, warnings, nodes, decisions }: Omit<NodesPlan, 'record'>, doubt: Doubt | undefined) {
+export function reportOfPlan(
+  { poolStatus, warnings, nodes, decisions }: Omit<NodesPlan, 'record'>,
+  doubt: Doubt | undefined,
+) {
   const { state, counts, blocker } = poolStatus;
   return {
     ...{ updated: counts.updated, failed: counts.failed, isComplete: state === 'done', poolStatus },
     selection: state === 'done' ? 'NOTHING_TO_SELECT' : blocker?.code,
-    warnings: [...(doubt ? [{ code: 'NOBODY_LEADS' as const, detail: doubt.detail, help: doubt.help }] : []), ...warnings],
-    ...{ nodes, next: decisions.map(({ kind, subject, why }) => `${kind} ${subject}: ${why}`), unreadable: [] },
+    warnings: [
+      ...(doubt ? [{ code: 'NOBODY_LEADS' as const, detail: doubt.detail, help: doubt.help }] : []),
+      ...warnings,
+    ],
+    ...{
+      nodes,
+      next: decisions.map(({ kind, subject, why }) => `${kind} ${subject}: ${why}`),
+      unreadable: [],
+    },
   };
 }
 
@@ -99,11 +156,21 @@ export const dataOf = (reported: ReportedPool): object => {
 };
 
 /** The lines of `explain` about the limit, for a pool whose report has a budget. */
-export function limitLines({ budget, leader, nodes }: ReportedPool['report'] & Pick<PoolReport, 'budget'>, limit: number | string) {
+export function limitLines(
+  { budget, leader, nodes }: ReportedPool['report'] & Pick<PoolReport, 'budget'>,
+  limit: number | string,
+) {
   const { selected, down } = budget;
   // A failed node keeps its slot.
-  const failed = Math.min(selected, nodes.filter(({ phase, waitsFor }) => phase === 'Failed' && waitsFor !== 'SET_ASIDE').length);
-  const parts = [`${selected - failed} selected`, ...(failed > 0 ? [`${failed} failed`] : []), `${down} down`];
+  const failed = Math.min(
+    selected,
+    nodes.filter(({ phase, waitsFor }) => phase === 'Failed' && waitsFor !== 'SET_ASIDE').length,
+  );
+  const parts = [
+    `${selected - failed} selected`,
+    ...(failed > 0 ? [`${failed} failed`] : []),
+    `${down} down`,
+  ];
   const unavailable = selected + down === 0 ? '0' : `${selected + down} (${parts.join(', ')})`;
   return [
     ...(leader === undefined || leader === 'nobody' ? [] : [`led by ${leader}`]),
@@ -119,7 +186,11 @@ export const targetPhrases = (pool: ReportedPool | undefined): readonly string[]
 export function statusVersions(pool: ReportedPool): string {
   const kernels = pool.target === undefined ? undefined : kernelsText(pool.report.nodes);
   const versions = versionPhrases((part) => poolVersionText(pool, part));
-  return [...targetPhrases(pool), ...versions, ...(kernels === undefined ? [] : [`kernel ${kernels}`])].join('; ');
+  return [
+    ...targetPhrases(pool),
+    ...versions,
+    ...(kernels === undefined ? [] : [`kernel ${kernels}`]),
+  ].join('; ');
 }
 
 /** InPlacePools have no namespace. */
@@ -135,7 +206,12 @@ export function poolTitles(pools: readonly ReportedPool[]): (pool: ReportedPool)
 /** The stored result of each check. */
 export const checkLines = ({ checks = [] }: Pick<PoolReport, 'checks'>): readonly string[] =>
   checks.map(({ name, when, isOk, detail, node = 'nodes', since }) => {
-    const result = isOk === undefined ? 'no result yet' : isOk ? `passing since ${since}` : `failing since ${since} (${detail})`;
+    const result =
+      isOk === undefined
+        ? 'no result yet'
+        : isOk
+          ? `passing since ${since}`
+          : `failing since ${since} (${detail})`;
     return `  check ${name} ${when} ${node}: ${result}`;
   });
 

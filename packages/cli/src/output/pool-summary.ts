@@ -19,15 +19,24 @@ export function summaryBlocks(pools: readonly ReportedPool[]): readonly Block[] 
     const progress = `${progressBar(updated, total, 16)} ${updated}/${total} updated, ${failed} failed, ${away} unavailable`;
     const versions = statusVersions(pool);
     const below = versions === '' ? [] : [`  ${versions}`];
-    return [`${titleOf(pool).padEnd(titleWidth)}  ${stateOf(pool).padEnd(8)} ${progress}`, ...below];
+    return [
+      `${titleOf(pool).padEnd(titleWidth)}  ${stateOf(pool).padEnd(8)} ${progress}`,
+      ...below,
+    ];
   });
   // A terminal that is too small loses the last lines.
-  const urgentFirst = pools.toSorted((a, b) => Number(b.advice.needsPerson) - Number(a.advice.needsPerson));
+  const urgentFirst = pools.toSorted(
+    (a, b) => Number(b.advice.needsPerson) - Number(a.advice.needsPerson),
+  );
   const reasons = urgentFirst.map((pool) => {
     const lines = [...reasonLines(pool, mostOfOneKind), ...requestLines(pool, mostOfOneKind)];
     return pools.length > 1 && lines.length > 0 ? [`pool ${titleOf(pool)}:`, ...lines] : lines;
   });
   const nodes = pools.flatMap(({ report }) => report.nodes);
-  const notes = [...warningLines(pools, reasons.flat(), mostOfOneKind), ...stagingOfPool(nodes), ...agentWarnings(nodes, mostOfOneKind)];
+  const notes = [
+    ...warningLines(pools, reasons.flat(), mostOfOneKind),
+    ...stagingOfPool(nodes),
+    ...agentWarnings(nodes, mostOfOneKind),
+  ];
   return [bars, notes, ...reasons].filter((lines) => lines.length > 0);
 }

@@ -13,37 +13,54 @@ function about(warning: PoolWarning, subject: string): PoolWarning {
   const at = warning.detail.indexOf(` ${node} `);
   if (at < 0) return warning;
   const rest = withoutNodeName(warning.detail.slice(at + node.length + 1), node);
-  return { ...warning, detail: `${warning.detail.slice(0, at)} ${subject}${rest}`, help: withoutNodeName(warning.help, node) };
+  return {
+    ...warning,
+    detail: `${warning.detail.slice(0, at)} ${subject}${rest}`,
+    help: withoutNodeName(warning.help, node),
+  };
 }
 
 /** Joins the warnings that differ only in their node. */
-export const joinedWarnings = (warnings: readonly PoolWarning[], mostNames?: number): readonly PoolWarning[] =>
+export const joinedWarnings = (
+  warnings: readonly PoolWarning[],
+  mostNames?: number,
+): readonly PoolWarning[] =>
   grouped(warnings, (warning) => sentenceOf(about(warning, ''))).map((same) => {
     const nodes = same.flatMap((warning) => warning.nodes ?? []);
     return same.length === 1 ? same[0] : { ...about(same[0], listed(nodes, mostNames)), nodes };
   });
 
-const sentenceOf = ({ detail, help }: PoolWarning): string => (help === '' ? detail : `${detail}; ${help}`);
+const sentenceOf = ({ detail, help }: PoolWarning): string =>
+  help === '' ? detail : `${detail}; ${help}`;
 
 /** Says what a request waits for only if the reason of its node does not. */
 export function requestLines({ pool, report }: ReportedPool, most: number): readonly string[] {
   const causes = new Map(report.nodes.map(({ node, blocker }) => [node, blocker.cause]));
   const requests = report.warnings.filter(isRequest).map((request) => {
     const cause = causes.get(request.nodes?.[0] ?? '');
-    return cause !== undefined && request.help.endsWith(`: ${cause}`) ? { ...request, help: '' } : request;
+    return cause !== undefined && request.help.endsWith(`: ${cause}`)
+      ? { ...request, help: '' }
+      : request;
   });
   const lines = joinedWarnings(requests).map((request) => `pool ${pool}: ${sentenceOf(request)}`);
   return atMost(lines, most);
 }
 
 /** @param said the lines above the warnings, whose commands are not advised again */
-export function warningLines(pools: readonly ReportedPool[], said: readonly string[], mostOfOneCode: number): readonly string[] {
+export function warningLines(
+  pools: readonly ReportedPool[],
+  said: readonly string[],
+  mostOfOneCode: number,
+): readonly string[] {
   function isAdvised({ help }: PoolWarning): boolean {
     const [command] = /kubectl .*/.exec(help) ?? [];
     return command !== undefined && said.some((line) => line.endsWith(command));
   }
   const all = pools.flatMap(({ pool, report }) =>
-    joinedWarnings(report.warnings.filter((warning) => !isRequest(warning))).map((warning) => ({ ...warning, pool })),
+    joinedWarnings(report.warnings.filter((warning) => !isRequest(warning))).map((warning) => ({
+      ...warning,
+      pool,
+    })),
   );
   return grouped(all, ({ code }) => code).flatMap((sameCode) => {
     const lines = grouped(sameCode, sentenceOf).map((same) => {

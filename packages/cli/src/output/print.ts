@@ -40,12 +40,14 @@ export function print(call: Call, { data, blocks, names, html }: Answer): void {
   if (format === 'json') call.stdout.write(jsonOf(data));
   else if (format === 'yaml') call.stdout.write(yamlOf(data));
   else if (format === 'name') call.stdout.write(joined((names ?? noNames(call)).map(sanitize)));
-  else if (format === 'html') call.stdout.write(html?.() ?? htmlOf(titleOf(call), blocks({ isWide: true })));
+  else if (format === 'html')
+    call.stdout.write(html?.() ?? htmlOf(titleOf(call), blocks({ isWide: true })));
   else writeBlocks(call.stdout, blocks({ isWide: format === 'wide' }));
 }
 
 /** What was asked, as it heads a page. */
-const titleOf = ({ command, positionals }: Call): string => ['kubectl inplace', command, ...positionals].join(' ');
+const titleOf = ({ command, positionals }: Call): string =>
+  ['kubectl inplace', command, ...positionals].join(' ');
 
 function noNames({ command }: Call): never {
   throw new Problem('USAGE', {

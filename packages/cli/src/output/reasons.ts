@@ -21,10 +21,13 @@ type Nodes = readonly [NodeReport, ...NodeReport[]];
 export const displayName = ({ node, machine }: NodeReport): string => node || machine;
 
 const nameOf = ({ node, missingNode = node }: NodeReport): string => missingNode;
-const namesOf = (nodes: readonly NodeReport[]): readonly string[] => nodes.map((node) => nameOf(node) || node.machine);
+const namesOf = (nodes: readonly NodeReport[]): readonly string[] =>
+  nodes.map((node) => nameOf(node) || node.machine);
 
 const urgencyOf = ({ phase, waitsFor }: NodeReport): number =>
-  phase === 'Failed' || waitsFor === 'OVERDUE' ? 2 : Number(phase === 'Selected' || holdsSlot(phase));
+  phase === 'Failed' || waitsFor === 'OVERDUE'
+    ? 2
+    : Number(phase === 'Selected' || holdsSlot(phase));
 
 /** A node that is up to date may have more to say, such as that it is held. */
 const isSaidByCode = ({ waitsFor, blocker }: NodeReport): boolean =>
@@ -37,14 +40,18 @@ const isSaidByCode = ({ waitsFor, blocker }: NodeReport): boolean =>
  */
 export function reasonLines(pool: ReportedPool, mostCauses: number): readonly string[] {
   const open = pool.report.nodes.filter((node) => !isSaidByCode(node));
-  const byCode = grouped(open, reasonOf).toSorted((a, b) => urgencyOf(b[0]) - urgencyOf(a[0]) || a.length - b.length);
+  const byCode = grouped(open, reasonOf).toSorted(
+    (a, b) => urgencyOf(b[0]) - urgencyOf(a[0]) || a.length - b.length,
+  );
   const sections = byCode.map((nodes) => {
     const groups = byCause(nodes);
     const reasons = joinEqual(groups.slice(0, mostCauses).map((same) => reasonFor(same, pool)));
     return { heading: headingOf(nodes), reasons, left: groups.slice(mostCauses).flat().length };
   });
   // Codes with the same single reason share it, as a lost node does with the nodes that wait for it.
-  const joined = grouped(sections, ({ heading, reasons: [first, second] }) => (second ? heading : `${first?.cause}; ${first?.help}`));
+  const joined = grouped(sections, ({ heading, reasons: [first, second] }) =>
+    second ? heading : `${first?.cause}; ${first?.help}`,
+  );
   const shown: Reason[] = [];
   const lines: string[] = [];
   for (const same of joined) {
@@ -53,22 +60,34 @@ export function reasonLines(pool: ReportedPool, mostCauses: number): readonly st
     if (left > 0) lines.push(`  for the causes of ${counted(left, 'more node')}, use -o wide`);
     shown.push(...reasons);
   }
-  return [...needOf(pool, shown), ...waitLines(pool).map((line) => `pool ${pool.pool} ${line}`), ...lines];
+  return [
+    ...needOf(pool, shown),
+    ...waitLines(pool).map((line) => `pool ${pool.pool} ${line}`),
+    ...lines,
+  ];
 }
 
 /** The largest group comes first. Causes that differ only in the name of their own node count as one, unless each has a command. */
 function byCause(nodes: Nodes): readonly Nodes[] {
   function keyOf([node]: Nodes): string {
     const { action, cause, help } = node.blocker;
-    return action === undefined ? `${withoutNodeName(cause, nameOf(node))}; ${help}` : sentenceKeyOf(node);
+    return action === undefined
+      ? `${withoutNodeName(cause, nameOf(node))}; ${help}`
+      : sentenceKeyOf(node);
   }
-  const joined = grouped(grouped(nodes, sentenceKeyOf), keyOf).map(([first, ...others]): Nodes => [...first, ...others.flat()]);
+  const joined = grouped(grouped(nodes, sentenceKeyOf), keyOf).map(([first, ...others]): Nodes => [
+    ...first,
+    ...others.flat(),
+  ]);
   return joined.toSorted((a, b) => b.length - a.length);
 }
 
 /** An unhealthy node can have the same reason as the nodes that wait for it. */
 const joinEqual = (reasons: readonly Reason[]): readonly Reason[] =>
-  grouped(reasons, ({ cause, help }) => `${cause}; ${help}`).map((same) => ({ ...same[0], names: same.flatMap(({ names }) => names) }));
+  grouped(reasons, ({ cause, help }) => `${cause}; ${help}`).map((same) => ({
+    ...same[0],
+    names: same.flatMap(({ names }) => names),
+  }));
 
 const narrowTerminal = 80;
 
@@ -86,7 +105,11 @@ function reasonFor(nodes: Nodes, pool: ReportedPool): Reason {
 }
 
 /** Failed nodes get one command to retry them, even if their causes differ. */
-function sharedHelp(blocker: Blocker, nodes: readonly NodeReport[], { report, advice }: ReportedPool): string {
+function sharedHelp(
+  blocker: Blocker,
+  nodes: readonly NodeReport[],
+  { report, advice }: ReportedPool,
+): string {
   const { action, cause } = blocker;
   const isNeed = cause === report.poolStatus.needsPerson?.cause;
   if (action?.node === undefined || action.type !== 'retry')
@@ -101,13 +124,17 @@ function sharedHelp(blocker: Blocker, nodes: readonly NodeReport[], { report, ad
 function causeLines(reasons: readonly Reason[], earlier: readonly Reason[]): readonly string[] {
   return grouped(reasons, ({ help }) => help).flatMap((same) => {
     const [{ help }] = same;
-    const causes = same.map(({ names, cause }) => `  ${reasons.length > 1 ? `${listed(names)}: ` : ''}${shorten(cause)}`);
+    const causes = same.map(
+      ({ names, cause }) => `  ${reasons.length > 1 ? `${listed(names)}: ` : ''}${shorten(cause)}`,
+    );
     // A command names its subject. Advice such as "check its kubelet" means other nodes under each code.
     if (help.includes('kubectl ') && earlier.some((reason) => reason.help === help)) return causes;
     const list = remedyList(help);
     if (list !== undefined) return [...causes, ...list.map((item) => `  ${item}`)];
     const sentence = `${causes[0]}; ${help}`;
-    return causes.length === 1 && sentence.length <= textWidth ? [sentence] : [...causes, `  ${help}`];
+    return causes.length === 1 && sentence.length <= textWidth
+      ? [sentence]
+      : [...causes, `  ${help}`];
   });
 }
 

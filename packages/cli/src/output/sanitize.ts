@@ -8,7 +8,9 @@ const codeOf = (character: string): number => character.codePointAt(0) ?? 0;
 
 const visible = (character: string): string => {
   const code = codeOf(character);
-  return code < 0x1_00 ? `\\x${code.toString(16).padStart(2, '0')}` : `\\u${code.toString(16).padStart(4, '0')}`;
+  return code < 0x1_00
+    ? `\\x${code.toString(16).padStart(2, '0')}`
+    : `\\u${code.toString(16).padStart(4, '0')}`;
 };
 
 /**
@@ -18,7 +20,8 @@ const visible = (character: string): string => {
  * @example
  * sanitize('a\u001B[2Jb\nc'); // 'a\\x1b[2Jb c'
  */
-export const sanitize = (text: string): string => text.replaceAll(/\r?\n|\t/g, ' ').replaceAll(unsafeCharacters, visible);
+export const sanitize = (text: string): string =>
+  text.replaceAll(/\r?\n|\t/g, ' ').replaceAll(unsafeCharacters, visible);
 
 const longestSentence = 1000;
 
@@ -39,4 +42,5 @@ export const escapedInQuotes = (text: string): string =>
   );
 
 /** Writes one line for people, which may contain untrusted text. A terminal gets it wrapped. */
-export const writeLine = (output: Output, line: string): void => void output.write(joined(wrapLines([sanitize(line)], widthOf(output))));
+export const writeLine = (output: Output, line: string): void =>
+  void output.write(joined(wrapLines([sanitize(line)], widthOf(output))));

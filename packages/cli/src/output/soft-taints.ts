@@ -7,5 +7,7 @@ export function softTaintLines(nodes: readonly NodeReport[], subject?: string): 
   const owners = nodes.flatMap(({ taintedBy }) => taintedBy ?? []);
   if (owners.length === 0) return [];
   const by = shorten([...new Set(owners)].join(', '));
-  return [`new pods avoid ${subject ?? counted(owners.length, 'outdated node')} (PreferNoSchedule taint, set by ${by})`];
+  return [
+    `new pods avoid ${subject ?? counted(owners.length, 'outdated node')} (PreferNoSchedule taint, set by ${by})`,
+  ];
 }

@@ -3,7 +3,15 @@ import type { ReportedPool } from '../pools/pool.js';
 import { shortSentence } from './advice.js';
 import { agentWarnings } from './agent-problems.js';
 import { type Block, type Table, table } from './block.js';
-import { needLinesWithName, poolTitles, reasonOf, spansNamespaces, stateOf, statusVersions, waitLines } from './pool-report.js';
+import {
+  needLinesWithName,
+  poolTitles,
+  reasonOf,
+  spansNamespaces,
+  stateOf,
+  statusVersions,
+  waitLines,
+} from './pool-report.js';
 import { isRequest, requestLines, warningLines } from './pool-warnings.js';
 import { reasonLines } from './reasons.js';
 import { shorten } from './sanitize.js';
@@ -16,7 +24,8 @@ type Lines = readonly string[];
 
 const mostOfOneKind = 5;
 
-const withoutEmpty = (...blocks: readonly Lines[]): readonly Lines[] => blocks.filter((lines) => lines.length > 0);
+const withoutEmpty = (...blocks: readonly Lines[]): readonly Lines[] =>
+  blocks.filter((lines) => lines.length > 0);
 
 /** A row per pool, a row per node, and a paragraph per pool. The sentences come last, where they stay on the screen below a long table. */
 export function statusBlocks(pools: Pools): readonly Block[] {
@@ -24,20 +33,39 @@ export function statusBlocks(pools: Pools): readonly Block[] {
   const titleOf = poolTitles(pools);
   const paragraphs = pools.map((pool) => {
     const versions = statusVersions(pool);
-    const lines = [...leaderLines(pool), ...requestLines(pool, mostOfOneKind), ...stagingLines(pool), ...reasonLines(pool, mostOfOneKind)];
+    const lines = [
+      ...leaderLines(pool),
+      ...requestLines(pool, mostOfOneKind),
+      ...stagingLines(pool),
+      ...reasonLines(pool, mostOfOneKind),
+    ];
     const hasHeading = versions !== '' || (pools.length > 1 && lines.length > 0);
     return hasHeading ? [`pool ${titleOf(pool)}: ${versions}`.trimEnd(), ...lines] : lines;
   });
   const nodes = pools.flatMap(({ report }) => report.nodes);
-  const warnings = [...warningLines(pools, paragraphs.flat(), mostOfOneKind), ...agentWarnings(nodes, mostOfOneKind)];
-  return [poolTable(pools, false), ...(nodes.length === 0 ? [] : [nodeTable(pools, false)]), ...withoutEmpty(...paragraphs, warnings)];
+  const warnings = [
+    ...warningLines(pools, paragraphs.flat(), mostOfOneKind),
+    ...agentWarnings(nodes, mostOfOneKind),
+  ];
+  return [
+    poolTable(pools, false),
+    ...(nodes.length === 0 ? [] : [nodeTable(pools, false)]),
+    ...withoutEmpty(...paragraphs, warnings),
+  ];
 }
 
 /** Every column and every warning, and each node's own sentence in its row. */
 export function wideStatusBlocks(pools: Pools): readonly Block[] {
   if (pools.length === 0) return [];
-  const notes = pools.flatMap(({ pool, report }) => softTaintLines(report.nodes).map((line) => `note: pool ${pool}: ${line}`));
-  return [...withoutEmpty(pools.flatMap(wideHeader)), poolTable(pools, true), nodeTable(pools, true), ...withoutEmpty(notes)];
+  const notes = pools.flatMap(({ pool, report }) =>
+    softTaintLines(report.nodes).map((line) => `note: pool ${pool}: ${line}`),
+  );
+  return [
+    ...withoutEmpty(pools.flatMap(wideHeader)),
+    poolTable(pools, true),
+    nodeTable(pools, true),
+    ...withoutEmpty(notes),
+  ];
 }
 
 function wideHeader(reported: ReportedPool): Lines {
@@ -46,7 +74,9 @@ function wideHeader(reported: ReportedPool): Lines {
     ...leaderLines(reported),
     ...needLinesWithName(reported, report.nodes),
     ...waitLines(reported).map((line) => `pool ${pool} ${line}`),
-    ...report.warnings.map((each) => `${isRequest(each) ? '' : 'warning: '}pool ${pool}: ${each.detail}; ${each.help}`),
+    ...report.warnings.map(
+      (each) => `${isRequest(each) ? '' : 'warning: '}pool ${pool}: ${each.detail}; ${each.help}`,
+    ),
     ...stagingLines(reported),
     ...agentWarnings(report.nodes),
   ];
@@ -55,7 +85,8 @@ function wideHeader(reported: ReportedPool): Lines {
 const leaderLines = ({ pool, report: { leader } }: ReportedPool): Lines =>
   leader === undefined || leader === 'nobody' ? [] : [`pool ${pool} is led by ${leader}`];
 
-const stagingLines = ({ pool, report }: ReportedPool): Lines => stagingOfPool(report.nodes, `staging in pool ${pool}`);
+const stagingLines = ({ pool, report }: ReportedPool): Lines =>
+  stagingOfPool(report.nodes, `staging in pool ${pool}`);
 
 type Column<Row> = readonly [title: string, cell: (row: Row) => string | number, isShown?: boolean];
 
@@ -67,7 +98,8 @@ function tableOf<Row>(rows: readonly Row[], columns: readonly Column<Row>[]): Ta
 }
 
 /** In Gardener's pools, the version of the operating system says which kernel runs. */
-const hasKernel = ({ target, report }: ReportedPool): boolean => target !== undefined && kernelsText(report.nodes) !== undefined;
+const hasKernel = ({ target, report }: ReportedPool): boolean =>
+  target !== undefined && kernelsText(report.nodes) !== undefined;
 
 const poolTable = (pools: Pools, isWide: boolean): Table =>
   tableOf(pools, [
@@ -82,12 +114,22 @@ const poolTable = (pools: Pools, isWide: boolean): Table =>
     ['STATE', stateOf],
     ['KUBELET', (pool) => poolVersionText(pool, 'kubelet') ?? unknown, isWide],
     ['OS', (pool) => poolVersionText(pool, 'os') ?? unknown, isWide],
-    ['KERNEL', ({ report }) => kernelsText(report.nodes) ?? unknown, isWide && pools.some(hasKernel)],
-    ['TARGET', ({ target = '' }) => shorten(target), isWide && pools.some(({ target }) => target !== undefined)],
+    [
+      'KERNEL',
+      ({ report }) => kernelsText(report.nodes) ?? unknown,
+      isWide && pools.some(hasKernel),
+    ],
+    [
+      'TARGET',
+      ({ target = '' }) => shorten(target),
+      isWide && pools.some(({ target }) => target !== undefined),
+    ],
   ]);
 
 function nodeTable(pools: Pools, isWide: boolean): Table {
-  const ofSomeKinds = (title: keyof ReportedPool['cells']): Column<{ pool: ReportedPool; node: NodeReport }> => [
+  const ofSomeKinds = (
+    title: keyof ReportedPool['cells'],
+  ): Column<{ pool: ReportedPool; node: NodeReport }> => [
     title,
     ({ pool, node }) => pool.cells[title]?.(node) ?? '',
     isWide && pools.some(({ cells }) => cells[title] !== undefined),

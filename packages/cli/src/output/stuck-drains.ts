@@ -12,15 +12,24 @@ const refusals: readonly NodeReport['waitsFor'][] = [
 ];
 
 /** An ordinary wait, such as that of pods for their turn, is shown under a calmer code. */
-export const isStuck = ({ waitsFor, blocker }: NodeReport): boolean => refusals.includes(waitsFor) && blocker.shownAs === undefined;
+export const isStuck = ({ waitsFor, blocker }: NodeReport): boolean =>
+  refusals.includes(waitsFor) && blocker.shownAs === undefined;
 
 const mostNodes = 5;
 
 /** @param asked the node that the person has asked about. Default: those whose drain is stuck. */
-export function callOffBlocks({ report, advice }: ReportedPool, asked?: NodeReport): readonly (readonly string[])[] {
+export function callOffBlocks(
+  { report, advice }: ReportedPool,
+  asked?: NodeReport,
+): readonly (readonly string[])[] {
   const nodes = asked === undefined ? report.nodes.filter(isStuck) : [asked];
   const draining = nodes.filter(({ phase }) => phase === 'Draining');
   const commands = draining.flatMap(({ node }) => advice.callOff(node) ?? []).slice(0, mostNodes);
   if (commands.length === 0) return [];
-  return [['If you need a node back before its update, cancel its drain:', ...commands.map((command) => `  ${command}`)]];
+  return [
+    [
+      'If you need a node back before its update, cancel its drain:',
+      ...commands.map((command) => `  ${command}`),
+    ],
+  ];
 }

@@ -4,16 +4,21 @@ import { joined, widthOf, wrapRow } from './wrap.js';
 
 /** Blocks as text, an empty line between two of them. Sentences are wrapped at `width`. */
 export const textOf = (blocks: readonly Block[], width = Infinity): string =>
-  blocks.map((block) => (isTable(block) ? tableText(block, width) : shownLines(block, width))).join('\n');
+  blocks
+    .map((block) => (isTable(block) ? tableText(block, width) : shownLines(block, width)))
+    .join('\n');
 
 /** Writes blocks for people. A terminal gets them wrapped. */
-export const writeBlocks = (output: Output, blocks: readonly Block[]): void => void output.write(textOf(blocks, widthOf(output)));
+export const writeBlocks = (output: Output, blocks: readonly Block[]): void =>
+  void output.write(textOf(blocks, widthOf(output)));
 
 /** Columns are as wide as their widest cell; the last one is never padded. */
 function tableText(table: Table, width: number): string {
   const rows = [table.titles, ...shownRows(table)];
   const last = table.titles.length - 1;
-  const widths = table.titles.map((_, column) => rows.reduce((widest, row) => Math.max(widest, (row[column] ?? '').length), 0));
+  const widths = table.titles.map((_, column) =>
+    rows.reduce((widest, row) => Math.max(widest, (row[column] ?? '').length), 0),
+  );
   const lines = rows.flatMap((row) => {
     const head = row.slice(0, last).map((cell, column) => `${cell.padEnd(widths[column] ?? 0)}   `);
     return wrapRow(head.join(''), row[last] ?? '', width);

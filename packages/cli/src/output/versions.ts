@@ -11,14 +11,19 @@ const labels: Readonly<Record<Part, string>> = { kubelet: 'kubelet', os: 'OS' };
 const parts = ['kubelet', 'os'] as const;
 
 /** Fills in the targets that no node shows yet. */
-export function withConfiguredTarget<Report extends Pick<PoolReport, 'versions'>>(report: Report, configured?: ConfiguredVersions): Report {
+export function withConfiguredTarget<Report extends Pick<PoolReport, 'versions'>>(
+  report: Report,
+  configured?: ConfiguredVersions,
+): Report {
   const { versions } = report;
   if (versions === undefined || configured === undefined) return report;
   const bare = (version: string): string => version.replace(/(\.0)+$/, '');
   const change = (part: Part): Versions[Part] => {
     const { from, to = configured[part] } = versions[part];
     // `1592.4.0` is what a node with `Garden Linux 1592.4` runs already.
-    return to === undefined ? { from } : { from, to: from.find((each) => each.split(' ').map(bare).includes(bare(to))) ?? to };
+    return to === undefined
+      ? { from }
+      : { from, to: from.find((each) => each.split(' ').map(bare).includes(bare(to))) ?? to };
   };
   return { ...report, versions: { kubelet: change('kubelet'), os: change('os') } };
 }
@@ -32,20 +37,30 @@ export function changeText({ from, to }: Versions[Part] = { from: [] }): string 
 }
 
 function listText([first = '', ...others]: readonly string[]): string {
-  return others.length > 1 ? `${first} and ${others.length} more` : [first, ...others.map((each) => withoutName(each, first))].join(', ');
+  return others.length > 1
+    ? `${first} and ${others.length} more`
+    : [first, ...others.map((each) => withoutName(each, first))].join(', ');
 }
 
 /** An operating system is named once: `Garden Linux 1592.1 -> 1592.4`. */
 function withoutName(version: string, earlier: string): string {
   const [name = ''] = /^\D* (?=\d)/.exec(earlier) ?? [];
-  return version.startsWith(name) && /^\d/.test(version.slice(name.length)) ? version.slice(name.length) : version;
+  return version.startsWith(name) && /^\d/.test(version.slice(name.length))
+    ? version.slice(name.length)
+    : version;
 }
 
 /** What to show for a pool. Without a pending update, or if that need not change the version, it is what the nodes run. */
-export function poolVersionText({ target, report: { versions, nodes } }: ReportedPool, part: Part): string | undefined {
+export function poolVersionText(
+  { target, report: { versions, nodes } }: ReportedPool,
+  part: Part,
+): string | undefined {
   const isPending = target === undefined && nodes.some(({ phase }) => phase !== 'Idle');
   const running = [...new Set(nodes.flatMap((node) => node.versions?.[part] ?? []))].sort();
-  return changeText(versions?.[part]) ?? (isPending || running.length === 0 ? undefined : listText(running));
+  return (
+    changeText(versions?.[part]) ??
+    (isPending || running.length === 0 ? undefined : listText(running))
+  );
 }
 
 /** The kernels that the nodes run; undefined if none reports one. */
@@ -56,7 +71,8 @@ export function kernelsText(nodes: readonly NodeReport[]): string | undefined {
 
 /** The update of an InPlacePool need not change any version, so one without a known target is left out. */
 export function knownChanges({ kubelet, os }: Versions): Versions {
-  const known = (change: Versions[Part]): Versions[Part] => (change.to === undefined ? { from: [] } : change);
+  const known = (change: Versions[Part]): Versions[Part] =>
+    change.to === undefined ? { from: [] } : change;
   return { kubelet: known(kubelet), os: known(os) };
 }
 
@@ -75,5 +91,7 @@ export function nodeVersionText(
 ): string | undefined {
   const [runs, to] = [versions?.[part], report.versions?.[part].to];
   if (runs === undefined || (target !== undefined && to === undefined)) return runs;
-  return isUpdated || phase === 'Idle' || phase === 'Succeeded' ? runs : changeText({ from: [runs], to });
+  return isUpdated || phase === 'Idle' || phase === 'Succeeded'
+    ? runs
+    : changeText({ from: [runs], to });
 }

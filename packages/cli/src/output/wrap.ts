@@ -5,15 +5,21 @@ import type { Output } from '../run-options.js';
 export const textWidth = 100;
 
 /** The width at which sentences are wrapped. In a pipe they stay whole, so that grep finds them. A terminal of unknown size reports 0. */
-export const widthOf = ({ isTTY, columns }: Pick<Output, 'isTTY' | 'columns'>): number => (isTTY ? columns || 80 : Infinity);
+export const widthOf = ({ isTTY, columns }: Pick<Output, 'isTTY' | 'columns'>): number =>
+  isTTY ? columns || 80 : Infinity;
 
 /** Joins pieces into lines. A piece that is wider than a line gets a line of its own. */
-export function filled(pieces: readonly string[], width: number, firstWidth = width): readonly string[] {
+export function filled(
+  pieces: readonly string[],
+  width: number,
+  firstWidth = width,
+): readonly string[] {
   const lines: string[] = [];
   for (const piece of pieces) {
     const last = lines.at(-1);
     const room = lines.length === 1 ? firstWidth : width;
-    if (last !== undefined && last.length + piece.length < room) lines[lines.length - 1] = `${last} ${piece}`;
+    if (last !== undefined && last.length + piece.length < room)
+      lines[lines.length - 1] = `${last} ${piece}`;
     else lines.push(piece);
   }
   return lines;
@@ -68,7 +74,12 @@ function commandEnd(text: string, programEnd: number): number {
  * Wraps a sentence that follows `head` on its line, and indents its further lines. A command is never broken: one that is too long is
  * left for the terminal to wrap, which copies it in one piece.
  */
-export function wrapAfter(head: string, sentence: string, width: number, indent: number): readonly string[] {
+export function wrapAfter(
+  head: string,
+  sentence: string,
+  width: number,
+  indent: number,
+): readonly string[] {
   if (head.length + sentence.length <= width) return [head + sentence];
   const lines = filled(piecesOf(sentence), width - indent, width - head.length);
   return lines.map((line, index) => ((index === 0 ? head : ' '.repeat(indent)) + line).trimEnd());
@@ -88,11 +99,15 @@ const narrowestColumn = 30;
 /** Wraps the sentence at the end of a row within its column, or else below the row. The other columns are never wrapped. */
 export function wrapRow(head: string, sentence: string, width: number): readonly string[] {
   if (head.length + sentence.length <= width || !sentence.includes(' ')) return [head + sentence];
-  const widest = piecesOf(sentence).reduce((most, { length }) => Math.max(most, length), narrowestColumn);
+  const widest = piecesOf(sentence).reduce(
+    (most, { length }) => Math.max(most, length),
+    narrowestColumn,
+  );
   if (head.length + widest <= width) return wrapAfter(head, sentence, width, head.length);
   const indent = head.length - head.trimStart().length + 4;
   return [head.trimEnd(), ...wrapAfter(' '.repeat(indent), sentence, width, indent)];
 }
 
 /** Lines with their ends. */
-export const joined = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join('');
+export const joined = (lines: readonly string[]): string =>
+  lines.map((line) => `${line}\n`).join('');

@@ -13,7 +13,8 @@ export const stepsToStopAutomaticPool =
 export const stepsToStopRoll = 'press Ctrl-C where roll runs, or scale its Deployment to zero';
 
 /** For reports, which name no remedy because the user has not tried to stop anything. */
-export const holdsMayBeIgnored = 'Gardener updates held nodes too if their pool is automatic, which the nodes do not show';
+export const holdsMayBeIgnored =
+  'Gardener updates held nodes too if their pool is automatic, which the nodes do not show';
 
 /** @param consequence what Gardener does if one of the pools is automatic */
 const ifAutomatic = (pools: readonly string[], consequence: string): string =>
@@ -21,7 +22,10 @@ const ifAutomatic = (pools: readonly string[], consequence: string): string =>
   `To stop an automatic pool, ${stepsToStopAutomaticPool}.`;
 
 export function noteThatRollMayNotLead({ stderr }: Pick<Call, 'stderr'>, pool: string): void {
-  writeLine(stderr, `note: ${ifAutomatic([pool], 'updates it regardless of roll, even after roll has stopped')}`);
+  writeLine(
+    stderr,
+    `note: ${ifAutomatic([pool], 'updates it regardless of roll, even after roll has stopped')}`,
+  );
 }
 
 export type SteeredPool = Pick<Pool, 'name' | 'namespace' | 'gardenerSelects'>;
@@ -31,22 +35,34 @@ export type SteeredPool = Pick<Pool, 'name' | 'namespace' | 'gardenerSelects'>;
  *
  * @param decision such as "the hold"
  */
-export function warnIfIgnored(call: Pick<Call, 'flags' | 'stderr'>, pools: readonly SteeredPool[], decision: string): void {
+export function warnIfIgnored(
+  call: Pick<Call, 'flags' | 'stderr'>,
+  pools: readonly SteeredPool[],
+  decision: string,
+): void {
   const unknown = pools.filter(({ gardenerSelects }) => gardenerSelects === 'if-automatic');
   if (unknown.length > 0)
-    writeLine(call.stderr, `warning: ${ifAutomatic(namesOf(unknown), `ignores ${decision} and keeps updating the pool`)}`);
+    writeLine(
+      call.stderr,
+      `warning: ${ifAutomatic(namesOf(unknown), `ignores ${decision} and keeps updating the pool`)}`,
+    );
 
   const automatic = pools.filter(isAutomaticUnderGardener);
   const [first] = automatic;
   if (first === undefined) return;
-  const condition = first.gardenerSelects === 'yes' ? '' : "if Gardener's components are in charge, ";
+  const condition =
+    first.gardenerSelects === 'yes' ? '' : "if Gardener's components are in charge, ";
   const fact = `machine-controller-manager ignores ${decision} and keeps updating the automatic ${poolsText(automatic)}`;
   const pause = commandsFor(call, first.namespace).pause(namesOf(automatic));
   writeLine(call.stderr, `warning: ${condition}${fact}. To stop that, run ${pause}`);
 }
 
 /** Says what a pause of these pools does not stop. */
-export function warnOfLimitsOfPause({ stderr }: Pick<Call, 'stderr'>, pools: readonly Pool[], isRolled: (pool: Pool) => boolean): void {
+export function warnOfLimitsOfPause(
+  { stderr }: Pick<Call, 'stderr'>,
+  pools: readonly Pool[],
+  isRolled: (pool: Pool) => boolean,
+): void {
   const rolled = pools.filter(isRolled);
   if (rolled.length > 0)
     writeLine(
@@ -57,13 +73,18 @@ export function warnOfLimitsOfPause({ stderr }: Pick<Call, 'stderr'>, pools: rea
   const automatic = pools.filter(({ gardenerSelects }) => gardenerSelects === 'yes');
   if (automatic.length === 0) return;
   const fact = `Gardener may undo the pause of ${poolsText(automatic)} when it next reconciles the Shoot`;
-  writeLine(stderr, `note: ${fact}. To stop an automatic pool for longer, ${stepsToStopAutomaticPool}.`);
+  writeLine(
+    stderr,
+    `note: ${fact}. To stop an automatic pool for longer, ${stepsToStopAutomaticPool}.`,
+  );
 }
 
 const isAutomaticUnderGardener = ({ gardenerSelects }: SteeredPool): boolean =>
   gardenerSelects === 'yes' || gardenerSelects === 'if-in-charge';
 
-const namesOf = (pools: readonly SteeredPool[]): readonly string[] => [...new Set(pools.map(({ name }) => name))];
+const namesOf = (pools: readonly SteeredPool[]): readonly string[] => [
+  ...new Set(pools.map(({ name }) => name)),
+];
 
 function poolsText(pools: readonly SteeredPool[]): string {
   const names = namesOf(pools);

@@ -1,6 +1,11 @@
 import type { Pod } from '@gardener-inplace/api';
 import { requiredForScheduling } from '@gardener-inplace/declared-features';
-import { checkDrain, type DrainRisk, type NodeObjects, type PoolPolicy } from '@gardener-inplace/rollout';
+import {
+  checkDrain,
+  type DrainRisk,
+  type NodeObjects,
+  type PoolPolicy,
+} from '@gardener-inplace/rollout';
 import type { Call } from '../command-line/command.js';
 import { newestKubelet } from '../features/groups.js';
 import type { Block } from '../output/block.js';
@@ -38,11 +43,18 @@ export function drainRisks(
     },
   );
   if (errors.size > 0)
-    writeLine(call.stderr, `warning: declared features were not checked for ${counted(errors.size, 'pod')}: ${[...errors.values()][0]}`);
+    writeLine(
+      call.stderr,
+      `warning: declared features were not checked for ${counted(errors.size, 'pod')}: ${[...errors.values()][0]}`,
+    );
   return risks;
 }
 
-const effects = { blocks: 'blocks the drain', disrupts: 'disrupts the workload', delays: 'delays the drain' } as const;
+const effects = {
+  blocks: 'blocks the drain',
+  disrupts: 'disrupts the workload',
+  delays: 'delays the drain',
+} as const;
 const podsPerGroup = 10;
 
 /** One paragraph per kind of risk, the most serious first. */
@@ -56,7 +68,9 @@ export const riskBlocks = (risks: readonly DrainRisk[], isWide: boolean): readon
       return [
         `${group[0].kind}: ${effect === 'delays' && group[0].job ? 'delays the job' : title}`,
         ...shown.map(({ pod, node, detail }) => `  ${pod} on ${node} ${detail}`),
-        ...(shown.length < group.length ? [`  and ${group.length - shown.length} more; drain-check -o wide lists them all`] : []),
+        ...(shown.length < group.length
+          ? [`  and ${group.length - shown.length} more; drain-check -o wide lists them all`]
+          : []),
         `  help: ${group[0].help}`,
       ];
     }),

@@ -75,7 +75,9 @@ export function conductorFacts(
   pool: string,
 ): Pick<ConductorSnapshot, 'lease' | 'shootInfo' | 'replicas' | 'resourceSlices'> {
   const { namespace, name } = conductorLease(pool);
-  const lease = leases.find(({ metadata }) => metadata?.namespace === namespace && metadata.name === name);
+  const lease = leases.find(
+    ({ metadata }) => metadata?.namespace === namespace && metadata.name === name,
+  );
   return { lease, shootInfo, replicas, resourceSlices };
 }
 
@@ -100,7 +102,8 @@ export interface LoadedPools {
 }
 
 /** An empty policy means that the user gave none. */
-export const ifGiven = (policy: PoolPolicy): PoolPolicy | undefined => (Object.keys(policy).length > 0 ? policy : undefined);
+export const ifGiven = (policy: PoolPolicy): PoolPolicy | undefined =>
+  Object.keys(policy).length > 0 ? policy : undefined;
 
 /** False for pods from manifests, which have no `spec.nodeName`, and for those of another cluster. */
 export function hasPlacedPods({ nodes, pods = [] }: PoolObjects): boolean {
@@ -110,13 +113,23 @@ export function hasPlacedPods({ nodes, pods = [] }: PoolObjects): boolean {
 
 /** A note if pods or budgets are missing. */
 export function uncheckedPods({ flags }: Call, objects: ClusterObjects): readonly string[] {
-  const hidden = objects.pods === undefined ? 'pods' : objects.budgets === undefined ? 'PodDisruptionBudgets' : undefined;
+  const hidden =
+    objects.pods === undefined
+      ? 'pods'
+      : objects.budgets === undefined
+        ? 'PodDisruptionBudgets'
+        : undefined;
   if (hidden !== undefined) return [`you may not list ${hidden}, so they were not checked`];
-  return flags.filename === undefined || hasPlacedPods(objects) ? [] : ['the files contain no pods on these nodes, so none were checked'];
+  return flags.filename === undefined || hasPlacedPods(objects)
+    ? []
+    : ['the files contain no pods on these nodes, so none were checked'];
 }
 
 /** Keeps only the named pool, if a name is given. */
-export const narrowPools = (loaded: LoadedPools, wanted: Name | string | undefined): LoadedPools => ({
+export const narrowPools = (
+  loaded: LoadedPools,
+  wanted: Name | string | undefined,
+): LoadedPools => ({
   ...loaded,
   pools: onlyPool(loaded.pools, wanted),
 });
@@ -125,10 +138,15 @@ type NamedPool = Pick<Pool, 'name'> & Partial<Pick<Pool, 'kind' | 'namespace'>>;
 
 /** Pools of different kinds or namespaces may have the same name. */
 const hasName = (pool: NamedPool, { name, kind = 'pool', namespace }: Name): boolean =>
-  pool.name === name && (kind === 'pool' || kind === pool.kind) && (namespace === undefined || namespace === pool.namespace);
+  pool.name === name &&
+  (kind === 'pool' || kind === pool.kind) &&
+  (namespace === undefined || namespace === pool.namespace);
 
 /** The same for one list of pools. */
-export function onlyPool<Named extends NamedPool>(pools: readonly Named[], given: Name | string | undefined): readonly Named[] {
+export function onlyPool<Named extends NamedPool>(
+  pools: readonly Named[],
+  given: Name | string | undefined,
+): readonly Named[] {
   if (given === undefined) return pools;
   const wanted = typeof given === 'string' ? { name: given } : given;
   const { name } = wanted;
@@ -150,7 +168,10 @@ export function onlyPool<Named extends NamedPool>(pools: readonly Named[], given
 /** For a command that takes a node or a pool: without the pools that only share the name of the one that is meant. */
 export function withoutNamesakes(loaded: LoadedPools, wanted: Name | undefined): LoadedPools {
   if (wanted === undefined || wanted.kind === 'node') return loaded;
-  return { ...loaded, pools: loaded.pools.filter((pool) => pool.name !== wanted.name || hasName(pool, wanted)) };
+  return {
+    ...loaded,
+    pools: loaded.pools.filter((pool) => pool.name !== wanted.name || hasName(pool, wanted)),
+  };
 }
 
 /** For the same commands: whether a kind before the name rules out a pool. */
@@ -165,18 +186,29 @@ export function knownPools(pools: readonly { readonly name: string }[]): string 
 }
 
 /** The name of a node that exists is not a typing mistake, so no other machine is suggested for it. */
-export function unknownNodeHelp({ pools, objects }: LoadedPools, name: string, known: readonly string[]): string {
+export function unknownNodeHelp(
+  { pools, objects }: LoadedPools,
+  name: string,
+  known: readonly string[],
+): string {
   const isInNoPool = pools.length > 0 && objects.nodes.some((node) => nameOf(node) === name);
-  return isInNoPool ? `check the node's labels; ${knownPools(pools)}` : suggesting(name, known, knownPools(pools));
+  return isInNoPool
+    ? `check the node's labels; ${knownPools(pools)}`
+    : suggesting(name, known, knownPools(pools));
 }
 
 /** Every node of the pools. */
-export const membersOf = ({ pools }: LoadedPools): readonly PoolMember[] => pools.flatMap((pool) => pool.members());
+export const membersOf = ({ pools }: LoadedPools): readonly PoolMember[] =>
+  pools.flatMap((pool) => pool.members());
 
 /** Looks nodes up by name, and throws a `Problem` for one that is in none of the pools. */
-export function indexMembers(call: Pick<Call, 'flags'>, loaded: LoadedPools): (name: string) => PoolMember {
+export function indexMembers(
+  call: Pick<Call, 'flags'>,
+  loaded: LoadedPools,
+): (name: string) => PoolMember {
   // Of several pools, the one that has work for the node answers, and a manual one before the others.
-  const rankOf = ({ phase, isAuto }: PoolMember): number => (phase === 'Idle' ? 0 : 2) + Number(isAuto === false);
+  const rankOf = ({ phase, isAuto }: PoolMember): number =>
+    (phase === 'Idle' ? 0 : 2) + Number(isAuto === false);
   const byName = new Map(
     membersOf(loaded)
       .toSorted((a, b) => rankOf(a) - rankOf(b))
@@ -189,7 +221,11 @@ export function indexMembers(call: Pick<Call, 'flags'>, loaded: LoadedPools): (n
     const pools = inPlacePoolsOf(loaded, name);
     const detail = `the pools ${listed(pools)} select the node, and it obeys none that fits this command`;
     if (pools.length > 1)
-      throw new Problem('NODE_UNKNOWN', { where: `node/${name}`, detail, help: `run ${commandsFor(call).explain(name)}` });
+      throw new Problem('NODE_UNKNOWN', {
+        where: `node/${name}`,
+        detail,
+        help: `run ${commandsFor(call).explain(name)}`,
+      });
     throw new Problem('NODE_UNKNOWN', {
       where: `node/${name}`,
       detail: 'the node is not in an in-place pool',
@@ -199,7 +235,10 @@ export function indexMembers(call: Pick<Call, 'flags'>, loaded: LoadedPools): (n
 }
 
 /** The names of the InPlacePools that select the node. */
-export function inPlacePoolsOf({ objects: { nodes, inPlacePools = [] } }: LoadedPools, name: string): readonly string[] {
+export function inPlacePoolsOf(
+  { objects: { nodes, inPlacePools = [] } }: LoadedPools,
+  name: string,
+): readonly string[] {
   const node = nodes.find((each) => nameOf(each) === name);
   return node === undefined ? [] : assignmentOf(node, inPlacePools).selectedBy;
 }
@@ -209,10 +248,16 @@ export function strandedNodes(call: Pick<Call, 'flags'>, loaded: LoadedPools) {
   const { nodes, inPlacePools = [], areInPlacePoolsHidden } = loaded.objects;
   return (areInPlacePoolsHidden === true ? [] : nodes).flatMap((node) => {
     const [name, { phase, marks: found }] = [nameOf(node), decodeNode(node)];
-    if (phase !== 'Failed' || planOrphanedNodes([node], inPlacePools, new Date(0), true).length === 0) return [];
+    if (
+      phase !== 'Failed' ||
+      planOrphanedNodes([node], inPlacePools, new Date(0), true).length === 0
+    )
+      return [];
     const detail = `its update has failed (${found.failureMessage ?? 'no result in time'}), and its InPlacePool is gone`;
     const help = `create the pool again, or check the host and run ${commandsFor(call, '').releaseFailed(name)}`;
-    return assignmentOf(node, inPlacePools).selectedBy.length > 0 ? [] : { where: `node/${name}`, detail, help };
+    return assignmentOf(node, inPlacePools).selectedBy.length > 0
+      ? []
+      : { where: `node/${name}`, detail, help };
   });
 }
 

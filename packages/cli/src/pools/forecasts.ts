@@ -1,4 +1,10 @@
-import type { DrainRisk, ForecastPoolOptions, PoolForecast, PoolPolicy, RolloutAssumptions } from '@gardener-inplace/rollout';
+import type {
+  DrainRisk,
+  ForecastPoolOptions,
+  PoolForecast,
+  PoolPolicy,
+  RolloutAssumptions,
+} from '@gardener-inplace/rollout';
 import { policyWarnings } from '@gardener-inplace/rollout/policy';
 import type { Call } from '../command-line/command.js';
 import { advisedForecast } from '../output/advice.js';
@@ -19,10 +25,14 @@ export interface SimulatedPool extends Pick<PoolForecast, 'isConducted' | 'polic
 const notes: Readonly<Record<PoolForecast['caveats'][number], (pool: string) => string>> = {
   POLICY_IGNORED: (pool) =>
     `note: machine-controller-manager runs pool ${pool}; unlike this forecast, it ignores policies, holds and do-not-disturb annotations`,
-  POLICY_UNKNOWN: (pool) => `note: the forecast for pool ${pool} ignores the controller's policy; pass its configuration with --policy`,
-  BUDGET_RAISED: (pool) => `note: maxUnavailable of pool ${pool} resolves to 0, which automatic pools treat as 1; to stop it, use pause`,
-  NOT_REPORTED: (pool) => `note: the forecast for pool ${pool} assumes that nodes whose agent has not reported need the update`,
-  RECORD_UNREADABLE: (pool) => `warning: pool ${pool}: the stored state of the rollout or the policy in the Lease of roll cannot be read`,
+  POLICY_UNKNOWN: (pool) =>
+    `note: the forecast for pool ${pool} ignores the controller's policy; pass its configuration with --policy`,
+  BUDGET_RAISED: (pool) =>
+    `note: maxUnavailable of pool ${pool} resolves to 0, which automatic pools treat as 1; to stop it, use pause`,
+  NOT_REPORTED: (pool) =>
+    `note: the forecast for pool ${pool} assumes that nodes whose agent has not reported need the update`,
+  RECORD_UNREADABLE: (pool) =>
+    `warning: pool ${pool}: the stored state of the rollout or the policy in the Lease of roll cannot be read`,
 };
 
 /** A forecast is passed around, so it says no more about checks and hooks than a rollout's record does. */
@@ -50,12 +60,28 @@ export function forecastPools(
   return pools.map((pool) => {
     const { isConducted, policy, rollout, caveats } = pool.forecast(call, options);
     for (const caveat of caveats) writeLine(call.stderr, notes[caveat](pool.name));
-    const warnings = [...(rollout.warnings ?? []), ...(isConducted ? policyWarnings(policy, 'manual') : [])];
-    for (const { detail, help } of warnings) writeLine(call.stderr, `warning: pool ${pool.name}: ${detail}; ${help}`);
-    const pending = rollout.nodes.filter(({ outcome }) => outcome !== 'done').map(({ name }) => name);
-    const risks = pending.length === 0 ? [] : drainRisks(call, objects, pending, pool.members()[0]?.drainPolicy(policy));
+    const warnings = [
+      ...(rollout.warnings ?? []),
+      ...(isConducted ? policyWarnings(policy, 'manual') : []),
+    ];
+    for (const { detail, help } of warnings)
+      writeLine(call.stderr, `warning: pool ${pool.name}: ${detail}; ${help}`);
+    const pending = rollout.nodes
+      .filter(({ outcome }) => outcome !== 'done')
+      .map(({ name }) => name);
+    const risks =
+      pending.length === 0
+        ? []
+        : drainRisks(call, objects, pending, pool.members()[0]?.drainPolicy(policy));
     const { namespace, name } = pool;
     const advice = adviceFor(call, loaded, pool, () => pool.report({}, rollout.now).report);
-    return { namespace, pool: name, isConducted, policy: withNamesOnly(policy), rollout: advisedForecast(rollout, advice), risks };
+    return {
+      namespace,
+      pool: name,
+      isConducted,
+      policy: withNamesOnly(policy),
+      rollout: advisedForecast(rollout, advice),
+      risks,
+    };
   });
 }

@@ -30,9 +30,17 @@ function plainName(typed: Name, { deployments, machineSets, machines }: MachineO
     throw notFound('NODE_UNKNOWN', typed, 'no Machine with a node has this name');
   }
   if (kind !== 'machineset' && kind !== 'machinedeployment') return typed;
-  const deployment = kind === 'machineset' ? ownerOf(onlyNamed(machineSets, typed), deployments) : onlyNamed(deployments, typed);
-  if (deployment === undefined) throw notFound('POOL_UNKNOWN', typed, 'no pool has an object of this name');
-  return { kind: 'machinedeployment', name: poolNameOf(deployment), namespace: namespaceOf(deployment) };
+  const deployment =
+    kind === 'machineset'
+      ? ownerOf(onlyNamed(machineSets, typed), deployments)
+      : onlyNamed(deployments, typed);
+  if (deployment === undefined)
+    throw notFound('POOL_UNKNOWN', typed, 'no pool has an object of this name');
+  return {
+    kind: 'machinedeployment',
+    name: poolNameOf(deployment),
+    namespace: namespaceOf(deployment),
+  };
 }
 
 type Stored = { readonly metadata?: ObjectMeta };
@@ -51,11 +59,23 @@ function onlyNamed<T extends Stored>(objects: readonly T[], { kind, name }: Name
   });
 }
 
-const ownerOf = (set: Stored | undefined, deployments: readonly MachineDeployment[]): MachineDeployment | undefined =>
-  set && deployments.find((each) => namespaceOf(each) === namespaceOf(set) && nameOf(each) === set.metadata?.ownerReferences?.[0]?.name);
+const ownerOf = (
+  set: Stored | undefined,
+  deployments: readonly MachineDeployment[],
+): MachineDeployment | undefined =>
+  set &&
+  deployments.find(
+    (each) =>
+      namespaceOf(each) === namespaceOf(set) &&
+      nameOf(each) === set.metadata?.ownerReferences?.[0]?.name,
+  );
 
 const notFound = (code: string, { kind, name }: Name, detail: string): Problem =>
-  new Problem(code, { where: `${kind}/${name}`, detail, help: 'check the name, the namespace (-n) and the context (--context)' });
+  new Problem(code, {
+    where: `${kind}/${name}`,
+    detail,
+    help: 'check the name, the namespace (-n) and the context (--context)',
+  });
 
 function repeatable(input: Input): Input {
   let chunks: (string | Uint8Array)[] | undefined;

@@ -13,12 +13,22 @@ export interface OtherPool {
 }
 
 /** Leaves out the namespaces in which machine-controller-manager is known to run. */
-export function otherPools({ objects: { deployments, leaders } }: LoadedPools): readonly OtherPool[] {
+export function otherPools({
+  objects: { deployments, leaders },
+}: LoadedPools): readonly OtherPool[] {
   const found = new Map<string, OtherPool>();
   for (const deployment of deployments) {
     const { namespace = '', deletionTimestamp } = deployment.metadata ?? {};
-    const [pool, strategy, leader] = [poolNameOf(deployment), deployment.spec?.strategy?.type ?? 'RollingUpdate', leaders?.get(namespace)];
-    if (strategy !== 'InPlaceUpdate' && !deletionTimestamp && leader !== 'machine-controller-manager')
+    const [pool, strategy, leader] = [
+      poolNameOf(deployment),
+      deployment.spec?.strategy?.type ?? 'RollingUpdate',
+      leaders?.get(namespace),
+    ];
+    if (
+      strategy !== 'InPlaceUpdate' &&
+      !deletionTimestamp &&
+      leader !== 'machine-controller-manager'
+    )
       found.set(`${namespace}/${pool}`, { namespace, pool, strategy, leader });
   }
   return [...found.keys()].sort().map((key) => found.get(key)!);
@@ -26,7 +36,9 @@ export function otherPools({ objects: { deployments, leaders } }: LoadedPools): 
 
 export function otherPoolLines(pools: readonly OtherPool[]): readonly string[] {
   const names = (isKnown: boolean): readonly string[] =>
-    pools.filter(({ leader }) => (leader !== undefined) === isKnown).map(({ pool, strategy }) => `${pool} (${strategy})`);
+    pools
+      .filter(({ leader }) => (leader !== undefined) === isKnown)
+      .map(({ pool, strategy }) => `${pool} (${strategy})`);
   const [unmanaged, unknown] = [names(true), names(false)];
   return [
     unmanaged.length > 0 &&

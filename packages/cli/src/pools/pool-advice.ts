@@ -27,22 +27,34 @@ function argumentOf({ name, kind }: Pool, objects: ClusterObjects): string {
   return kind === 'inplacepool' && isShared ? `inplacepool/${name}` : name;
 }
 
-const failuresIn = ({ nodes, poolStatus }: PoolFigures['report']): ReturnType<Advice['failures']> => {
-  const failed = new Set(poolStatus.nodes.filter(({ state }) => state === 'failed').map(({ name }) => name));
+const failuresIn = ({
+  nodes,
+  poolStatus,
+}: PoolFigures['report']): ReturnType<Advice['failures']> => {
+  const failed = new Set(
+    poolStatus.nodes.filter(({ state }) => state === 'failed').map(({ name }) => name),
+  );
   return nodes.flatMap(({ node, missingNode = node, blocker: { action } }) =>
     failed.has(missingNode) && action !== undefined ? { ...action, node: missingNode } : [],
   );
 };
 
 /** @param report asked for only if a sentence needs it */
-export function adviceFor(call: Pick<Call, 'flags' | 'now'>, loaded: LoadedPools, pool: Pool, report: () => PoolFigures['report']): Advice {
+export function adviceFor(
+  call: Pick<Call, 'flags' | 'now'>,
+  loaded: LoadedPools,
+  pool: Pool,
+  report: () => PoolFigures['report'],
+): Advice {
   const { objects } = loaded;
   const commands = commandsFor(call, pool.namespace);
   const members = once(() => new Map(pool.members().map((member) => [member.name, member])));
   const nodes = once(() => new Map(objects.nodes.map((node) => [nameOf(node), node])));
   function inPlacePools(name: string): readonly string[] {
     const node = nodes().get(name);
-    return node === undefined ? [] : inPlacePoolsOf({ ...loaded, objects: { ...objects, nodes: [node] } }, name);
+    return node === undefined
+      ? []
+      : inPlacePoolsOf({ ...loaded, objects: { ...objects, nodes: [node] } }, name);
   }
   return {
     pool,
@@ -58,21 +70,29 @@ export function adviceFor(call: Pick<Call, 'flags' | 'now'>, loaded: LoadedPools
       if (member === undefined) return undefined;
       const state = drainStateOf(member.node, member);
       const hold = holdOf(member.node, nowOf(call));
-      const isOfUse = state === 'conducted' ? hold === undefined : state === 'ours' && hold?.cancelDrain !== true;
+      const isOfUse =
+        state === 'conducted' ? hold === undefined : state === 'ours' && hold?.cancelDrain !== true;
       return isOfUse ? commands.cancelDrain(name, hold) : undefined;
     },
     isRollable: once(() => pool.mayBeConducted && hasLabelledNodes(objects, pool.name)),
   };
 }
 
-export const conductorAdvice = (call: Pick<Call, 'flags'>, pool: string, { nodes }: Pick<ConductorPlan, 'nodes'>): Advice => ({
+export const conductorAdvice = (
+  call: Pick<Call, 'flags'>,
+  pool: string,
+  { nodes }: Pick<ConductorPlan, 'nodes'>,
+): Advice => ({
   pool: { name: pool, kind: undefined },
   commands: commandsFor(call),
   argument: () => pool,
   failures: () =>
-    nodes.filter(({ state }) => state === 'failed').map(({ name, blocker }) => ({ type: 'retry', ...blocker?.action, node: name })),
+    nodes
+      .filter(({ state }) => state === 'failed')
+      .map(({ name, blocker }) => ({ type: 'retry', ...blocker?.action, node: name })),
   isMember: () => true,
-  isAmbiguous: (name) => !nodes.some((node) => node.name === name && node.blocker?.code !== 'NODE_LOST'),
+  isAmbiguous: (name) =>
+    !nodes.some((node) => node.name === name && node.blocker?.code !== 'NODE_LOST'),
   isShared: () => false,
   callOff: () => undefined,
   isRollable: () => true,

@@ -5,7 +5,14 @@ import type { Call } from '../command-line/command.js';
 import { readPoolObjects } from '../files/read-pool-objects.js';
 import { writeLine } from '../output/sanitize.js';
 import { counted } from '../output/summarize.js';
-import { type ClusterObjects, hasClaims, type LoadedPools, membersOf, type NeededPods, strandedNodes } from './find-pool.js';
+import {
+  type ClusterObjects,
+  hasClaims,
+  type LoadedPools,
+  membersOf,
+  type NeededPods,
+  strandedNodes,
+} from './find-pool.js';
 import { obeysInPlacePools } from './in-place-facts.js';
 import { isLeaseOfPool, poolsIn } from './kinds/kinds.js';
 
@@ -19,15 +26,27 @@ const cluster = () => import('../cluster/from-cluster.js');
  */
 export async function poolsOf(call: Call): Promise<LoadedPools> {
   const { filename } = call.flags;
-  const loaded = filename ? poolsIn(await readPoolObjects(call, filename)) : await (await cluster()).poolsFromCluster(call);
-  const [pools, skipped] = [loaded.pools.filter((pool) => 'plan' in pool), loaded.pools.filter((pool) => !('plan' in pool))];
+  const loaded = filename
+    ? poolsIn(await readPoolObjects(call, filename))
+    : await (await cluster()).poolsFromCluster(call);
+  const [pools, skipped] = [
+    loaded.pools.filter((pool) => 'plan' in pool),
+    loaded.pools.filter((pool) => !('plan' in pool)),
+  ];
   tellMissing(call, { ...loaded, pools }, filename && whatIsMissing(loaded.objects));
   if (pools.length > 0 && skipped.length > 0 && call.positionals.length === 0)
-    writeLine(call.stderr, `note: skipping ${listed(skipped.map(({ name }) => name))}, whose machines are not visible`);
+    writeLine(
+      call.stderr,
+      `note: skipping ${listed(skipped.map(({ name }) => name))}, whose machines are not visible`,
+    );
   return { ...loaded, pools };
 }
 
-function tellMissing({ stderr }: Call, { pools, unreadable }: LoadedPools, missing: string | undefined): void {
+function tellMissing(
+  { stderr }: Call,
+  { pools, unreadable }: LoadedPools,
+  missing: string | undefined,
+): void {
   for (const line of unreadable) writeLine(stderr, `warning: ${line}`);
   if (missing !== undefined) writeLine(stderr, `note: ${missing}`);
   else if (pools.length === 0) writeLine(stderr, noPools);
@@ -40,25 +59,48 @@ const isPlain = ({ inPlacePools = [], deployments, nodes }: ClusterObjects): boo
 const howToSavePools = 'Save the cluster with `kubectl get inplacepools,nodes,pods,pdb -A -o json`';
 
 /** Like `poolsOf`, but falls back to the nodes alone when no machines are visible. */
-export async function loadPools(call: Call, needed: NeededPods, { withVolumes = false } = {}): Promise<LoadedPools> {
+export async function loadPools(
+  call: Call,
+  needed: NeededPods,
+  { withVolumes = false } = {},
+): Promise<LoadedPools> {
   const { filename } = call.flags;
   const loaded = await loadObjects(call, needed);
   if (withVolumes) noteMissingVolumes(call, loaded);
   const { nodes, deployments } = loaded.objects;
-  const pooled = filename && deployments.length === 0 && !isPlain(loaded.objects) ? membersOf(loaded).length : nodes.length;
+  const pooled =
+    filename && deployments.length === 0 && !isPlain(loaded.objects)
+      ? membersOf(loaded).length
+      : nodes.length;
   if (pooled < nodes.length)
-    writeLine(call.stderr, `note: skipping ${counted(nodes.length - pooled, 'node')} without a name or the label ${marks.pool}`);
+    writeLine(
+      call.stderr,
+      `note: skipping ${counted(nodes.length - pooled, 'node')} without a name or the label ${marks.pool}`,
+    );
   const isEnough = loaded.pools.some(({ isAuto }) => isAuto === undefined);
   const isEmpty = nodes.length + deployments.length + loaded.pools.length === 0;
-  tellMissing(call, loaded, filename && !isEnough ? (isEmpty ? noNodesOrMachines : whatIsMissing(loaded.objects)) : undefined);
+  tellMissing(
+    call,
+    loaded,
+    filename && !isEnough
+      ? isEmpty
+        ? noNodesOrMachines
+        : whatIsMissing(loaded.objects)
+      : undefined,
+  );
   return loaded;
 }
 
 /** The same without any note, for a command that also works where there are no pools. */
 export const loadObjects = async (call: Call, needed: NeededPods): Promise<LoadedPools> =>
-  call.flags.filename ? poolsIn(await readPoolObjects(call, call.flags.filename)) : (await cluster()).visiblePoolsFromCluster(call, needed);
+  call.flags.filename
+    ? poolsIn(await readPoolObjects(call, call.flags.filename))
+    : (await cluster()).visiblePoolsFromCluster(call, needed);
 
-export function noteMissingVolumes({ stderr }: Call, { objects: { pods = [], volumes = [] } }: LoadedPools): void {
+export function noteMissingVolumes(
+  { stderr }: Call,
+  { objects: { pods = [], volumes = [] } }: LoadedPools,
+): void {
   if (volumes.length === 0 && hasClaims(pods))
     writeLine(stderr, 'note: no PersistentVolumes are visible, so local volumes were not checked');
 }
@@ -67,7 +109,10 @@ export const noPools = 'No in-place pools found.';
 
 /** Says what is missing from the answer. */
 export function tellUnknowns(call: Call, loaded: LoadedPools): void {
-  const notes = [hiddenPools(call, loaded) ?? [], loaded.pools.flatMap((pool) => pool.unknowns(call))].flat();
+  const notes = [
+    hiddenPools(call, loaded) ?? [],
+    loaded.pools.flatMap((pool) => pool.unknowns(call)),
+  ].flat();
   for (const note of new Set(notes)) writeLine(call.stderr, `note: ${note}`);
   // Files may simply lack the pool.
   for (const { where, detail, help } of call.flags.filename ? [] : strandedNodes(call, loaded))
@@ -76,13 +121,17 @@ export function tellUnknowns(call: Call, loaded: LoadedPools): void {
 
 /** A note if nodes obey InPlacePools that are not among the objects. */
 export function hiddenPools({ flags }: Call, { pools, objects }: LoadedPools): string | undefined {
-  const isHidden = objects.areInPlacePoolsHidden === true || (flags.filename !== undefined && !objects.inPlacePools?.length);
+  const isHidden =
+    objects.areInPlacePoolsHidden === true ||
+    (flags.filename !== undefined && !objects.inPlacePools?.length);
   const isMissed = isHidden && pools.length > 0 && objects.nodes.some(obeysInPlacePools);
   return isMissed ? 'no InPlacePools are visible, so their nodes are not shown' : undefined;
 }
 
-const whereNodesAre = "Nodes are in the Shoot's cluster: add `kubectl get nodes,pods,pdb -A -o json` from there with another -f";
-const whereMachinesAre = 'Add `kubectl get machinedeployments,machinesets,machines -o json` from the seed with another -f';
+const whereNodesAre =
+  "Nodes are in the Shoot's cluster: add `kubectl get nodes,pods,pdb -A -o json` from there with another -f";
+const whereMachinesAre =
+  'Add `kubectl get machinedeployments,machinesets,machines -o json` from the seed with another -f';
 const noNodesOrMachines = `the files contain no Node and no MachineDeployment. ${whereNodesAre}; for a Shoot, use impact or validate`;
 
 /** Gardener keeps machines and nodes in two clusters, so one dump never has both. */
@@ -90,14 +139,18 @@ function whatIsMissing(objects: ClusterObjects): string | undefined {
   const { deployments, machineSets, machines, nodes, inPlacePools = [], leases = [] } = objects;
   if (deployments.length === 0 && nodes.length > 0 && leases.some(isLeaseOfPool)) return undefined;
   if (isPlain(objects)) {
-    const kind = nodes.length === 0 ? 'Node' : inPlacePools.length === 0 ? 'InPlacePool' : undefined;
+    const kind =
+      nodes.length === 0 ? 'Node' : inPlacePools.length === 0 ? 'InPlacePool' : undefined;
     return kind && `the files contain no ${kind}. ${howToSavePools}`;
   }
-  if (deployments.length === 0) return `the files contain no MachineDeployment. ${whereMachinesAre}; for a Shoot, use impact or validate`;
+  if (deployments.length === 0)
+    return `the files contain no MachineDeployment. ${whereMachinesAre}; for a Shoot, use impact or validate`;
   if (machineSets.length === 0) return `the files contain no MachineSet. ${whereMachinesAre}`;
   if (machines.length === 0) return `the files contain no Machine. ${whereMachinesAre}`;
   const present = new Set(nodes.map(({ metadata }) => metadata?.name));
-  const absent = machines.flatMap(({ metadata }) => metadata?.labels?.[marks.machineNode] || []).filter((name) => !present.has(name));
+  const absent = machines
+    .flatMap(({ metadata }) => metadata?.labels?.[marks.machineNode] || [])
+    .filter((name) => !present.has(name));
   if (absent.length === 0) return undefined;
   return `the files contain no Node for ${listed(absent)}, so these machines count as unavailable. ${whereNodesAre}`;
 }
@@ -117,9 +170,14 @@ export async function nodesAndPods(
 
 export function noteMissingNodes({ flags, stderr }: Call, objects: ClusterObjects): void {
   if (flags.filename !== undefined && objects.nodes.length === 0)
-    writeLine(stderr, `note: the files contain no Node. ${isPlain(objects) ? howToSavePools : whereNodesAre}`);
+    writeLine(
+      stderr,
+      `note: the files contain no Node. ${isPlain(objects) ? howToSavePools : whereNodesAre}`,
+    );
 }
 
 /** Who works on the pools of the namespace; undefined where nobody tells, as in files. */
 export const leaderOf = async (call: Call): Promise<Leader | undefined> =>
-  call.flags.filename === undefined ? (await (await cluster()).leadersFromCluster(call)).leader : undefined;
+  call.flags.filename === undefined
+    ? (await (await cluster()).leadersFromCluster(call)).leader
+    : undefined;

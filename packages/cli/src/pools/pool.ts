@@ -76,8 +76,21 @@ export interface ReportedPool extends PoolFigures {
 }
 
 export interface PoolFigures {
-  readonly report: Pick<PoolReport, 'updated' | 'failed' | 'isComplete' | 'poolStatus' | 'versions' | 'checks' | 'warnings' | 'nodes'> &
-    Partial<Pick<PoolReport, 'leader' | 'next'>> & { readonly selection?: string | undefined; readonly isRolling?: boolean };
+  readonly report: Pick<
+    PoolReport,
+    | 'updated'
+    | 'failed'
+    | 'isComplete'
+    | 'poolStatus'
+    | 'versions'
+    | 'checks'
+    | 'warnings'
+    | 'nodes'
+  > &
+    Partial<Pick<PoolReport, 'leader' | 'next'>> & {
+      readonly selection?: string | undefined;
+      readonly isRolling?: boolean;
+    };
   /** What JSON shows beside the report: of the pool, or of one of its nodes. */
   moreData?(node?: string): object;
   readonly total: number;

@@ -22,21 +22,29 @@ function withoutManagedFields<T extends Node>(object: T): T {
 
 /** Images are most of a node. Its managed fields show who cordoned it. */
 function slimNode(node: Node): Node {
-  const { images, ...status } = (node.status ?? {}) as NonNullable<Node['status']> & { readonly images?: unknown };
+  const { images, ...status } = (node.status ?? {}) as NonNullable<Node['status']> & {
+    readonly images?: unknown;
+  };
   const slim = images === undefined ? node : { ...node, status };
   return node.spec?.unschedulable === true ? slim : withoutManagedFields(slim);
 }
 
-type Slice = Pick<Node, 'metadata'> & { readonly spec?: { readonly devices?: readonly ({ readonly taints?: unknown } | null)[] } };
+type Slice = Pick<Node, 'metadata'> & {
+  readonly spec?: { readonly devices?: readonly ({ readonly taints?: unknown } | null)[] };
+};
 
 /** Plans only count the devices and read their taints. */
 function slimSlice({ metadata, spec }: Slice): object {
-  const devices = spec?.devices?.map((device) => (device?.taints ? { taints: device.taints } : {})) ?? [];
+  const devices =
+    spec?.devices?.map((device) => (device?.taints ? { taints: device.taints } : {})) ?? [];
   return withoutManagedFields({ metadata: metadata ?? {}, spec: { ...spec, devices } } as Node);
 }
 
 /** An object without the parts that no command reads. The items of a list from the server state no `kind`. */
-export function slimmed<T extends object>(object: T, kind: unknown = (object as { readonly kind?: unknown }).kind): T {
+export function slimmed<T extends object>(
+  object: T,
+  kind: unknown = (object as { readonly kind?: unknown }).kind,
+): T {
   if (kind === 'Pod') return readPod(object).value as T;
   if (kind === 'ResourceSlice') return slimSlice(object) as T;
   return (kind === 'Node' ? slimNode(object) : withoutManagedFields(object)) as T;

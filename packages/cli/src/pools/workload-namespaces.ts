@@ -9,13 +9,20 @@ export const namespacesOf = (pods: readonly Pod[]): readonly string[] => [
 ];
 
 /** One warning for each entry that matches none of these namespaces. */
-export const unmatchedAmong = (workloadNamespaces: readonly string[], podNamespaces: readonly string[]): readonly PoolWarning[] =>
+export const unmatchedAmong = (
+  workloadNamespaces: readonly string[],
+  podNamespaces: readonly string[],
+): readonly PoolWarning[] =>
   policyWarnings({ workloadNamespaces }, 'machines', 'Auto', podNamespaces);
 
-export function namespaceWarnings({ workloadNamespaces = [] }: PoolPolicy, objects: ClusterObjects): readonly PoolWarning[] {
+export function namespaceWarnings(
+  { workloadNamespaces = [] }: PoolPolicy,
+  objects: ClusterObjects,
+): readonly PoolWarning[] {
   const { emptyNamespaces, pods = [] } = objects;
   if (workloadNamespaces.length === 0) return [];
-  if (emptyNamespaces === undefined) return hasPlacedPods(objects) ? unmatchedAmong(workloadNamespaces, namespacesOf(pods)) : [];
+  if (emptyNamespaces === undefined)
+    return hasPlacedPods(objects) ? unmatchedAmong(workloadNamespaces, namespacesOf(pods)) : [];
   const empty = workloadNamespaces.filter((entry) => emptyNamespaces.includes(entry));
   return unmatchedAmong(empty, []);
 }

@@ -10,6 +10,10 @@ export function configProblems(error: unknown): readonly Problem[] | undefined {
   if (!isConfigError(error)) return undefined;
   return error.problems.map(
     ({ object, path, detail, help }) =>
-      new Problem(error.code, { where: object, detail: path === undefined ? detail : `${path} ${detail}`, help }),
+      new Problem(error.code, {
+        where: object,
+        detail: path === undefined ? detail : `${path} ${detail}`,
+        help,
+      }),
   );
 }

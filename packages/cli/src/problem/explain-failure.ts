@@ -8,10 +8,13 @@ interface Refusal {
   readonly message: string;
 }
 
-export const isRefusal = (error: unknown): error is Refusal => error instanceof Error && error.name === 'KubeError' && 'reason' in error;
+export const isRefusal = (error: unknown): error is Refusal =>
+  error instanceof Error && error.name === 'KubeError' && 'reason' in error;
 
 /** Rights that were looked for before the work, and not found; recognised by its shape as well. */
-const isLackOfRights = (error: unknown): error is Error & { readonly code: string; readonly help: string } =>
+const isLackOfRights = (
+  error: unknown,
+): error is Error & { readonly code: string; readonly help: string } =>
   error instanceof Error && error.name === 'MissingAccessError' && 'help' in error;
 
 const helps: Readonly<Record<string, string>> = {
@@ -25,12 +28,18 @@ const helps: Readonly<Record<string, string>> = {
   ClientConfiguration: 'fix the kubeconfig, or pass another with --kubeconfig',
 };
 
-const askAdministrator = 'if the error does not say what to change, ask your administrator why the request is refused';
+const askAdministrator =
+  'if the error does not say what to change, ask your administrator why the request is refused';
 
 /** Any failure as a problem; what we did not foresee is told without a stack. */
 export function explainFailure(error: unknown): Problem {
   if (error instanceof Problem) return error;
-  if (isLackOfRights(error)) return new Problem(error.code, { where: 'API server', detail: error.message, help: error.help });
+  if (isLackOfRights(error))
+    return new Problem(error.code, {
+      where: 'API server',
+      detail: error.message,
+      help: error.help,
+    });
   if (isRefusal(error)) {
     return new Problem(error.reason, {
       where: 'API server',
@@ -51,13 +60,15 @@ function helpFor({ code, reason, message }: Refusal): string {
   const known = helps[reason];
   if (known !== undefined) return known;
   if (code === 0) return 'check the server in the kubeconfig, and any proxy in front of it';
-  if (code >= 500) return "try again later; if the error lasts, check the API server's health and its admission webhooks";
+  if (code >= 500)
+    return "try again later; if the error lasts, check the API server's health and its admission webhooks";
   return code === 403 ? forbiddenHelp(message) : askAdministrator;
 }
 
 /** The rule that would grant it, read from the server's sentence. */
 function forbiddenHelp(message: string): string {
-  const [, verb, resource, group] = /cannot (\S+) resource "([^"]+)" in API group "([^"]*)"/.exec(message) ?? [];
+  const [, verb, resource, group] =
+    /cannot (\S+) resource "([^"]+)" in API group "([^"]*)"/.exec(message) ?? [];
   if (verb === undefined) return askAdministrator;
   return `ask for the RBAC rule {apiGroups: ["${group}"], resources: ["${resource}"], verbs: ["${verb}"]}`;
 }

@@ -9,7 +9,12 @@ export class Problem extends Error {
   constructor(
     /** Stable, for example `NODE_UNKNOWN`. */
     readonly code: string,
-    readonly facts: { readonly where: string; readonly detail: string; readonly help: string; readonly remedies?: readonly string[] },
+    readonly facts: {
+      readonly where: string;
+      readonly detail: string;
+      readonly help: string;
+      readonly remedies?: readonly string[];
+    },
   ) {
     super(facts.detail);
   }
@@ -18,7 +23,12 @@ export class Problem extends Error {
 /** The lines of a problem, wrapped at `width`. */
 export function describeProblem({ code, facts }: Problem, width = Infinity): string {
   const { where, detail, help, remedies = [] } = facts;
-  const lines = [`error: ${detail} (${code})`, `  where: ${where}`, `  help: ${help}`, ...remedies.map((remedy) => `    - ${remedy}`)];
+  const lines = [
+    `error: ${detail} (${code})`,
+    `  where: ${where}`,
+    `  help: ${help}`,
+    ...remedies.map((remedy) => `    - ${remedy}`),
+  ];
   return joined(wrapLines(lines.map(sanitize), width));
 }
 

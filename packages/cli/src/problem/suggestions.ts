@@ -10,11 +10,16 @@ function nearWords(typed: string, known: readonly string[]): readonly string[] {
   // A word that exists, but does not apply here, is no typo.
   const words = known.includes(typed) ? [] : [...new Set(known)];
   const distances = words.map((each) =>
-    Math.abs(plain(each).length - word.length) > tolerance ? Infinity : editDistance(word, plain(each)),
+    Math.abs(plain(each).length - word.length) > tolerance
+      ? Infinity
+      : editDistance(word, plain(each)),
   );
   const least = distances.reduce((a, b) => Math.min(a, b), tolerance);
   const close = words.filter((_, index) => distances[index] === least);
-  const near = close.length > 0 || word.length < 3 ? close : words.filter((each) => plain(each).startsWith(word));
+  const near =
+    close.length > 0 || word.length < 3
+      ? close
+      : words.filter((each) => plain(each).startsWith(word));
   return near.length > maxSuggestions ? [] : near;
 }
 

@@ -15,7 +15,8 @@ interface Sides {
   readonly wanted: unknown;
 }
 
-const memberOf = (value: unknown, name: string): unknown => (isRecord(value) ? own(value, name) : undefined);
+const memberOf = (value: unknown, name: string): unknown =>
+  isRecord(value) ? own(value, name) : undefined;
 const namesOf = (value: unknown): readonly string[] => (isRecord(value) ? Object.keys(value) : []);
 const itemsOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
 
@@ -47,7 +48,8 @@ function merge(sides: Sides, path: string, lists: typeof mergedLists): unknown {
   if (wanted === undefined) return last === undefined ? stored : undefined;
   if (wanted === null) return undefined;
   const keyOf = own(lists, path);
-  if (keyOf !== undefined && Array.isArray(wanted)) return mergeItems(sides, keyOf, (item) => merge(item, path, lists));
+  if (keyOf !== undefined && Array.isArray(wanted))
+    return mergeItems(sides, keyOf, (item) => merge(item, path, lists));
   if (!isRecord(wanted)) return wanted;
   const members = [...new Set([...namesOf(stored), ...namesOf(wanted)])].map((name) => {
     const member = mapSides(sides, (side) => memberOf(side, name));
@@ -57,7 +59,11 @@ function merge(sides: Sides, path: string, lists: typeof mergedLists): unknown {
 }
 
 /** The manifest's items in its order. An item that others added stays ahead of those that it was ahead of. */
-function mergeItems(sides: Sides, keyOf: KeyOf, mergeItem: (item: Sides) => unknown): readonly unknown[] {
+function mergeItems(
+  sides: Sides,
+  keyOf: KeyOf,
+  mergeItem: (item: Sides) => unknown,
+): readonly unknown[] {
   const stored = itemsOf(sides.stored);
   const named = new Set([...itemsOf(sides.last), ...itemsOf(sides.wanted)].map(keyOf));
   let others = stored.filter((item) => !named.has(keyOf(item)));
@@ -84,12 +90,14 @@ function needsMissingSchema(sides: Sides, path: string): boolean {
   return namesOf(sides.wanted).some((name) => {
     const member = mapSides(sides, (side) => memberOf(side, name));
     if (!withoutSchema.test(path)) return needsMissingSchema(member, `${path}.${name}`);
-    const differs = (side: unknown): boolean => isNested(side) && !isDeepStrictEqual(side, member.wanted);
+    const differs = (side: unknown): boolean =>
+      isNested(side) && !isDeepStrictEqual(side, member.wanted);
     return isNested(member.wanted) && (differs(member.stored) || differs(member.last));
   });
 }
 
-const lastAppliedText = (shoot: unknown): string => stringAt(shoot, 'metadata', 'annotations', lastAppliedKey);
+const lastAppliedText = (shoot: unknown): string =>
+  stringAt(shoot, 'metadata', 'annotations', lastAppliedKey);
 
 /**
  * The Shoot that `kubectl apply` asks the server to store. It keeps what neither the manifest nor the last applied configuration names.
@@ -106,7 +114,12 @@ export function appliedTo(stored: Shoot, manifest: Shoot): Shoot | undefined {
   const { uid, resourceVersion } = stored.metadata ?? {};
   const wanted = {
     ...manifest,
-    metadata: { ...metadata, uid, resourceVersion, annotations: { ...annotations, [lastAppliedKey]: text } },
+    metadata: {
+      ...metadata,
+      uid,
+      resourceVersion,
+      annotations: { ...annotations, [lastAppliedKey]: text },
+    },
     status: stored.status,
   };
   const sides = { stored, last, wanted };
@@ -120,8 +133,12 @@ function knownPartOf({ status: _status, ...stored }: Shoot): Shoot {
     const names = path.map((step) => String(typeof step === 'object' ? step.key : step));
     const parent = names
       .slice(0, -1)
-      .reduce<unknown>((value, name) => (Array.isArray(value) ? value[Number(name)] : memberOf(value, name)), copy);
-    if (problem === 'unknown' && isRecord(parent)) Reflect.deleteProperty(parent, names.at(-1) ?? '');
+      .reduce<unknown>(
+        (value, name) => (Array.isArray(value) ? value[Number(name)] : memberOf(value, name)),
+        copy,
+      );
+    if (problem === 'unknown' && isRecord(parent))
+      Reflect.deleteProperty(parent, names.at(-1) ?? '');
   }
   return copy;
 }
@@ -130,7 +147,8 @@ function knownPartOf({ status: _status, ...stored }: Shoot): Shoot {
 export function changedShoot(old: unknown, manifest: unknown): unknown {
   // An edited copy of the stored Shoot is complete: what it lacks was taken out.
   if (lastAppliedText(old) === '' || lastAppliedText(manifest) !== '') return manifest;
-  const isReadable = (shoot: unknown): shoot is Shoot => checkStructure('Shoot', shoot, { unknownFields: 'ignore' }).length === 0;
+  const isReadable = (shoot: unknown): shoot is Shoot =>
+    checkStructure('Shoot', shoot, { unknownFields: 'ignore' }).length === 0;
   if (!isReadable(old) || !isReadable(manifest)) return manifest;
   const applied = appliedTo(knownPartOf(old), manifest);
   return applied === undefined ? manifest : withOwnPoolsFirst(applied, manifest);
@@ -141,6 +159,8 @@ function withOwnPoolsFirst(applied: Shoot, manifest: Shoot): Shoot {
   const { provider } = applied.spec;
   if (provider?.workers === undefined) return applied;
   const names = new Set(manifest.spec?.provider?.workers?.map(({ name }) => name));
-  const workers = provider.workers.toSorted((a, b) => Number(names.has(b.name)) - Number(names.has(a.name)));
+  const workers = provider.workers.toSorted(
+    (a, b) => Number(names.has(b.name)) - Number(names.has(a.name)),
+  );
   return { ...applied, spec: { ...applied.spec, provider: { ...provider, workers } } };
 }

@@ -10,13 +10,27 @@ import { identityOf, keyOf, stringAt } from '../validation/identity.js';
 import { chooseShoot, titleOf } from './shoot-files.js';
 
 const hasWrongKind = (value: FileObject['value']): boolean =>
-  kindError(value) !== undefined && (/shoot/i.test(stringAt(value, 'kind')) || stringAt(value, 'apiVersion').startsWith('core.gardener'));
+  kindError(value) !== undefined &&
+  (/shoot/i.test(stringAt(value, 'kind')) ||
+    stringAt(value, 'apiVersion').startsWith('core.gardener'));
 
 /** Unless a Shoot is named, one with a missing or misspelt kind is an error: its change would pass unseen. */
-export async function readShootFiles(call: Call, paths: readonly string[], name: string | undefined) {
-  const objects = await readFiles(call, paths, (value) => isShootOrProfile(value) || hasWrongKind(value));
+export async function readShootFiles(
+  call: Call,
+  paths: readonly string[],
+  name: string | undefined,
+) {
+  const objects = await readFiles(
+    call,
+    paths,
+    (value) => isShootOrProfile(value) || hasWrongKind(value),
+  );
   const wrong = objects.find(({ value }) => hasWrongKind(value));
-  if (wrong !== undefined && name === undefined && objects.some(({ value }) => value['kind'] === 'Shoot'))
+  if (
+    wrong !== undefined &&
+    name === undefined &&
+    objects.some(({ value }) => value['kind'] === 'Shoot')
+  )
     throw structureProblem(wrong, kindError(wrong.value)!);
   return objects;
 }
@@ -31,13 +45,20 @@ export function severalShoots(
   name: string | undefined,
   isListed: (shoot: FileObject) => boolean = () => false,
 ): readonly FileObject[] | undefined {
-  const shoots = name === undefined ? ofKind(objects, 'Shoot').filter((each) => isInNamespace(call, each)) : [];
-  return new Set(shoots.map(({ value }) => keyOf(value))).size > 1 || shoots.some(isListed) ? shoots : undefined;
+  const shoots =
+    name === undefined ? ofKind(objects, 'Shoot').filter((each) => isInNamespace(call, each)) : [];
+  return new Set(shoots.map(({ value }) => keyOf(value))).size > 1 || shoots.some(isListed)
+    ? shoots
+    : undefined;
 }
 
 export interface ShootAnswer<T> {
   readonly title: string;
-  readonly data: { readonly shoot: string; readonly namespace: string | undefined; readonly where: string };
+  readonly data: {
+    readonly shoot: string;
+    readonly namespace: string | undefined;
+    readonly where: string;
+  };
   readonly answer?: T;
   readonly error?: { readonly code: string } & Problem['facts'];
 }
@@ -56,9 +77,18 @@ export async function forEachShoot<T>(
         call.stderr,
         text.trimEnd().replace(/^(note|warning): /, (start) => `${start}shoot ${title}: `),
       );
-    const about = { title, data: { shoot: name, namespace: namespace || undefined, where: copies[0]!.where() } };
+    const about = {
+      title,
+      data: { shoot: name, namespace: namespace || undefined, where: copies[0]!.where() },
+    };
     try {
-      answers.push({ ...about, answer: await answerFor({ ...call, stderr: { write } }, chooseShoot(call, copies, undefined)) });
+      answers.push({
+        ...about,
+        answer: await answerFor(
+          { ...call, stderr: { write } },
+          chooseShoot(call, copies, undefined),
+        ),
+      });
     } catch (error) {
       if (!(error instanceof Problem) || error.code === 'USAGE') throw error;
       answers.push({ ...about, error: { code: error.code, ...error.facts } });
@@ -73,4 +103,9 @@ export const shootBlocks = <T>(
 ): readonly Block[] =>
   error === undefined
     ? [[`shoot ${title} (${data.where}):`], ...blocksOf(answer!)]
-    : [[`shoot ${title} could not be checked:`, `  ${error.where}: ${error.detail} (${error.code}); ${error.help}`]];
+    : [
+        [
+          `shoot ${title} could not be checked:`,
+          `  ${error.where}: ${error.detail} (${error.code}); ${error.help}`,
+        ],
+      ];

@@ -1,4 +1,9 @@
-import { type CloudProfile, type NamespacedCloudProfile, resources, type Shoot } from '@gardener-inplace/api';
+import {
+  type CloudProfile,
+  type NamespacedCloudProfile,
+  resources,
+  type Shoot,
+} from '@gardener-inplace/api';
 import { isKubeError } from '@gardener-inplace/kube-runtime';
 import { asUpdateOf, type FieldError } from '@gardener-inplace/validation';
 import { type Cluster, withAnyCluster } from '../cluster/cluster.js';
@@ -37,7 +42,8 @@ export const dryRun = (call: Call, name: string, manifest: Shoot): Promise<DryRu
     for (let attempt = 1; ; attempt += 1) {
       const old = await storedShoot(cluster, namespace, name);
       const applied = old && appliedTo(old, placed);
-      if (old !== undefined && applied === undefined && attempt === 1) writeLine(call.stderr, notMergedNote);
+      if (old !== undefined && applied === undefined && attempt === 1)
+        writeLine(call.stderr, notMergedNote);
       // Sent as an update, because a patch would need one more right.
       const shoot = old === undefined ? placed : (applied ?? asUpdateOf(old, placed));
       try {
@@ -45,15 +51,29 @@ export const dryRun = (call: Call, name: string, manifest: Shoot): Promise<DryRu
           ? cluster.control.create<Shoot>(resources.shoots, shoot, options)
           : cluster.control.replace(resources.shoots, shoot, options));
         // The server removes operations such as `reconcile` when it accepts them.
-        const annotations = { ...withSpec(completed).metadata?.annotations, ...shoot.metadata?.annotations };
-        return { namespace, old, shoot: { ...completed, metadata: { ...completed.metadata, annotations } }, errors: [] };
+        const annotations = {
+          ...withSpec(completed).metadata?.annotations,
+          ...shoot.metadata?.annotations,
+        };
+        return {
+          namespace,
+          old,
+          shoot: { ...completed, metadata: { ...completed.metadata, annotations } },
+          errors: [],
+        };
       } catch (error) {
         if (!isKubeError(error)) throw error;
         if (error.code === 409 && attempt < attempts) continue;
         if (error.code === 404) throw notInGarden(namespace, name, error.message);
         const errors = refusalOf(error);
         if (errors === undefined) throw error;
-        return { namespace, old, shoot, errors, cloudProfile: await profileOf(cluster, shoot).catch(() => undefined) };
+        return {
+          namespace,
+          old,
+          shoot,
+          errors,
+          cloudProfile: await profileOf(cluster, shoot).catch(() => undefined),
+        };
       }
     }
   });
@@ -69,7 +89,11 @@ export const shootFromGarden = (call: Call, name: string): Promise<Shoot> =>
 export const profileFromGarden = (call: Call, shoot: Shoot): Promise<CloudProfile> =>
   withAnyCluster(call, (cluster) => profileOf(cluster, shoot));
 
-const storedShoot = ({ control, options }: Cluster, namespace: string, name: string): Promise<Shoot | undefined> =>
+const storedShoot = (
+  { control, options }: Cluster,
+  namespace: string,
+  name: string,
+): Promise<Shoot | undefined> =>
   control
     .get<Shoot>(resources.shoots, { namespace, name }, options)
     .then(withSpec)
@@ -80,8 +104,13 @@ const storedShoot = ({ control, options }: Cluster, namespace: string, name: str
 
 async function profileOf({ control, options }: Cluster, shoot: Shoot): Promise<CloudProfile> {
   const { kind, namespace, name } = profileReference(shoot);
-  if (kind !== 'NamespacedCloudProfile') return withSpec(await control.get<CloudProfile>(resources.cloudProfiles, { name }, options));
-  const { status } = await control.get<NamespacedCloudProfile>(resources.namespacedCloudProfiles, { namespace, name }, options);
+  if (kind !== 'NamespacedCloudProfile')
+    return withSpec(await control.get<CloudProfile>(resources.cloudProfiles, { name }, options));
+  const { status } = await control.get<NamespacedCloudProfile>(
+    resources.namespacedCloudProfiles,
+    { namespace, name },
+    options,
+  );
   if (status?.cloudProfileSpec) return { spec: status.cloudProfileSpec };
   throw new Problem('PROFILE_UNKNOWN', {
     where: `namespacedcloudprofile ${namespace}/${name}`,

@@ -36,26 +36,44 @@ const changes: Readonly<Record<Trigger['item'], string>> = {
 };
 
 export const isUntouched = ({ allowed, pools }: ShootChange): boolean =>
-  allowed && pools.every((pool) => pool.fate === 'untouched' && reasonsOf(pool, brief).length + otherChangesOf(pool).length === 0);
+  allowed &&
+  pools.every(
+    (pool) =>
+      pool.fate === 'untouched' &&
+      reasonsOf(pool, brief).length + otherChangesOf(pool).length === 0,
+  );
 
 export function impactBlocks({ pools, errors }: ShootChange, isWide: boolean): readonly Block[] {
   const concernsAll = errors.length > pools.flatMap(({ blockedBy }) => blockedBy).length;
-  const rows = pools.map((pool) => [pool.pool, fates[pool.fate], String(pool.drains), String(pool.blockedBy.length === 0 && !concernsAll)]);
+  const rows = pools.map((pool) => [
+    pool.pool,
+    fates[pool.fate],
+    String(pool.drains),
+    String(pool.blockedBy.length === 0 && !concernsAll),
+  ]);
   const impact = table(['NAME', 'EFFECT', 'DRAINS', 'ALLOWED'], rows);
   const changed = sharedLines(pools, (pool) => reasonsOf(pool, isWide ? detailed : brief));
-  const open = pools.flatMap(({ pool, providerDecides = [] }) => providerDecides.map((path) => `  pool ${pool}: ${path}`));
+  const open = pools.flatMap(({ pool, providerDecides = [] }) =>
+    providerDecides.map((path) => `  pool ${pool}: ${path}`),
+  );
   const reasons = errors.map(({ field, detail, rule }) => `  ${field}: ${detail} (${rule})`);
   const shrinking = pools.flatMap(({ pool, shrinks = [], notes = [] }) =>
-    shrinks.filter((path) => !notes.some((note) => note.path === path)).map((path) => `  pool ${pool}: ${path}`),
+    shrinks
+      .filter((path) => !notes.some((note) => note.path === path))
+      .map((path) => `  pool ${pool}: ${path}`),
   );
   // A misspelt field reads as absent, so the table would show effects that the author never meant.
-  if (errors.some(({ rule }) => rule === 'STRUCTURE-01')) return section('The change is not allowed:', reasons);
+  if (errors.some(({ rule }) => rule === 'STRUCTURE-01'))
+    return section('The change is not allowed:', reasons);
   return [
     impact,
     ...section('What changes:', changed),
     ...section('Warning:', noteLines(pools, warningsOf)),
     ...lostFeatureBlocks(pools),
-    ...section('Machines that no longer fit these settings are deleted, in in-place pools too:', shrinking),
+    ...section(
+      'Machines that no longer fit these settings are deleted, in in-place pools too:',
+      shrinking,
+    ),
     ...section(
       'The provider extension decides about these changes. It may replace the machines, or refuse them in an in-place pool:',
       open,
@@ -67,7 +85,8 @@ export function impactBlocks({ pools, errors }: ShootChange, isWide: boolean): r
 
 type Line = Pick<ImpactNote, 'path' | 'detail'>;
 
-export const hasNote = ({ notes = [] }: PoolChange, code: ImpactNote['code']): boolean => notes.some((note) => note.code === code);
+export const hasNote = ({ notes = [] }: PoolChange, code: ImpactNote['code']): boolean =>
+  notes.some((note) => note.code === code);
 
 const isWarning = ({ code }: ImpactNote): boolean => code !== 'other' && code !== 'unknown';
 
@@ -79,14 +98,21 @@ const otherChangesOf = ({ atOnce, unreached, notes = [] }: PoolChange): readonly
   ...notes.filter((note) => !isWarning(note)),
 ];
 
-const noteLines = (pools: readonly PoolChange[], notesOf: (pool: PoolChange) => readonly Line[]): readonly string[] =>
+const noteLines = (
+  pools: readonly PoolChange[],
+  notesOf: (pool: PoolChange) => readonly Line[],
+): readonly string[] =>
   sharedLines(pools, (pool) => notesOf(pool).map(({ path, detail }) => `${path}: ${detail}`));
 
 /** What several pools share is printed once. */
-function sharedLines(pools: readonly PoolChange[], linesOf: (pool: PoolChange) => readonly string[]): readonly string[] {
+function sharedLines(
+  pools: readonly PoolChange[],
+  linesOf: (pool: PoolChange) => readonly string[],
+): readonly string[] {
   const all = pools.flatMap((pool) => linesOf(pool).map((text) => ({ name: pool.pool, text })));
   return [...groupBy(all, ({ text }) => text)].map(
-    ([text, shared]) => `  ${shared.length === 1 ? 'pool' : 'pools'} ${shared.map(({ name }) => name).join(', ')}: ${text}`,
+    ([text, shared]) =>
+      `  ${shared.length === 1 ? 'pool' : 'pools'} ${shared.map(({ name }) => name).join(', ')}: ${text}`,
   );
 }
 
@@ -109,4 +135,5 @@ function reasonsOf(pool: PoolChange, show: (trigger: Trigger) => string): readon
 
 const brief = ({ item }: Trigger): string => changes[item];
 
-const detailed = ({ item, before = '<unset>', after = '<unset>' }: Trigger): string => `${changes[item]} (${before} to ${after})`;
+const detailed = ({ item, before = '<unset>', after = '<unset>' }: Trigger): string =>
+  `${changes[item]} (${before} to ${after})`;

@@ -26,5 +26,7 @@ export function changeOf(review: ShootReview, errors?: readonly FieldError[]): S
 export const lostFeatureBlocks = (pools: readonly PoolChange[]): readonly Block[] =>
   section(
     'Warning: the nodes lose these declared features. Check first that no pods need them:',
-    pools.flatMap(({ pool, lostFeatures = [] }) => lostFeatures.map(({ name, detail }) => `  pool ${pool}: ${name}: ${detail}`)),
+    pools.flatMap(({ pool, lostFeatures = [] }) =>
+      lostFeatures.map(({ name, detail }) => `  pool ${pool}: ${name}: ${detail}`),
+    ),
   );

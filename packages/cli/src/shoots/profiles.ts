@@ -20,7 +20,8 @@ export interface Profiles {
 /** The profile that a Shoot refers to. */
 export const profileReference = (shoot: unknown): Identity => ({
   kind: stringAt(shoot, 'spec', 'cloudProfile', 'kind') || 'CloudProfile',
-  name: stringAt(shoot, 'spec', 'cloudProfile', 'name') || stringAt(shoot, 'spec', 'cloudProfileName'),
+  name:
+    stringAt(shoot, 'spec', 'cloudProfile', 'name') || stringAt(shoot, 'spec', 'cloudProfileName'),
   namespace: identityOf(shoot).namespace,
 });
 
@@ -34,14 +35,23 @@ const kinds = ['CloudProfile', 'NamespacedCloudProfile'] as const;
 const isNamespaced = ({ value }: FileObject): boolean => value['kind'] === 'NamespacedCloudProfile';
 const titleOf = ({ kind, name }: Identity): string => `${kind} ${name}`.trim();
 const isSoundProfile = ({ value }: FileObject): boolean =>
-  kinds.some((kind) => kind === value['kind'] && checkStructure(kind, value, { unknownFields: 'ignore' }).length === 0);
+  kinds.some(
+    (kind) =>
+      kind === value['kind'] &&
+      checkStructure(kind, value, { unknownFields: 'ignore' }).length === 0,
+  );
 
 /** @param beside the other objects of the call: a folder or a file often holds the profile too */
-export async function readProfiles(call: Call, beside: readonly FileObject[] = []): Promise<Profiles> {
+export async function readProfiles(
+  call: Call,
+  beside: readonly FileObject[] = [],
+): Promise<Profiles> {
   const paths = call.flags.cloudprofile;
-  const given: readonly FileObject[] = paths === undefined ? [] : ofKind(await readFiles(call, paths), ...kinds);
+  const given: readonly FileObject[] =
+    paths === undefined ? [] : ofKind(await readFiles(call, paths), ...kinds);
   const all = [...given, ...beside.filter(isSoundProfile)];
-  const parentIn = (namespaced: unknown): FileObject | undefined => findObject(all, parentReference(namespaced));
+  const parentIn = (namespaced: unknown): FileObject | undefined =>
+    findObject(all, parentReference(namespaced));
   const parents = new Set(given.filter(isNamespaced).map(({ value }) => parentIn(value)));
   const leaves = given.filter((object) => !parents.has(object));
   const only = leaves.length === 1 ? leaves[0] : undefined;
@@ -49,7 +59,11 @@ export async function readProfiles(call: Call, beside: readonly FileObject[] = [
 
   const offerOf = (object: FileObject): CloudProfile | undefined => {
     if (!isNamespaced(object)) return typedWithWarning(call, object, 'CloudProfile');
-    const namespaced = typedWithWarning<NamespacedCloudProfile>(call, object, 'NamespacedCloudProfile');
+    const namespaced = typedWithWarning<NamespacedCloudProfile>(
+      call,
+      object,
+      'NamespacedCloudProfile',
+    );
     const parent = parentIn(namespaced);
     // The parent wins over the status, which doesn't show edits that were not applied yet.
     if (parent !== undefined) return mergeCloudProfile(resolve(parent), namespaced);
@@ -71,16 +85,26 @@ export async function readProfiles(call: Call, beside: readonly FileObject[] = [
   };
   const missing = (detail: string, help: string): Problem => {
     const found = given.map(({ value }) => titleOf(identityOf(value))).join(', ');
-    return new Problem('PROFILE_UNKNOWN', { where: paths?.join(', ') ?? '', detail: `${detail}; the files contain ${found}`, help });
+    return new Problem('PROFILE_UNKNOWN', {
+      where: paths?.join(', ') ?? '',
+      detail: `${detail}; the files contain ${found}`,
+      help,
+    });
   };
   const lookUp = (wanted: Identity): CloudProfile | undefined => {
     const found = findObject(all, wanted);
-    const differs = ({ value }: FileObject): boolean => keyOf(value) === keyOf(found?.value) && !isDeepStrictEqual(value, found?.value);
+    const differs = ({ value }: FileObject): boolean =>
+      keyOf(value) === keyOf(found?.value) && !isDeepStrictEqual(value, found?.value);
     const twin = (given.length > 0 ? given : all).find(differs);
-    if (twin) writeLine(call.stderr, `warning: ${twin.where()}: ignoring a second ${titleOf(wanted)}`);
+    if (twin)
+      writeLine(call.stderr, `warning: ${twin.where()}: ignoring a second ${titleOf(wanted)}`);
     if (given.length === 0) return found && tryResolve(found);
     if (found !== undefined) return resolve(found);
-    if (only === undefined) throw missing(`${titleOf(wanted)} was not found`, 'add it with --cloudprofile, or correct its name');
+    if (only === undefined)
+      throw missing(
+        `${titleOf(wanted)} was not found`,
+        'add it with --cloudprofile, or correct its name',
+      );
     if (wanted.name !== '') {
       const used = titleOf(identityOf(only.value));
       writeLine(
@@ -95,9 +119,11 @@ export async function readProfiles(call: Call, beside: readonly FileObject[] = [
     ofShoot: (shoot) => lookUp(profileReference(shoot)),
     parentOf: (namespaced) => lookUp(parentReference(namespaced)),
     choose: (name) => {
-      const found = name === undefined ? only : given.find(({ value }) => identityOf(value).name === name);
+      const found =
+        name === undefined ? only : given.find(({ value }) => identityOf(value).name === name);
       if (found !== undefined) return resolve(found);
-      const detail = name === undefined ? 'there are several profiles' : `there is no profile ${name}`;
+      const detail =
+        name === undefined ? 'there are several profiles' : `there is no profile ${name}`;
       throw missing(detail, 'add the name of one to this command');
     },
   };

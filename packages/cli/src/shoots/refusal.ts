@@ -18,7 +18,9 @@ const errorAt = (field: string, detail: string): FieldError => ({
 
 /** Admission plugins send no causes: their field errors are part of the message, as in `[spec.a: Forbidden: …, spec.b: …]`. */
 function errorsIn(message: string): readonly FieldError[] {
-  const [head = '', ...parts] = message.split(/(?:, )?\b((?:spec|metadata)\.[\w.[\]/-]{1,200}): (?=[A-Z])/);
+  const [head = '', ...parts] = message.split(
+    /(?:, )?\b((?:spec|metadata)\.[\w.[\]/-]{1,200}): (?=[A-Z])/,
+  );
   if (parts.length === 0) return [errorAt('Shoot', message)];
   return Array.from({ length: parts.length / 2 }, (_, index) => {
     const [field = '', detail = ''] = parts.slice(2 * index);
@@ -33,6 +35,12 @@ export function refusalOf({
   message,
   causes,
 }: Pick<KubeErrorFacts, 'code' | 'message' | 'causes'>): readonly FieldError[] | undefined {
-  if (![400, 403, 422].includes(code) || /^(PUT|POST) |cannot \S+ resource "|does not support dry run/.test(message)) return undefined;
-  return causes.length === 0 ? errorsIn(message) : causes.map((cause) => errorAt(cause.field || 'Shoot', cause.message ?? message));
+  if (
+    ![400, 403, 422].includes(code) ||
+    /^(PUT|POST) |cannot \S+ resource "|does not support dry run/.test(message)
+  )
+    return undefined;
+  return causes.length === 0
+    ? errorsIn(message)
+    : causes.map((cause) => errorAt(cause.field || 'Shoot', cause.message ?? message));
 }

@@ -7,25 +7,38 @@ import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 import { findObject, identityOf, keyOf, stringAt } from '../validation/identity.js';
 
-export const titleOf = ({ value }: FileObject): string => [identityOf(value).namespace, identityOf(value).name].filter(Boolean).join('/');
+export const titleOf = ({ value }: FileObject): string =>
+  [identityOf(value).namespace, identityOf(value).name].filter(Boolean).join('/');
 
-const namesOf = (shoots: readonly FileObject[]): string => shoots.slice(0, 20).map(titleOf).join(', ');
+const namesOf = (shoots: readonly FileObject[]): string =>
+  shoots.slice(0, 20).map(titleOf).join(', ');
 
 /**
  * The Shoot of that name, or the only one.
  *
  * @throws Problem `WRONG_KIND`, `SHOOT_UNKNOWN`, `SEVERAL_OBJECTS`.
  */
-export function chooseShoot({ flags }: Call, objects: readonly FileObject[], name: string | undefined): FileObject {
+export function chooseShoot(
+  { flags }: Call,
+  objects: readonly FileObject[],
+  name: string | undefined,
+): FileObject {
   const shoots = ofKind(objects, 'Shoot');
   const [shoot, second] = shoots.filter(({ value }) => {
     const identity = identityOf(value);
-    return (name ?? identity.name) === identity.name && ['', flags.namespace ?? identity.namespace].includes(identity.namespace);
+    return (
+      (name ?? identity.name) === identity.name &&
+      ['', flags.namespace ?? identity.namespace].includes(identity.namespace)
+    );
   });
   if (shoot !== undefined && second === undefined) return shoot;
   if (shoot !== undefined && second !== undefined && keyOf(shoot.value) === keyOf(second.value)) {
     const detail = `the Shoot ${namesOf([shoot])} differs from its copy at ${shoot.where()}`;
-    throw new Problem('SEVERAL_OBJECTS', { where: second.where(), detail, help: 'pass only one of the two' });
+    throw new Problem('SEVERAL_OBJECTS', {
+      where: second.where(),
+      detail,
+      help: 'pass only one of the two',
+    });
   }
   throw new Problem(shoot === undefined ? 'SHOOT_UNKNOWN' : 'SEVERAL_OBJECTS', {
     where: (second ?? shoots[0]).where(),
@@ -39,12 +52,21 @@ export function chooseShoot({ flags }: Call, objects: readonly FileObject[], nam
  *
  * @throws Problem `WRONG_KIND`, `SHOOT_UNKNOWN`.
  */
-export function earlierShoot({ flags, stderr }: Call, objects: readonly FileObject[], shoot: FileObject): FileObject {
+export function earlierShoot(
+  { flags, stderr }: Call,
+  objects: readonly FileObject[],
+  shoot: FileObject,
+): FileObject {
   const shoots = ofKind(objects, 'Shoot');
   const wanted = identityOf(shoot.value);
-  const found = shoots.length === 1 ? shoots[0] : findObject(shoots, { ...wanted, namespace: flags.namespace ?? wanted.namespace });
-  const twin = found && shoots.find((other) => other !== found && keyOf(other.value) === keyOf(found.value));
-  if (twin) writeLine(stderr, `warning: ${twin.where()}: ignoring a second Shoot ${namesOf([twin])}`);
+  const found =
+    shoots.length === 1
+      ? shoots[0]
+      : findObject(shoots, { ...wanted, namespace: flags.namespace ?? wanted.namespace });
+  const twin =
+    found && shoots.find((other) => other !== found && keyOf(other.value) === keyOf(found.value));
+  if (twin)
+    writeLine(stderr, `warning: ${twin.where()}: ignoring a second Shoot ${namesOf([twin])}`);
   if (found !== undefined) return found;
   throw new Problem('SHOOT_UNKNOWN', {
     where: shoots[0].where(),
@@ -56,7 +78,8 @@ export function earlierShoot({ flags, stderr }: Call, objects: readonly FileObje
 /** What a verdict without a CloudProfile leaves open. */
 export function withoutProfile(unresolved: readonly string[]): string {
   const fields = listed(unresolved, 3);
-  const filled = unresolved.length === 0 ? '' : `the server completes ${fields} from the CloudProfile; `;
+  const filled =
+    unresolved.length === 0 ? '' : `the server completes ${fields} from the CloudProfile; `;
   return `${filled}add --cloudprofile to check that the versions, images and machine types are offered`;
 }
 
@@ -66,12 +89,18 @@ export function versionsIn(shoot: Shoot | undefined): readonly string[] {
   const pools = [shoot?.spec?.provider?.workers ?? []].flat();
   return [
     version,
-    ...pools.flatMap((pool) => [stringAt(pool, 'kubernetes', 'version') || version, stringAt(pool, 'machine', 'image', 'version')]),
+    ...pools.flatMap((pool) => [
+      stringAt(pool, 'kubernetes', 'version') || version,
+      stringAt(pool, 'machine', 'image', 'version'),
+    ]),
   ];
 }
 
 /** A manifest that leaves versions to the server doesn't say what runs today. */
-export function assumedVersions(manifest: Shoot | undefined, completed: readonly string[]): string | undefined {
+export function assumedVersions(
+  manifest: Shoot | undefined,
+  completed: readonly string[],
+): string | undefined {
   const stated = versionsIn(manifest);
   const assumed = new Set(completed.filter((version, index) => version !== stated[index]));
   if (assumed.size === 0) return undefined;

@@ -18,15 +18,29 @@ interface Cancelable {
   readonly state: DrainState;
 }
 
-const refusals: Readonly<Partial<Record<DrainState, readonly [code: string, detail: string, help: string]>>> = {
-  ordered: ['UPDATE_RUNNING', 'its drain is over, and its update has been ordered', 'for where the update stands'],
-  failed: ['FAILED', 'its update has failed, so it stays cordoned until an update succeeds', 'for how to retry it'],
+const refusals: Readonly<
+  Partial<Record<DrainState, readonly [code: string, detail: string, help: string]>>
+> = {
+  ordered: [
+    'UPDATE_RUNNING',
+    'its drain is over, and its update has been ordered',
+    'for where the update stands',
+  ],
+  failed: [
+    'FAILED',
+    'its update has failed, so it stays cordoned until an update succeeds',
+    'for how to retry it',
+  ],
   'half-updated': [
     'UPDATE_RUNNING',
     'an earlier attempt may have left the node half updated, so it stays cordoned until an update succeeds',
     'for what its drain waits for',
   ],
-  gardener: ['NOT_SUPPORTED', "Gardener's own components drain this node, and they do not stop for a hold", 'for what the node waits for'],
+  gardener: [
+    'NOT_SUPPORTED',
+    "Gardener's own components drain this node, and they do not stop for a hold",
+    'for what the node waits for',
+  ],
 };
 
 interface NodesAndPools {
@@ -34,14 +48,20 @@ interface NodesAndPools {
   readonly loaded: LoadedPools;
 }
 
-export async function readNodesAndPools(cluster: Cluster, names: readonly string[]): Promise<NodesAndPools> {
+export async function readNodesAndPools(
+  cluster: Cluster,
+  names: readonly string[],
+): Promise<NodesAndPools> {
   const nodes = await Promise.all(names.map((name) => getNode(cluster, name)));
   // The pools are read later, so a node that has moved on since makes the write conflict.
   return { nodes, loaded: await readVisiblePools(cluster, 'none') };
 }
 
 /** @throws Problem for the first node whose drain cannot be canceled. */
-export function requireCancelable(call: Call, { nodes, loaded }: NodesAndPools): readonly Cancelable[] {
+export function requireCancelable(
+  call: Call,
+  { nodes, loaded }: NodesAndPools,
+): readonly Cancelable[] {
   const members = membersOf(loaded);
   return nodes.map((node) => {
     const name = nameOf(node);
@@ -50,7 +70,11 @@ export function requireCancelable(call: Call, { nodes, loaded }: NodesAndPools):
     const [code, detail = '', help] = refusals[state] ?? [];
     if (code === undefined) return { node, state };
     const explain = commandsFor(call, member?.pool.namespace).explain(name);
-    throw new Problem(code, { where: `node/${name}`, detail, help: `nothing was changed on it; ${help}, run ${explain}` });
+    throw new Problem(code, {
+      where: `node/${name}`,
+      detail,
+      help: `nothing was changed on it; ${help}, run ${explain}`,
+    });
   });
 }
 
@@ -71,7 +95,12 @@ export async function writeCancellation(
   for (let attempt = 1, { node, state } = first; ; attempt += 1) {
     const body = { metadata: { ...metadata, resourceVersion: node.metadata?.resourceVersion } };
     try {
-      await cluster.target.patch<Node>(resources.nodes, { name }, { type: 'merge', body }, { ...cluster.options, dryRun });
+      await cluster.target.patch<Node>(
+        resources.nodes,
+        { name },
+        { type: 'merge', body },
+        { ...cluster.options, dryRun },
+      );
       return state;
     } catch (error) {
       if (!isKubeError(error, 'Conflict') || attempt === attempts) throw error;

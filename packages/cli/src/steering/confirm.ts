@@ -22,12 +22,17 @@ export async function confirm(call: Call, what: string): Promise<void> {
   call.stderr.write(`${question.join('\n')} `);
   const answer = await Promise.race([firstChunk(call.stdin), interruption(call.signal)]);
   if (/^y(es)?$/i.test(answer.trim())) return;
-  throw new Problem('NOT_CONFIRMED', { where, detail: 'cancelled; nothing was changed', help: 'answer y to confirm' });
+  throw new Problem('NOT_CONFIRMED', {
+    where,
+    detail: 'cancelled; nothing was changed',
+    help: 'answer y to confirm',
+  });
 }
 
 /** A terminal gives a line at a time. */
 async function firstChunk(input: Input): Promise<string> {
-  for await (const chunk of input) return typeof chunk === 'string' ? chunk : new TextDecoder().decode(chunk);
+  for await (const chunk of input)
+    return typeof chunk === 'string' ? chunk : new TextDecoder().decode(chunk);
   return '';
 }
 

@@ -5,7 +5,8 @@ import { commandsFor } from '../output/advised-commands.js';
 import type { PoolMember } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';
 
-const factsOf = ({ phase, isAuto }: PoolMember) => ({ phase, updateStrategy: isAuto === true ? 'AutoInPlaceUpdate' : undefined }) as const;
+const factsOf = ({ phase, isAuto }: PoolMember) =>
+  ({ phase, updateStrategy: isAuto === true ? 'AutoInPlaceUpdate' : undefined }) as const;
 
 const placeOf = ({ name, pool }: PoolMember): string => `node/${name} of pool ${pool.name}`;
 
@@ -15,18 +16,34 @@ const placeOf = ({ name, pool }: PoolMember): string => `node/${name} of pool ${
  * @param isContested whether another manual pool has an update for it
  * @throws Problem if the node cannot be selected.
  */
-export function selectionOf(call: Call, member: PoolMember, now: string, isContested: boolean): PatchWrite | undefined {
+export function selectionOf(
+  call: Call,
+  member: PoolMember,
+  now: string,
+  isContested: boolean,
+): PatchWrite | undefined {
   const { name, pool, node, isUpdated } = member;
-  const result = selectWrite(node, { now, ...factsOf(member), pool: isContested ? pool.name : undefined });
+  const result = selectWrite(node, {
+    now,
+    ...factsOf(member),
+    pool: isContested ? pool.name : undefined,
+  });
   if (result.ok) return result.value;
   const { code } = result.error;
   const commands = commandsFor(call, pool.namespace);
-  const refusal = (help: string, detail = result.error.detail): Problem => new Problem(code, { where: placeOf(member), detail, help });
+  const refusal = (help: string, detail = result.error.detail): Problem =>
+    new Problem(code, { where: placeOf(member), detail, help });
   if (code === 'NOT_MANUAL') throw refusal(`follow the rollout with ${commands.watch(pool.name)}`);
-  if (code === 'FAILED') throw refusal(`see ${commands.explain(name)}, then run ${commands.retry([name])}`);
+  if (code === 'FAILED')
+    throw refusal(`see ${commands.explain(name)}, then run ${commands.retry([name])}`);
   if (code === 'HELD') throw refusal(`first run ${commands.release([name])}`);
-  if (isUpdated === true) throw refusal('select it when an update is pending', 'the node is already up to date');
-  if (isUpdated === false) throw refusal(`try again in a moment; see ${commands.status(pool.name)}`, 'the node is not a candidate yet');
+  if (isUpdated === true)
+    throw refusal('select it when an update is pending', 'the node is already up to date');
+  if (isUpdated === false)
+    throw refusal(
+      `try again in a moment; see ${commands.status(pool.name)}`,
+      'the node is not a candidate yet',
+    );
   throw refusal(`see ${commands.explain(name)}`);
 }
 
@@ -44,5 +61,9 @@ export function retryOf(call: Call, member: PoolMember, now: string): PatchWrite
   const help = isWaitingForAgent
     ? "wait for the node agent; you can retry after 20 minutes, or after the updateTimeout of roll's policy"
     : `see ${commandsFor(call, pool.namespace).explain(name)}`;
-  throw new Problem(result.error.code, { where: placeOf(member), detail: result.error.detail, help });
+  throw new Problem(result.error.code, {
+    where: placeOf(member),
+    detail: result.error.detail,
+    help,
+  });
 }

@@ -14,10 +14,20 @@ import {
 import type { PoolMember } from '../pools/pool.js';
 
 /** `conducted`: `roll` drains the node, and stops for any hold. `ours`: it takes `--cancel-drain`. The others cannot be stopped. */
-export type DrainState = 'none' | 'conducted' | 'ours' | 'ordered' | 'failed' | 'half-updated' | 'gardener';
+export type DrainState =
+  | 'none'
+  | 'conducted'
+  | 'ours'
+  | 'ordered'
+  | 'failed'
+  | 'half-updated'
+  | 'gardener';
 
 /** @param member the node in its pool. A program may embed the planner without showing the plugin a pool. */
-export function drainStateOf(given: Node, member?: Pick<PoolMember, 'phase' | 'isDrainedByGardener'>): DrainState {
+export function drainStateOf(
+  given: Node,
+  member?: Pick<PoolMember, 'phase' | 'isDrainedByGardener'>,
+): DrainState {
   const node = readableNode(given);
   const { phase, marks: found } = decodeNode(node);
   // The pool also knows of a timeout, and of an update whose labels were removed.
@@ -25,11 +35,15 @@ export function drainStateOf(given: Node, member?: Pick<PoolMember, 'phase' | 'i
   if (phases.includes('Failed')) return 'failed';
   if (phases.some((each) => holdsSlot(each) && each !== 'Draining')) return 'ordered';
   // A node with our claim is ours until a machine controller shows that it has taken it up.
-  const isTakenUp = found.claim === undefined ? isDrainedByMachineController(found) : isTakenUpElsewhere(found);
+  const isTakenUp =
+    found.claim === undefined ? isDrainedByMachineController(found) : isTakenUpElsewhere(found);
   const isGardeners = node.metadata?.labels?.[marks.pool] !== undefined && isTakenUp;
   if (isUpdatedByGardenlet(node) || (member?.isDrainedByGardener ?? isGardeners)) return 'gardener';
   if (phase === 'Draining' && found.claim === undefined) return 'gardener';
   if (phase === 'Draining') return hasOpenAttempt(found) ? 'half-updated' : 'ours';
-  const isConducted = found.cordoned && found.cordonOwner?.startsWith(conductorPrefix) === true && !drainNoteOf(node).handedOver;
+  const isConducted =
+    found.cordoned &&
+    found.cordonOwner?.startsWith(conductorPrefix) === true &&
+    !drainNoteOf(node).handedOver;
   return isConducted ? 'conducted' : 'none';
 }

@@ -18,4 +18,5 @@ export function dryRunOf({ flags, command }: Call): DryRun {
 }
 
 /** As kubectl ends its lines. */
-export const dryRunSuffix = (mode: DryRun): string => ({ none: '', client: ' (dry run)', server: ' (server dry run)' })[mode];
+export const dryRunSuffix = (mode: DryRun): string =>
+  ({ none: '', client: ' (dry run)', server: ' (server dry run)' })[mode];

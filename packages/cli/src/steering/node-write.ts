@@ -37,7 +37,10 @@ export async function writeNode(
     } catch (error) {
       if (!isKubeError(error, 'Conflict') || attempt === attempts) throw error;
       const { name, kind = 'pool', namespace } = first.pool;
-      member = indexMembers(call, narrowPools(await readVisiblePools(cluster, 'none'), { name, kind, namespace }))(member.name);
+      member = indexMembers(
+        call,
+        narrowPools(await readVisiblePools(cluster, 'none'), { name, kind, namespace }),
+      )(member.name);
     }
   }
 }

@@ -12,23 +12,41 @@ const attempts = 5;
 type Pausable = Pause['objects'][number];
 
 /** Pauses or resumes each object of a pool. Resolves to whether any was changed. */
-export async function setPaused(call: Call, cluster: Cluster, pause: Pause, paused: boolean): Promise<boolean> {
+export async function setPaused(
+  call: Call,
+  cluster: Cluster,
+  pause: Pause,
+  paused: boolean,
+): Promise<boolean> {
   const dryRun = dryRunOf(call);
   let isChanged = false;
   for (const object of pause.objects) {
     const changes =
-      dryRun === 'client' ? isPaused(object, pause) !== paused : await write(cluster, pause, object, paused, dryRun === 'server');
+      dryRun === 'client'
+        ? isPaused(object, pause) !== paused
+        : await write(cluster, pause, object, paused, dryRun === 'server');
     isChanged ||= changes;
     const verb = changes ? `${paused ? 'paused' : 'resumed'}${dryRunSuffix(dryRun)}` : 'unchanged';
-    writeLine(call.stdout, `${pause.resource.kind.toLowerCase()}/${object.metadata?.name ?? ''} ${verb}`);
+    writeLine(
+      call.stdout,
+      `${pause.resource.kind.toLowerCase()}/${object.metadata?.name ?? ''} ${verb}`,
+    );
   }
   return isChanged;
 }
 
 const isPaused = ({ metadata, spec = {} }: Pausable, { resource }: Pause): boolean =>
-  resource === resources.leases ? metadata?.annotations?.[marks.paused] === 'true' : 'paused' in spec && spec.paused === true;
+  resource === resources.leases
+    ? metadata?.annotations?.[marks.paused] === 'true'
+    : 'paused' in spec && spec.paused === true;
 
-async function write(cluster: Cluster, pause: Pause, first: Pausable, paused: boolean, dryRun: boolean): Promise<boolean> {
+async function write(
+  cluster: Cluster,
+  pause: Pause,
+  first: Pausable,
+  paused: boolean,
+  dryRun: boolean,
+): Promise<boolean> {
   const [client, { resource }] = [cluster[pause.store], pause];
   const reference = { namespace: first.metadata?.namespace, name: first.metadata?.name ?? '' };
   for (let attempt = 1, object = first; ; attempt += 1) {
@@ -39,7 +57,12 @@ async function write(cluster: Cluster, pause: Pause, first: Pausable, paused: bo
         ? { metadata: { uid, annotations: { [marks.paused]: paused ? 'true' : null } } }
         : { metadata: { uid, resourceVersion }, spec: { paused: paused || null } };
     try {
-      await client.patch(resource, reference, { type: 'merge', body }, { ...cluster.options, dryRun });
+      await client.patch(
+        resource,
+        reference,
+        { type: 'merge', body },
+        { ...cluster.options, dryRun },
+      );
       return true;
     } catch (error) {
       if (!isKubeError(error, 'Conflict') || attempt === attempts) throw error;

@@ -14,17 +14,31 @@ export async function requireNodeRights(
   patches: readonly (Pick<PatchWrite, 'subresource'> | undefined)[],
 ): Promise<void> {
   const resources = new Set(
-    patches.flatMap((patch) => (patch === undefined ? [] : [patch.subresource === 'status' ? 'nodes/status' : 'nodes'])),
+    patches.flatMap((patch) =>
+      patch === undefined ? [] : [patch.subresource === 'status' ? 'nodes/status' : 'nodes'],
+    ),
   );
-  await requireAccess(target, [{ apiGroups: [''], resources: [...resources], verbs: ['patch'] }], options);
+  await requireAccess(
+    target,
+    [{ apiGroups: [''], resources: [...resources], verbs: ['patch'] }],
+    options,
+  );
 }
 
 /** The same for the objects that pause pools. The right to patch one without a namespace is usually granted by name. */
-export async function requirePauseRights(cluster: Cluster, pauses: readonly Pause[]): Promise<void> {
+export async function requirePauseRights(
+  cluster: Cluster,
+  pauses: readonly Pause[],
+): Promise<void> {
   for (const { store, resource, objects } of pauses) {
     const namespace = objects[0]?.metadata?.namespace;
     const names = namespace === undefined && { resourceNames: objects.map(nameOf) };
-    const rule = { apiGroups: [resource.group], resources: [resource.plural], ...names, verbs: ['patch'] };
+    const rule = {
+      apiGroups: [resource.group],
+      resources: [resource.plural],
+      ...names,
+      verbs: ['patch'],
+    };
     await requireAccess(cluster[store], [rule], { ...cluster.options, namespace });
   }
 }

@@ -21,7 +21,11 @@ const bandNames = { window: 'Window', canary: 'Canary', soak: 'Soak', pause: 'Pa
 const maxExpandedNodes = 100;
 
 /** The chart of one pool: time axis, bands, unavailable nodes against the limit, and the nodes by zone. */
-export function chartHtml(timeline: Timeline, scale: Scale, idOf: (node: TimelineNode) => string): string {
+export function chartHtml(
+  timeline: Timeline,
+  scale: Scale,
+  idOf: (node: TimelineNode) => string,
+): string {
   const zones = groupBy(byZoneAndStart(timeline.nodes), ({ zone }) => zone);
   const open = timeline.nodes.length <= maxExpandedNodes ? ' open' : '';
   const domain = sharedDomain(timeline.nodes);
@@ -29,8 +33,15 @@ export function chartHtml(timeline: Timeline, scale: Scale, idOf: (node: Timelin
     ([zone, nodes]) =>
       `<details${open}>${zoneSummary(zone, nodes, scale)}\n${nodes.map((node) => nodeRow(node, idOf(node), domain, scale)).join('\n')}</details>`,
   );
-  const head = [backdrop(timeline, scale), axis(scale), ...bandRows(timeline, scale), unavailableRow(timeline, scale)];
-  return [legend(timeline, scale), '<div class="chart">', ...head, ...sections, '</div>'].join('\n');
+  const head = [
+    backdrop(timeline, scale),
+    axis(scale),
+    ...bandRows(timeline, scale),
+    unavailableRow(timeline, scale),
+  ];
+  return [legend(timeline, scale), '<div class="chart">', ...head, ...sections, '</div>'].join(
+    '\n',
+  );
 }
 
 /** Labels are cut at their start, which would leave only `compute.internal` of every node on AWS. */
@@ -39,15 +50,20 @@ function sharedDomain(nodes: readonly TimelineNode[]): string {
   return nodes.every(({ name }) => name.endsWith(domain)) ? domain : '';
 }
 
-const startOf = ({ phases: [first] }: TimelineNode): number => (first === undefined ? Number.MAX_VALUE : Date.parse(first.from));
+const startOf = ({ phases: [first] }: TimelineNode): number =>
+  first === undefined ? Number.MAX_VALUE : Date.parse(first.from);
 
 function byZoneAndStart(nodes: readonly TimelineNode[]): readonly TimelineNode[] {
   const { compare } = new Intl.Collator('en', { numeric: true });
-  return nodes.toSorted((a, b) => compare(a.zone, b.zone) || startOf(a) - startOf(b) || compare(a.name, b.name));
+  return nodes.toSorted(
+    (a, b) => compare(a.zone, b.zone) || startOf(a) - startOf(b) || compare(a.name, b.name),
+  );
 }
 
-const columns = (label: string, track: string): string => `<span class="label">${label}</span><span class="track">${track}</span>`;
-const widthOf = ({ from, to }: Interval, scale: Scale): number => Number((scale.percent(to) - scale.percent(from)).toFixed(3));
+const columns = (label: string, track: string): string =>
+  `<span class="label">${label}</span><span class="track">${track}</span>`;
+const widthOf = ({ from, to }: Interval, scale: Scale): number =>
+  Number((scale.percent(to) - scale.percent(from)).toFixed(3));
 const position = (interval: Interval, scale: Scale): string =>
   `style="left:${scale.percent(interval.from)}%;width:${widthOf(interval, scale)}%"`;
 const period = ({ from, to }: Interval, scale: Scale): string =>
@@ -58,7 +74,9 @@ function legend({ nodes, bands }: Timeline, scale: Scale): string {
     ...nodes.flatMap(({ phases }) => phases.map(({ phase }) => phase)),
     ...bands.filter((band) => widthOf(band, scale) > 0).map(({ kind }) => kind),
   ]);
-  const items = Object.entries({ ...phaseNames, ...bandNames }).filter(([phase]) => shown.has(phase));
+  const items = Object.entries({ ...phaseNames, ...bandNames }).filter(([phase]) =>
+    shown.has(phase),
+  );
   return `<ul class="legend">${items.map(([phase, name]) => `<li><i class="${phase}"></i>${name}</li>`).join('')}</ul>`;
 }
 
@@ -73,7 +91,10 @@ function backdrop({ bands, now }: Timeline, scale: Scale): string {
 }
 
 function axis({ ticks, timeZone }: Scale): string {
-  const labels = ticks.map(({ percent, label, date }) => `<span style="left:${percent}%"><small>${date}</small>${label}</span>`);
+  const labels = ticks.map(
+    ({ percent, label, date }) =>
+      `<span style="left:${percent}%"><small>${date}</small>${label}</span>`,
+  );
   return `<div class="row axis">${columns(htmlText(timeZone), labels.join(''))}</div>`;
 }
 
@@ -81,14 +102,18 @@ const bandRows = ({ bands }: Timeline, scale: Scale): readonly string[] =>
   Object.entries(bandNames).flatMap(([kind, name]) => {
     const bars = bands
       .filter((band) => band.kind === kind && widthOf(band, scale) > 0)
-      .map((band) => `<i class="${kind}" role="img" title="${name}: ${htmlText(period(band, scale))}" ${position(band, scale)}></i>`);
+      .map(
+        (band) =>
+          `<i class="${kind}" role="img" title="${name}: ${htmlText(period(band, scale))}" ${position(band, scale)}></i>`,
+      );
     return bars.length === 0 ? [] : [`<div class="row band">${columns(name, bars.join(''))}</div>`];
   });
 
 function unavailableRow({ nodes, limit }: Timeline, scale: Scale): string {
   // Changes at the same moment are summed, so that a slot that is handed over does not count twice.
   const changes = new Map<number, number>();
-  const add = (time: string, change: number): void => void changes.set(Date.parse(time), (changes.get(Date.parse(time)) ?? 0) + change);
+  const add = (time: string, change: number): void =>
+    void changes.set(Date.parse(time), (changes.get(Date.parse(time)) ?? 0) + change);
   for (const { from, to } of nodes.flatMap(({ phases }) => phases)) {
     add(from, 1);
     add(to, -1);
@@ -111,7 +136,9 @@ const svg = (top: number, height: number, content: string): string =>
 function zoneSummary(zone: string, nodes: readonly TimelineNode[], scale: Scale): string {
   const paths = Object.keys(phaseNames).map((name) => {
     const strokes = nodes.flatMap(({ phases }, index) =>
-      phases.filter(({ phase }) => phase === name).map((each) => `M${scale.percent(each.from)} ${index + 0.5}h${widthOf(each, scale)}`),
+      phases
+        .filter(({ phase }) => phase === name)
+        .map((each) => `M${scale.percent(each.from)} ${index + 0.5}h${widthOf(each, scale)}`),
     );
     return strokes.length === 0 ? '' : `<path class="${name}" d="${strokes.join('')}"/>`;
   });
@@ -119,14 +146,24 @@ function zoneSummary(zone: string, nodes: readonly TimelineNode[], scale: Scale)
   return `<summary class="row">${columns(label, svg(0, nodes.length, paths.join('')))}</summary>`;
 }
 
-export const nodeCount = (count: number): string => `${count.toLocaleString('en')} ${count === 1 ? 'node' : 'nodes'}`;
+export const nodeCount = (count: number): string =>
+  `${count.toLocaleString('en')} ${count === 1 ? 'node' : 'nodes'}`;
 
-function nodeRow({ name, phases, isCanary, failure, note }: TimelineNode, id: string, domain: string, scale: Scale): string {
+function nodeRow(
+  { name, phases, isCanary, failure, note }: TimelineNode,
+  id: string,
+  domain: string,
+  scale: Scale,
+): string {
   const bars = phases.map(
-    (each) => `<i class="${htmlText(each.phase)}" ${position(each, scale)}><span>${phaseNames[each.phase]}</span></i>`,
+    (each) =>
+      `<i class="${htmlText(each.phase)}" ${position(each, scale)}><span>${phaseNames[each.phase]}</span></i>`,
   );
   const remark = failure === undefined ? note : `Failure: ${failure}`;
-  const lines = [...phases.map((each) => `${phaseNames[each.phase]}: ${period(each, scale)}`), ...(remark === undefined ? [] : [remark])];
+  const lines = [
+    ...phases.map((each) => `${phaseNames[each.phase]}: ${period(each, scale)}`),
+    ...(remark === undefined ? [] : [remark]),
+  ];
   const tip = `<span role="tooltip" id="${id}-tip"><b>${htmlText(name)}</b><br>${lines.map(htmlText).join('<br>')}</span>`;
   const label = `<bdi>${htmlText(name.slice(0, name.length - domain.length))}${isCanary ? ' <small>canary</small>' : ''}</bdi>`;
   const track = bars.length === 0 ? `<small>${htmlText(remark ?? '')}</small>` : bars.join('');

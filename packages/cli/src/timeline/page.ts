@@ -12,10 +12,15 @@ import { style } from './style.js';
  *
  * @example renderTimeline('Rollout so far', nodePools({ nodes }).map((pool) => rolloutHistory(pool, { now: new Date() })))
  */
-export const renderTimeline = (title: string, timelines: readonly Timeline[]): string => timelinePage(title, timelines, '');
+export const renderTimeline = (title: string, timelines: readonly Timeline[]): string =>
+  timelinePage(title, timelines, '');
 
 /** The page with `appendix`, which is HTML, below the charts. */
-export const timelinePage = (title: string, timelines: readonly Timeline[], appendix: string): string => `<!doctype html>
+export const timelinePage = (
+  title: string,
+  timelines: readonly Timeline[],
+  appendix: string,
+): string => `<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
@@ -36,17 +41,29 @@ function poolHtml(timeline: Timeline, index: number): string {
   const ids = new Map(nodes.map((node, position) => [node, `node-${index}-${position}`]));
   const failures = nodes.flatMap((node) => {
     if (node.failure === undefined) return [];
-    const name = scale === undefined ? htmlText(node.name) : `<a href="#${ids.get(node)}">${htmlText(node.name)}</a>`;
+    const name =
+      scale === undefined
+        ? htmlText(node.name)
+        : `<a href="#${ids.get(node)}">${htmlText(node.name)}</a>`;
     return [`<li>${name}: ${htmlText(node.failure)}</li>`];
   });
-  const versions = versionPhrases((part) => changeText(timeline.versions?.[part])).map((phrase) => phrase.replace(' -> ', ' → '));
-  const end = scale && endsAt && `The last node is expected back on ${scale.format(endsAt)} (${scale.timeZone}).`;
+  const versions = versionPhrases((part) => changeText(timeline.versions?.[part])).map((phrase) =>
+    phrase.replace(' -> ', ' → '),
+  );
+  const end =
+    scale &&
+    endsAt &&
+    `The last node is expected back on ${scale.format(endsAt)} (${scale.timeZone}).`;
   return [
     `<section>\n<h2>Pool ${htmlText(pool)} <small>${nodeCount(nodes.length)}</small></h2>`,
     ...(versions.length === 0 ? [] : [`<p class="versions">${htmlText(versions.join('; '))}</p>`]),
     `<p>${htmlText([end, note].filter(Boolean).join(' '))}</p>`,
-    failures.length === 0 ? '' : `<ul class="failures" aria-label="Failures">${failures.join('')}</ul>`,
-    scale === undefined ? noUpdatesHtml(timeline) : chartHtml(timeline, scale, (node) => ids.get(node) ?? ''),
+    failures.length === 0
+      ? ''
+      : `<ul class="failures" aria-label="Failures">${failures.join('')}</ul>`,
+    scale === undefined
+      ? noUpdatesHtml(timeline)
+      : chartHtml(timeline, scale, (node) => ids.get(node) ?? ''),
     '</section>',
   ].join('\n');
 }
@@ -54,6 +71,10 @@ function poolHtml(timeline: Timeline, index: number): string {
 /** Without a chart, the reasons would not be shown anywhere. */
 function noUpdatesHtml({ nodes }: Timeline): string {
   const noted = nodes.filter(({ note }) => note !== undefined);
-  const reasons = grouped(noted, ({ note = '' }) => note).map((same) => `${listed(same.map(({ name }) => name))}: ${same[0].note}`);
-  return ['There are no updates to show.', ...reasons].map((line) => `<p>${htmlText(line)}</p>`).join('');
+  const reasons = grouped(noted, ({ note = '' }) => note).map(
+    (same) => `${listed(same.map(({ name }) => name))}: ${same[0].note}`,
+  );
+  return ['There are no updates to show.', ...reasons]
+    .map((line) => `<p>${htmlText(line)}</p>`)
+    .join('');
 }

@@ -22,7 +22,9 @@ export function historyPage(
   const timelines = pools.map((pool, index): Timeline => {
     const history = pool.history(policy, now);
     const report = reported[index]?.report;
-    const sentences = new Map(report?.nodes.map(({ node, missingNode = node, detail }) => [missingNode, detail]));
+    const sentences = new Map(
+      report?.nodes.map(({ node, missingNode = node, detail }) => [missingNode, detail]),
+    );
     // The report has the same sentences as the history, with commands.
     const nodes = history.nodes.map((node) => {
       const note = node.note && (sentences.get(node.name) ?? node.note);
@@ -46,8 +48,14 @@ export function forecastPage(
   details: readonly Block[],
   context: string | undefined,
 ): string {
-  const reported = pools[0] === undefined ? [] : reportPools({ flags: {} }, loaded, {}, pools[0].rollout.now);
-  const messages = new Map(loaded.objects.nodes.map((node) => [node.metadata?.name, decodeNode(node).marks.failureMessage]));
+  const reported =
+    pools[0] === undefined ? [] : reportPools({ flags: {} }, loaded, {}, pools[0].rollout.now);
+  const messages = new Map(
+    loaded.objects.nodes.map((node) => [
+      node.metadata?.name,
+      decodeNode(node).marks.failureMessage,
+    ]),
+  );
   const timelines = pools.map(({ pool, namespace, policy, rollout }, index): Timeline => ({
     ...rollout,
     pool: titleOf(pool, namespace, pools),
@@ -58,7 +66,8 @@ export function forecastPage(
       `Assumes ${Number(rollout.minutesPerNode.toFixed(2))} min per node. The share of the drain is an estimate.`,
     ),
     nodes: rollout.nodes.map(({ outcome, reason, ...node }) => {
-      if (outcome !== 'failed') return { ...node, note: outcome === 'done' ? 'up to date' : reason };
+      if (outcome !== 'failed')
+        return { ...node, note: outcome === 'done' ? 'up to date' : reason };
       return {
         ...node,
         failure: messages.get(node.name) ?? reason,
@@ -66,7 +75,11 @@ export function forecastPage(
       };
     }),
   }));
-  return timelinePage(pageTitle('Expected rollout', loaded, context), timelines, blocksHtml(details));
+  return timelinePage(
+    pageTitle('Expected rollout', loaded, context),
+    timelines,
+    blocksHtml(details),
+  );
 }
 
 const withTarget = (pool: ReportedPool | undefined, note = ''): string =>
@@ -80,14 +93,28 @@ export async function contextName(call: Call): Promise<string | undefined> {
 }
 
 /** Names the cluster by its Shoot, by the namespace of its machines, or by the kubeconfig's context. */
-function pageTitle(title: string, { pools, objects: { shootInfo, deployments } }: LoadedPools, context: string | undefined): string {
+function pageTitle(
+  title: string,
+  { pools, objects: { shootInfo, deployments } }: LoadedPools,
+  context: string | undefined,
+): string {
   const { projectName, shootName } = shootInfo ?? {};
   const shown = new Set(pools.map(({ namespace }) => namespace));
-  const namespaces = new Set(deployments.flatMap(({ metadata }) => metadata?.namespace ?? []).filter((each) => shown.has(each)));
+  const namespaces = new Set(
+    deployments
+      .flatMap(({ metadata }) => metadata?.namespace ?? [])
+      .filter((each) => shown.has(each)),
+  );
   const shoot = shootName && [projectName, shootName].filter(Boolean).join('/');
   const cluster = namespaces.size > 1 ? context : shoot || [...namespaces][0] || context;
   return cluster ? `${title}: ${cluster}` : title;
 }
 
-const titleOf = (name: string, namespace: string, all: readonly { readonly namespace: string }[]): string =>
-  namespace && all.some((other) => other.namespace && other.namespace !== namespace) ? `${namespace}/${name}` : name;
+const titleOf = (
+  name: string,
+  namespace: string,
+  all: readonly { readonly namespace: string }[],
+): string =>
+  namespace && all.some((other) => other.namespace && other.namespace !== namespace)
+    ? `${namespace}/${name}`
+    : name;

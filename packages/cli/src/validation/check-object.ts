@@ -46,18 +46,28 @@ type Check = (request: Request) => readonly FieldError[] | undefined;
 
 /** Rules by kind; undefined where what they need is not given. Each kind's objects have its structure by then. */
 const rules: Partial<Readonly<Record<CheckedKind, Check>>> = {
-  CloudProfile: ({ object, old, options }) => validateCloudProfile(object as CloudProfile, { ...options, old: old as CloudProfile }),
+  CloudProfile: ({ object, old, options }) =>
+    validateCloudProfile(object as CloudProfile, { ...options, old: old as CloudProfile }),
   NamespacedCloudProfile: ({ object, old, profile, options }) =>
     profile &&
     validateNamespacedCloudProfile(
-      { profile: object as NamespacedCloudProfile, parent: profile, ...before(old as NamespacedCloudProfile) },
+      {
+        profile: object as NamespacedCloudProfile,
+        parent: profile,
+        ...before(old as NamespacedCloudProfile),
+      },
       options,
     ),
-  MachineDeployment: ({ object, options }) => validateMachineDeployment(object as MachineDeployment, options),
-  Worker: ({ object, old, options }) => validateWorkerResource({ worker: object as Worker, ...before(old as Worker) }, options),
+  MachineDeployment: ({ object, options }) =>
+    validateMachineDeployment(object as MachineDeployment, options),
+  Worker: ({ object, old, options }) =>
+    validateWorkerResource({ worker: object as Worker, ...before(old as Worker) }, options),
   OperatingSystemConfig: ({ object, old, options }) =>
     validateOperatingSystemConfig(
-      { operatingSystemConfig: object as OperatingSystemConfig, ...before(old as OperatingSystemConfig) },
+      {
+        operatingSystemConfig: object as OperatingSystemConfig,
+        ...before(old as OperatingSystemConfig),
+      },
       options,
     ),
 };
@@ -67,28 +77,48 @@ export const hasRules = (kind: CheckedKind | undefined): boolean =>
   kind === 'Shoot' || kind === 'InPlacePool' || (kind !== undefined && kind in rules);
 
 /** Structure first, then rules: a rule reads a field of the wrong type as absent. Unknown fields are reported. */
-export function checkObject(object: Plain, old: Plain | undefined, profiles: Profiles | undefined, options: JudgeShootOptions): Checked {
+export function checkObject(
+  object: Plain,
+  old: Plain | undefined,
+  profiles: Profiles | undefined,
+  options: JudgeShootOptions,
+): Checked {
   const kind = kindOf(object);
   if (kind === undefined) {
     const error = kindError(object);
-    return error ? { depth: 'nothing', errors: [error] } : { depth: 'nothing', errors: [], note: 'this kind is not checked' };
+    return error
+      ? { depth: 'nothing', errors: [error] }
+      : { depth: 'nothing', errors: [], note: 'this kind is not checked' };
   }
   if (kind === 'Shoot') {
     const cloudProfile = profiles?.ofShoot(object);
     const review = reviewShoot({ old, shoot: changedShoot(old, object), cloudProfile }, options);
     const { allowed, errors, unresolved, old: completed } = review;
     const warnings = allowed ? poolDrainWarnings(review.shoot) : [];
-    if (allowed && cloudProfile === undefined) return { depth: 'rules', errors, warnings, note: withoutProfile(unresolved) };
-    return { depth: 'rules', errors, warnings, note: assumedVersions(old as Shoot | undefined, versionsIn(completed)) };
+    if (allowed && cloudProfile === undefined)
+      return { depth: 'rules', errors, warnings, note: withoutProfile(unresolved) };
+    return {
+      depth: 'rules',
+      errors,
+      warnings,
+      note: assumedVersions(old as Shoot | undefined, versionsIn(completed)),
+    };
   }
   const structure = checkStructure(kind, object);
   if (structure.length > 0) return { depth: 'rules', errors: structure };
   const check = rules[kind];
   const profile = kind === 'NamespacedCloudProfile' ? profiles?.parentOf(object) : undefined;
   const errors = check === undefined ? [] : check({ object, old, profile, options });
-  const warnings = kind === 'MachineDeployment' ? deploymentDrainWarnings(object as unknown as MachineDeployment) : [];
+  const warnings =
+    kind === 'MachineDeployment'
+      ? deploymentDrainWarnings(object as unknown as MachineDeployment)
+      : [];
   if (errors !== undefined) return { depth: 'rules', errors, warnings };
-  return { depth: 'structure', errors: [], note: 'only the structure is checked; its parent is needed too (--cloudprofile)' };
+  return {
+    depth: 'structure',
+    errors: [],
+    note: 'only the structure is checked; its parent is needed too (--cloudprofile)',
+  };
 }
 
 const before = <T>(old: T | undefined): { readonly old?: T } => (old === undefined ? {} : { old });

@@ -30,23 +30,39 @@ export const poolDrainWarnings = (shoot: Shoot): readonly string[] =>
   (shoot.spec?.provider?.workers ?? [])
     .filter(({ updateStrategy }) => isInPlace(updateStrategy))
     .flatMap(({ name, updateStrategy, machineControllerManager: settings }) => {
-      const wait = describeWait('machineDrainTimeout', settings?.machineDrainTimeout, settings?.maxEvictRetries);
-      return wait === undefined ? [] : [warning(`pool ${name}`, wait, isManualInPlace(updateStrategy))];
+      const wait = describeWait(
+        'machineDrainTimeout',
+        settings?.machineDrainTimeout,
+        settings?.maxEvictRetries,
+      );
+      return wait === undefined
+        ? []
+        : [warning(`pool ${name}`, wait, isManualInPlace(updateStrategy))];
     });
 
 /** The same for a MachineDeployment. */
 export function deploymentDrainWarnings(deployment: MachineDeployment): readonly string[] {
   const { spec } = deployment;
   if (spec?.strategy?.type !== 'InPlaceUpdate') return [];
-  const wait = describeWait('drainTimeout', spec.template?.spec?.drainTimeout, spec.template?.spec?.maxEvictRetries);
-  return wait === undefined ? [] : [warning('spec.template', wait, orchestrationTypeOf(deployment).value === 'Manual')];
+  const wait = describeWait(
+    'drainTimeout',
+    spec.template?.spec?.drainTimeout,
+    spec.template?.spec?.maxEvictRetries,
+  );
+  return wait === undefined
+    ? []
+    : [warning('spec.template', wait, orchestrationTypeOf(deployment).value === 'Manual')];
 }
 
 const warning = (place: string, wait: string, isManual: boolean): string =>
   `${place}: a drain deletes protected pods ${wait}; to keep them, use ${isManual ? '' : 'a manual pool and '}kubectl inplace roll`;
 
 /** When the pods are deleted, and which setting decides that. Undefined if neither is set. */
-function describeWait(timeoutName: string, timeout: string | null | undefined, retries: number | null | undefined): string | undefined {
+function describeWait(
+  timeoutName: string,
+  timeout: string | null | undefined,
+  retries: number | null | undefined,
+): string | undefined {
   const duration = durationMilliseconds(timeout ?? '2h');
   if (!duration.ok) return `after an unknown time, because ${timeoutName} cannot be read`;
   const byTimeout: Limit = {
@@ -67,7 +83,8 @@ function describeWait(timeoutName: string, timeout: string | null | undefined, r
   const shortest = byRetries.retries < byTimeout.retries ? byRetries : byTimeout;
   const when = shortest.retries > 0 ? `after ${waitText(shortest)}` : 'at once';
   const longer = configured.find((limit) => limit.retries > shortest.retries);
-  if (longer === undefined) return `${when}, as set by ${configured.map(({ name }) => name).join(' and ')}`;
+  if (longer === undefined)
+    return `${when}, as set by ${configured.map(({ name }) => name).join(' and ')}`;
   const cause = shortest.isConfigured ? shortest.name : `the default of ${shortest.name}`;
   return `${when}, because ${cause} runs out first; raise it to ${shortest.valueFor(longer.retries)} to wait ${waitText(longer)}`;
 }

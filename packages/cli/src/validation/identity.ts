@@ -9,7 +9,10 @@ export interface Identity {
 
 /** The string at a path of an unchecked object, or an empty one. */
 export function stringAt(object: unknown, ...path: readonly string[]): string {
-  const value = path.reduce((parent, name) => (isRecord(parent) ? parent[name] : undefined), object);
+  const value = path.reduce(
+    (parent, name) => (isRecord(parent) ? parent[name] : undefined),
+    object,
+  );
   return typeof value === 'string' ? value : '';
 }
 
@@ -30,9 +33,16 @@ export function findObject<T extends { readonly value: Readonly<Record<string, u
   objects: readonly T[],
   { kind, namespace, name }: Identity,
 ): T | undefined {
-  const namesakes = objects.filter(({ value }) => value['kind'] === kind && identityOf(value).name === name);
-  const within = (wanted: string): T | undefined => namesakes.find(({ value }) => identityOf(value).namespace === wanted);
-  return within(namespace) ?? within('') ?? (namespace === '' && namesakes.length === 1 ? namesakes[0] : undefined);
+  const namesakes = objects.filter(
+    ({ value }) => value['kind'] === kind && identityOf(value).name === name,
+  );
+  const within = (wanted: string): T | undefined =>
+    namesakes.find(({ value }) => identityOf(value).namespace === wanted);
+  return (
+    within(namespace) ??
+    within('') ??
+    (namespace === '' && namesakes.length === 1 ? namesakes[0] : undefined)
+  );
 }
 
 /** As kubectl names objects: `shoot/demo`. */

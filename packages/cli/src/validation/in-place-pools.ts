@@ -22,7 +22,8 @@ interface PoolSurroundings {
 
 const withoutNodes =
   'the files have no nodes, so the version is not compared with theirs; add `kubectl get nodes,pods -A -o json` with a later -f';
-const withoutPods = 'pods that come before the pool are not checked for lost features; name the file of the pool first';
+const withoutPods =
+  'pods that come before the pool are not checked for lost features; name the file of the pool first';
 const withoutNamespace = "not checked: whether its Secrets are in the controller's namespace";
 
 /** Checks a pool. `old` is the stored one. */
@@ -34,29 +35,57 @@ export function poolCheckAmong(
   podNamespaces: readonly string[],
   commands: Commands,
 ): PoolCheck {
-  const ofKind = <T>(kind: string) => objects.filter((each) => each['kind'] === kind) as readonly T[];
+  const ofKind = <T>(kind: string) =>
+    objects.filter((each) => each['kind'] === kind) as readonly T[];
   const nodes = ofKind<Node>('Node');
   const gap = nodes.length === 0 ? withoutNodes : hasLostPods ? withoutPods : undefined;
-  const surroundings = { pools: ofKind<InPlacePool>('InPlacePool'), nodes, pods: ofKind<Pod>('Pod'), podNamespaces, gap };
+  const surroundings = {
+    pools: ofKind<InPlacePool>('InPlacePool'),
+    nodes,
+    pods: ofKind<Pod>('Pod'),
+    podNamespaces,
+    gap,
+  };
   return (object, old) => checkPool(object, old, surroundings, commands);
 }
 
-function checkPool(object: Plain, old: Plain | undefined, surroundings: PoolSurroundings, commands: Commands): Checked {
+function checkPool(
+  object: Plain,
+  old: Plain | undefined,
+  surroundings: PoolSurroundings,
+  commands: Commands,
+): Checked {
   const { pools, nodes, pods, podNamespaces, gap } = surroundings;
   const pool = object as unknown as InPlacePool;
-  const { errors, newErrors, warnings } = judgeInPlacePool(pool, { pools, nodes, old: old as InPlacePool | undefined });
-  const note = newErrors.length === 0 ? 'the change adds no error, but the pool stays invalid and is not rolled out' : undefined;
+  const { errors, newErrors, warnings } = judgeInPlacePool(pool, {
+    pools,
+    nodes,
+    old: old as InPlacePool | undefined,
+  });
+  const note =
+    newErrors.length === 0
+      ? 'the change adds no error, but the pool stays invalid and is not rolled out'
+      : undefined;
   if (errors.length > 0) return { depth: 'rules', errors: newErrors, warnings, note };
-  const gaps = [pool.spec.kubernetesVersion && gap, namesSecret(pool) && withoutNamespace].filter(Boolean);
+  const gaps = [pool.spec.kubernetesVersion && gap, namesSecret(pool) && withoutNamespace].filter(
+    Boolean,
+  );
   return {
     depth: 'rules',
     errors: newErrors,
-    warnings: [...warnings, ...unmatchedNamespaces(pool, podNamespaces), ...lostFeatures({ pool, pools: [pool], nodes, pods }, commands)],
+    warnings: [
+      ...warnings,
+      ...unmatchedNamespaces(pool, podNamespaces),
+      ...lostFeatures({ pool, pools: [pool], nodes, pods }, commands),
+    ],
     note: gaps.join('; ') || undefined,
   };
 }
 
-function unmatchedNamespaces({ spec }: InPlacePool, podNamespaces: readonly string[]): readonly string[] {
+function unmatchedNamespaces(
+  { spec }: InPlacePool,
+  podNamespaces: readonly string[],
+): readonly string[] {
   const policy = checkPolicy(spec.policy ?? {});
   if (!policy.ok || podNamespaces.length === 0) return [];
   const unmatched = unmatchedAmong(policy.value.workloadNamespaces ?? [], podNamespaces);
@@ -64,4 +93,6 @@ function unmatchedNamespaces({ spec }: InPlacePool, podNamespaces: readonly stri
 }
 
 const namesSecret = ({ spec: { policy } }: InPlacePool): boolean =>
-  [policy?.['checks'], policy?.['hooks']].flat().some((action) => isRecord(action) && Boolean(action['secret']));
+  [policy?.['checks'], policy?.['hooks']]
+    .flat()
+    .some((action) => isRecord(action) && Boolean(action['secret']));

@@ -29,7 +29,8 @@ interface OldObject {
 
 function reduced({ value, where }: FileObject): OldObject {
   const kind = kindOf(value);
-  const [error] = kind === undefined ? [] : checkStructure(kind, value, { unknownFields: 'ignore' });
+  const [error] =
+    kind === undefined ? [] : checkStructure(kind, value, { unknownFields: 'ignore' });
   const { namespace, name } = identityOf(value);
   return {
     value: hasRules(kind) ? value : { kind: value['kind'], metadata: { namespace, name } },
@@ -55,7 +56,8 @@ export async function readOldObjects(call: Call): Promise<OldObjects> {
     kinds.add(object.value['kind']);
     return old;
   };
-  if (call.flags.old !== undefined) await visitObjects(call, [call.flags.old], { visit, mayBeEmpty: true });
+  if (call.flags.old !== undefined)
+    await visitObjects(call, [call.flags.old], { visit, mayBeEmpty: true });
   return {
     match: ({ flags, stderr }, { value, where }) => {
       const identity = identityOf(value);
@@ -67,17 +69,25 @@ export async function readOldObjects(call: Call): Promise<OldObjects> {
       if (kind === undefined) return old?.value;
       if (old === undefined && namespace === '' && namesakes.length > 0) {
         const detail = `no single old object matches ${nameOf(value)}`;
-        throw new Problem('SEVERAL_OBJECTS', { where: where(), detail, help: 'specify its namespace with -n' });
+        throw new Problem('SEVERAL_OBJECTS', {
+          where: where(),
+          detail,
+          help: 'specify its namespace with -n',
+        });
       }
       if (old === undefined && flags.old !== undefined && (kinds.has(kind) || kinds.size === 0))
-        writeLine(stderr, `warning: ${where()}: ${nameOf(value)}: no old object has this name and namespace, so its creation is checked`);
+        writeLine(
+          stderr,
+          `warning: ${where()}: ${nameOf(value)}: no old object has this name and namespace, so its creation is checked`,
+        );
       if (old?.mistake !== undefined) writeLine(stderr, `warning: ${old.mistake}`);
       return old?.value;
     },
     noteUnmatched: () => {
       for (const [name, namesakes] of byName)
         for (const { where, isMatched } of namesakes)
-          if (!isMatched) writeLine(call.stderr, `note: ${where}: ${name}: no file has the new object`);
+          if (!isMatched)
+            writeLine(call.stderr, `note: ${where}: ${name}: no file has the new object`);
     },
   };
 }

@@ -19,7 +19,8 @@ export function ruleOptions(call: Call): JudgeShootOptions {
 function inPlaceGate(call: Call): boolean {
   const text = call.flags['feature-gates'] ?? 'InPlaceNodeUpdates=true';
   const [, value] = /^InPlaceNodeUpdates=(true|false)$/.exec(text) ?? [];
-  if (value === undefined) throw usage(call, 'feature-gates', text, 'InPlaceNodeUpdates=true or InPlaceNodeUpdates=false');
+  if (value === undefined)
+    throw usage(call, 'feature-gates', text, 'InPlaceNodeUpdates=true or InPlaceNodeUpdates=false');
   return value === 'true';
 }
 
@@ -30,4 +31,8 @@ function vocabularyOf(call: Call): Vocabulary {
 }
 
 const usage = ({ command }: Call, flag: FlagName, text: string, help: string): Problem =>
-  new Problem('USAGE', { where: `kubectl inplace ${command} --${flag}`, detail: `${JSON.stringify(text)} is not a valid value`, help });
+  new Problem('USAGE', {
+    where: `kubectl inplace ${command} --${flag}`,
+    detail: `${JSON.stringify(text)} is not a valid value`,
+    help,
+  });

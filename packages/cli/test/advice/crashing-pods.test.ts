@@ -13,12 +13,20 @@ const upToDate: Situation = () => startPlainCluster([pool, plainNode('os-1', poo
 const idleShoot: Situation = () => startPlainCluster([{ kind: 'Node', ...gpuNode('gpu-1', {}) }]);
 
 function putPod(nodeName: string, name: string, reason: string): void {
-  const status = { phase: 'Running', containerStatuses: [{ name: 'app', state: { waiting: { reason } } }] };
+  const status = {
+    phase: 'Running',
+    containerStatuses: [{ name: 'app', state: { waiting: { reason } } }],
+  };
   const spec = { nodeName, containers: [{ name: 'app', image: 'app' }] };
-  landscape.cluster.store.put(resources.pods, { metadata: { namespace: 'lab', name }, spec, status } as Pod);
+  landscape.cluster.store.put(resources.pods, {
+    metadata: { namespace: 'lab', name },
+    spec,
+    status,
+  } as Pod);
 }
 
-const explain = async (...words: readonly string[]): Promise<string> => (await landscape.inplace('explain', ...words)).stdout;
+const explain = async (...words: readonly string[]): Promise<string> =>
+  (await landscape.inplace('explain', ...words)).stdout;
 
 describe('explain names the crashing pods', () => {
   it.each<[string, Situation, string, string]>([
@@ -45,6 +53,8 @@ describe('explain names the crashing pods', () => {
     landscape = await situation();
     putPod(node, 'starting', 'ContainerCreating');
     putPod(node, 'web', 'CrashLoopBackOff');
-    expect((await explain(node)).match(/warning: pod [^;]*/g)).toEqual(['warning: pod lab/web is crash-looping']);
+    expect((await explain(node)).match(/warning: pod [^;]*/g)).toEqual([
+      'warning: pod lab/web is crash-looping',
+    ]);
   });
 });

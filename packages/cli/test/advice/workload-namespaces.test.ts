@@ -28,14 +28,21 @@ const podIn = (where: string, nodeName = 'of-another-pool'): Pod => ({
   status: { phase: 'Running' },
 });
 
-const entriesIn = ({ stdout, stderr }: Outcome): readonly string[] => (stdout + stderr).match(/(?<=workloadNamespaces has ")[^"]+/g) ?? [];
+const entriesIn = ({ stdout, stderr }: Outcome): readonly string[] =>
+  (stdout + stderr).match(/(?<=workloadNamespaces has ")[^"]+/g) ?? [];
 
 const pool = plainPool('os', { policy });
 const node = plainNode('os-1', pool, 'up-to-date');
 const complete: Situation = () => startPlainCluster([pool, node]);
 
 const leasedWithPolicy = after(leased(), ({ cluster, node: named }) => {
-  const facts = { labels: { pool: 'metal' }, nodes: ['m1', 'm2'].map(named), target: 'v2', options: {}, steering: {} };
+  const facts = {
+    labels: { pool: 'metal' },
+    nodes: ['m1', 'm2'].map(named),
+    target: 'v2',
+    options: {},
+    steering: {},
+  };
   const described = describeNodesLease(undefined, { ...facts, policy, refusals: new Map() });
   cluster.store.put(resources.leases, { metadata: { namespace, name: 'metal', ...described } });
 });
@@ -48,8 +55,10 @@ describe('in a cluster', () => {
   async function start(situation: Situation): Promise<void> {
     landscape = await situation();
     const { store } = landscape.cluster;
-    for (let index = 0; index < 40; index += 1) store.put(resources.nodes, { metadata: { name: `other-${index}` } });
-    for (const name of ['shop', 'prod-a', 'prod-b', 'empty']) store.put(resources.namespaces, { metadata: { name } });
+    for (let index = 0; index < 40; index += 1)
+      store.put(resources.nodes, { metadata: { name: `other-${index}` } });
+    for (const name of ['shop', 'prod-a', 'prod-b', 'empty'])
+      store.put(resources.namespaces, { metadata: { name } });
     for (const where of ['shop', 'prod-b']) store.put(resources.pods, podIn(where));
   }
 
@@ -58,18 +67,31 @@ describe('in a cluster', () => {
     ['a pool under runNodeRollout', leasedWithPolicy, 'metal', []],
     ['a pool with Machines', withMachines('Auto'), 'gpu', ['--policy', policyFile]],
     ["a Shoot's pool", shoot(), 'gpu', ['--policy', policyFile]],
-  ])('%s warns only of the entries that match no pod in any pool', async (_, situation, name, flags) => {
-    await start(situation);
-    expect(entriesIn(await landscape.inplace('status', '-o', 'wide', ...flags))).toEqual(unmatched);
-    expect(entriesIn(await landscape.inplace('explain', name, ...flags))).toEqual(unmatched);
-  });
+  ])(
+    '%s warns only of the entries that match no pod in any pool',
+    async (_, situation, name, flags) => {
+      await start(situation);
+      expect(entriesIn(await landscape.inplace('status', '-o', 'wide', ...flags))).toEqual(
+        unmatched,
+      );
+      expect(entriesIn(await landscape.inplace('explain', name, ...flags))).toEqual(unmatched);
+    },
+  );
 
   it("a Shoot's pool is checked with the policy that roll has stored", async () => {
     await start(shoot());
     expect(entriesIn(await landscape.inplace('explain', 'gpu'))).toEqual([]);
-    expect(entriesIn(await landscape.inplace('roll', 'gpu', '--policy', policyFile, '--dry-run=client'))).toEqual(unmatched);
-    const client = await createKubeClient({ server: { url: landscape.cluster.url }, userAgent: 'test' });
-    await runConductor({ target: client, pool: 'gpu', policy, isFinal: () => true }, new AbortController().signal);
+    expect(
+      entriesIn(await landscape.inplace('roll', 'gpu', '--policy', policyFile, '--dry-run=client')),
+    ).toEqual(unmatched);
+    const client = await createKubeClient({
+      server: { url: landscape.cluster.url },
+      userAgent: 'test',
+    });
+    await runConductor(
+      { target: client, pool: 'gpu', policy, isFinal: () => true },
+      new AbortController().signal,
+    );
     await client.close();
     expect(entriesIn(await landscape.inplace('explain', 'gpu'))).toEqual(unmatched);
   });
@@ -77,7 +99,10 @@ describe('in a cluster', () => {
   it('only the namespaces that an entry matches are asked for a pod', async () => {
     await start(complete);
     const asked = new Set<string>();
-    landscape.cluster.onRequest((request) => void (request.resource === 'pods' && request.namespace && asked.add(request.namespace)));
+    landscape.cluster.onRequest(
+      (request) =>
+        void (request.resource === 'pods' && request.namespace && asked.add(request.namespace)),
+    );
     await landscape.inplace('status');
     expect([...asked].sort()).toEqual(['empty', 'prod-a', 'prod-b', 'shop', 'shpo']);
   });
@@ -95,7 +120,8 @@ describe('in a cluster', () => {
 
 describe.each(['validate', 'explain os'])('%s with files', (line) => {
   const pods = [podIn('shop', 'os-1'), podIn('prod-b')];
-  const poolWith = (workloadNamespaces: readonly string[]) => plainPool('os', { policy: { workloadNamespaces } });
+  const poolWith = (workloadNamespaces: readonly string[]) =>
+    plainPool('os', { policy: { workloadNamespaces } });
 
   it.each<[string, readonly object[], readonly string[]]>([
     ['warns of entries that match none of their pods', [pool, node, ...pods], unmatched],

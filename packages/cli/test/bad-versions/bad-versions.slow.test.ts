@@ -3,7 +3,9 @@ import { play } from './play.js';
 import { storyOf, versions } from './story.js';
 
 const first = Number(process.env['ROLLOUT_SEED'] ?? 0);
-const count = Number(process.env['ROLLOUT_SEEDS'] ?? (process.env['ROLLOUT_SEED'] === undefined ? versions.length : 1));
+const count = Number(
+  process.env['ROLLOUT_SEEDS'] ?? (process.env['ROLLOUT_SEED'] === undefined ? versions.length : 1),
+);
 
 const cases = Array.from({ length: count }, (_, index) => {
   const { isBad, name } = storyOf(first + index).version;
@@ -14,7 +16,9 @@ const planners = ['controller', 'InPlacePool', 'conductor'] as const;
 
 /** The planners share their core, so they take the seeds in turn. See docs/maintainers/testing.md for the ways to ask for more. */
 const plannerOf = (seed: number) => planners[seed % planners.length];
-const isSampled = process.env['FULL_MATRIX'] !== '1' && (process.env['ROLLOUT_SEED'] ?? process.env['ROLLOUT_SEEDS']) === undefined;
+const isSampled =
+  process.env['FULL_MATRIX'] !== '1' &&
+  (process.env['ROLLOUT_SEED'] ?? process.env['ROLLOUT_SEEDS']) === undefined;
 
 it('the default seeds have every kind of story', () => {
   const stories = versions.map((_, seed) => storyOf(seed));
@@ -22,19 +26,27 @@ it('the default seeds have every kind of story', () => {
   const sample = stories.filter((_, seed) => plannerOf(seed) === 'InPlacePool');
   expect(new Set(good.flatMap(({ noise }) => noise.map(({ kind }) => kind))).size).toBe(6);
   expect(new Set(sample.flatMap(({ edit }) => edit?.kind ?? [])).size).toBe(3);
-  expect([good.some(({ isQuick }) => isQuick), sample.some(({ asksAt }) => asksAt.length > 1)]).toEqual([true, true]);
+  expect([
+    good.some(({ isQuick }) => isQuick),
+    sample.some(({ asksAt }) => asksAt.length > 1),
+  ]).toEqual([true, true]);
 });
 
-describe.each(planners)('despite kills, outages, deleted nodes and wrong clocks, the %s', (planner) => {
-  it.each(cases.filter(([, , seed]) => !isSampled || plannerOf(seed) === planner))(
-    '%s if the new version %s (seed %i)',
-    async (_outcome, _name, seed) => {
-      const story = storyOf(seed);
-      const { violation, log } = await play(planner, story);
-      if (violation === undefined) return;
-      const replay = `ROLLOUT_SEED=${seed} npm test -- cli/test/bad-versions -t 'the ${planner}'`;
-      const given = JSON.stringify({ ...story, version: story.version.name });
-      throw new Error([violation, `Replay: ${replay}`, `Story: ${given}`, 'Minute  Event', ...log].join('\n'));
-    },
-  );
-});
+describe.each(planners)(
+  'despite kills, outages, deleted nodes and wrong clocks, the %s',
+  (planner) => {
+    it.each(cases.filter(([, , seed]) => !isSampled || plannerOf(seed) === planner))(
+      '%s if the new version %s (seed %i)',
+      async (_outcome, _name, seed) => {
+        const story = storyOf(seed);
+        const { violation, log } = await play(planner, story);
+        if (violation === undefined) return;
+        const replay = `ROLLOUT_SEED=${seed} npm test -- cli/test/bad-versions -t 'the ${planner}'`;
+        const given = JSON.stringify({ ...story, version: story.version.name });
+        throw new Error(
+          [violation, `Replay: ${replay}`, `Story: ${given}`, 'Minute  Event', ...log].join('\n'),
+        );
+      },
+    );
+  },
+);

@@ -20,7 +20,11 @@ export interface Endpoint {
 /** The default timeout of a check. The controller's own runs in real time, so a request that hangs is broken off after this instead. */
 const hangMilliseconds = 10_000;
 
-export async function startEndpoint({ version, showsAfter }: Story, { time, signal }: Pool, judge: Judge): Promise<Endpoint> {
+export async function startEndpoint(
+  { version, showsAfter }: Story,
+  { time, signal }: Pool,
+  judge: Judge,
+): Promise<Endpoint> {
   const answerOf = (node: string) => {
     const minutes = judge.updatedFor(node);
     return minutes === undefined ? 'passes' : version.check!(minutes, showsAfter);
@@ -38,7 +42,8 @@ export async function startEndpoint({ version, showsAfter }: Story, { time, sign
   const server = http.createServer((request, response) => {
     const [, kind, node = '', when = ''] = request.url!.split('/');
     if (kind === 'hook') judge.seeHook(node, when);
-    const passes = kind === 'hook' ? Promise.resolve(true) : check(node, releases.get(request.url!));
+    const passes =
+      kind === 'hook' ? Promise.resolve(true) : check(node, releases.get(request.url!));
     void passes.then((isOk) => response.writeHead(isOk ? 200 : 503).end());
   });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
@@ -52,14 +57,20 @@ export async function startEndpoint({ version, showsAfter }: Story, { time, sign
       releases.set(url.pathname, resolve);
       request.on('close', resolve);
     });
-    void time.observe({ get: () => ended } as unknown as KubeClient).get(resources.nodes, { name: '' });
+    void time
+      .observe({ get: () => ended } as unknown as KubeClient)
+      .get(resources.nodes, { name: '' });
     return request;
   }) as never);
 
   return {
     policy: {
       checks: [{ name: 'fit', url: `${origin}/check/$(NODE)` }],
-      hooks: (['before', 'after'] as const).map((when) => ({ name: when, when, url: `${origin}/hook/$(NODE)/${when}` })),
+      hooks: (['before', 'after'] as const).map((when) => ({
+        name: when,
+        when,
+        url: `${origin}/hook/$(NODE)/${when}`,
+      })),
     },
     check,
     hook: (node, when) => judge.seeHook(node, when),

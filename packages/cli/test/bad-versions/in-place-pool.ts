@@ -10,7 +10,12 @@ export const plainLabels = { pool: 'gpu' };
 
 export const inPlacePool = (policy: PoolPolicy) => ({
   metadata: { name: 'gpu' },
-  spec: { nodeSelector: { matchLabels: plainLabels }, upToDate: ['ask'], apply: ['update'], policy },
+  spec: {
+    nodeSelector: { matchLabels: plainLabels },
+    upToDate: ['ask'],
+    apply: ['update'],
+    policy,
+  },
 });
 
 /** What the stored status says, and whether that is success. */
@@ -29,12 +34,18 @@ export async function reportHost(
 ) {
   const [{ revision }, last] = [assignmentOf(node, pools), hostReportOf(node)];
   const state = host.osImage === newImage || !host.hasAsked ? 'up-to-date' : 'outdated';
-  const isShown = revision === undefined ? last === undefined : last?.revision === revision && last.state === state;
+  const isShown =
+    revision === undefined
+      ? last === undefined
+      : last?.revision === revision && last.state === state;
   if (!host.isUp || isShown) return;
   // As the real agent, it takes its report back while no pool selects the node.
-  const report = revision === undefined ? null : JSON.stringify({ revision, state, at: new Date(now) });
+  const report =
+    revision === undefined ? null : JSON.stringify({ revision, state, at: new Date(now) });
   const body = { metadata: { annotations: { [marks.hostReport]: report } } };
-  await client.patch(resources.nodes, { name: node.metadata!.name! }, { type: 'merge', body }).catch((error: unknown) => {
-    if (!isKubeError(error, 'NotFound')) throw error;
-  });
+  await client
+    .patch(resources.nodes, { name: node.metadata!.name! }, { type: 'merge', body })
+    .catch((error: unknown) => {
+      if (!isKubeError(error, 'NotFound')) throw error;
+    });
 }

@@ -56,10 +56,15 @@ const mostRequestsAtOnce = 1000;
 const startupMinutes = 6;
 
 const isTaken = (node: NodeMarks | undefined): boolean =>
-  node?.spec?.unschedulable === true || node?.metadata?.labels?.['node.machine.sapcloud.io/selected-for-update'] !== undefined;
+  node?.spec?.unschedulable === true ||
+  node?.metadata?.labels?.['node.machine.sapcloud.io/selected-for-update'] !== undefined;
 
 /** `elapsed` returns the true milliseconds since the pool was changed. `weDrain` is false if the planner only selects nodes. */
-export function createJudge({ version, showsAfter, asksAt }: Story, weDrain: boolean, elapsed: () => number): Judge {
+export function createJudge(
+  { version, showsAfter, asksAt }: Story,
+  weDrain: boolean,
+  elapsed: () => number,
+): Judge {
   const log: string[] = [];
   const started: string[] = [];
   const excused = new Set<string>();
@@ -82,25 +87,33 @@ export function createJudge({ version, showsAfter, asksAt }: Story, weDrain: boo
   let hasSoaked = false;
   let burst = { at: 0, requests: 0 };
 
-  const note = (text: string): void => void log.push(`${(elapsed() / minute).toFixed(1).padStart(6)}  ${text}`);
+  const note = (text: string): void =>
+    void log.push(`${(elapsed() / minute).toFixed(1).padStart(6)}  ${text}`);
   const fail = (text: string): void => {
     if (isForgotten && version.isBad) return;
     if (violation === undefined) note(`VIOLATION: ${text}`);
     violation ??= text;
   };
   const isProven = (): boolean => {
-    const soaked = ({ bootedAt = Infinity, downSince = elapsed() }: Life) => downSince - bootedAt >= soakMinutes * minute - clockError;
-    return (hasSoaked ||= (!version.isBad || version.needsLoad === true) && [...lives.values()].some(soaked));
+    const soaked = ({ bootedAt = Infinity, downSince = elapsed() }: Life) =>
+      downSince - bootedAt >= soakMinutes * minute - clockError;
+    return (hasSoaked ||=
+      (!version.isBad || version.needsLoad === true) && [...lives.values()].some(soaked));
   };
   const demandProof = (what: string, earlier: readonly string[]): void => {
     if (violation !== undefined || isProven() || earlier.every((node) => excused.has(node))) return;
-    fail(`${what} ${version.isBad && !version.needsLoad ? 'with a bad version' : 'before any node had passed the soak'}`);
+    fail(
+      `${what} ${version.isBad && !version.needsLoad ? 'with a bad version' : 'before any node had passed the soak'}`,
+    );
   };
   const faultyFrom = (node: string): number => {
-    const shows = version.isBad ? (lives.get(node)?.bootedAt ?? Infinity) + showsAfter * minute : Infinity;
+    const shows = version.isBad
+      ? (lives.get(node)?.bootedAt ?? Infinity) + showsAfter * minute
+      : Infinity;
     return version.needsLoad ? Math.max(shows, landings.get(node) ?? Infinity, countedAt) : shows;
   };
-  const counted = (nodes: Iterable<string>): readonly string[] => [...nodes].filter((node) => !excused.has(node));
+  const counted = (nodes: Iterable<string>): readonly string[] =>
+    [...nodes].filter((node) => !excused.has(node));
   /** Limit: nothing can be known of an application's fault until one of its pods has landed on an updated node. */
   const hasApplicationFailed = (minutes = 0): boolean =>
     counted(landings.keys()).some((node) => faultyFrom(node) + minutes * minute < elapsed());
@@ -114,15 +127,30 @@ export function createJudge({ version, showsAfter, asksAt }: Story, weDrain: boo
     installed.add(node);
     const count = counted(installed).length;
     if (count === 2) isTried = hasApplicationFailed();
-    if (isTried && count > (weDrain ? 1 : 2)) fail(`${node} was updated although an application had failed on the canary`);
+    if (isTried && count > (weDrain ? 1 : 2))
+      fail(`${node} was updated although an application had failed on the canary`);
   };
   const seePod = (before: Pod | undefined, after: Pod | undefined): void => {
     const node = after?.spec?.nodeName;
-    if (appOf(after) === 'web' && after?.metadata?.deletionTimestamp !== undefined && taken.has(node ?? ''))
+    if (
+      appOf(after) === 'web' &&
+      after?.metadata?.deletionTimestamp !== undefined &&
+      taken.has(node ?? '')
+    )
       countedAt = Math.min(countedAt, elapsed());
-    if (node === undefined || before?.spec?.nodeName !== undefined || after?.metadata?.ownerReferences?.[0]?.kind === 'DaemonSet') return;
+    if (
+      node === undefined ||
+      before?.spec?.nodeName !== undefined ||
+      after?.metadata?.ownerReferences?.[0]?.kind === 'DaemonSet'
+    )
+      return;
     note(`a pod of ${appOf(after)} lands on ${node}`);
-    if (version.needsLoad && appOf(after) === 'web' && lives.get(node)?.bootedAt !== undefined && !landings.has(node))
+    if (
+      version.needsLoad &&
+      appOf(after) === 'web' &&
+      lives.get(node)?.bootedAt !== undefined &&
+      !landings.has(node)
+    )
       landings.set(node, elapsed());
   };
 
@@ -141,7 +169,8 @@ export function createJudge({ version, showsAfter, asksAt }: Story, weDrain: boo
     seeWrite: ({ resource, name, before, after }) => {
       if (resource.kind === 'Pod') seePod(before as Pod | undefined, after as Pod | undefined);
       if (resource.kind !== 'Node') return;
-      if (before === undefined || after === undefined) note(`Node ${name} ${after ? 'registers' : 'is deleted'}`);
+      if (before === undefined || after === undefined)
+        note(`Node ${name} ${after ? 'registers' : 'is deleted'}`);
       if (before === undefined && started.includes(name)) {
         registered.add(name);
         // Limit: only its Node shows that a host was updated in an earlier round, or with other commands.
@@ -151,14 +180,17 @@ export function createJudge({ version, showsAfter, asksAt }: Story, weDrain: boo
       if (after !== undefined && isTaken(before) && !isTaken(after)) {
         note(`${name} is released`);
         const { downSince, hasRun } = lives.get(name) ?? {};
-        if (downSince !== undefined && !hasRun && !excused.has(name)) fail(`${name} was released before its kubelet was back`);
+        if (downSince !== undefined && !hasRun && !excused.has(name))
+          fail(`${name} was released before its kubelet was back`);
       }
       if (!isTaken(after) || isTaken(before)) return;
       note(`${name} is started`);
-      if (!installed.has(name) && hasApplicationFailed(startupMinutes)) fail(`${name} was started while an application was failing`);
+      if (!installed.has(name) && hasApplicationFailed(startupMinutes))
+        fail(`${name} was started while an application was failing`);
       if (started.includes(name)) return;
       demandProof('a second node was started', started);
-      if (version.check && !announced.has(name)) violation ??= `${name} was started without its hook`;
+      if (version.check && !announced.has(name))
+        violation ??= `${name} was started without its hook`;
       started.push(name);
       lastStart = elapsed();
     },
@@ -168,8 +200,15 @@ export function createJudge({ version, showsAfter, asksAt }: Story, weDrain: boo
       const hasBooted = osImage === newImage && bootID !== last?.bootID;
       const downSince = isUp ? undefined : (last?.downSince ?? elapsed());
       const hasRun = last?.hasRun === true || (isUp && osImage === newImage);
-      lives.set(node, { hasRun, bootID, bootedAt: hasBooted ? elapsed() : osImage === newImage ? last?.bootedAt : undefined, downSince });
-      note(`host ${node} ${isUp ? (hasBooted ? 'is up' : `shows the version's effect`) : 'is down'}`);
+      lives.set(node, {
+        hasRun,
+        bootID,
+        bootedAt: hasBooted ? elapsed() : osImage === newImage ? last?.bootedAt : undefined,
+        downSince,
+      });
+      note(
+        `host ${node} ${isUp ? (hasBooted ? 'is up' : `shows the version's effect`) : 'is down'}`,
+      );
       if (!isUp && started.includes(node) && !installed.has(node)) seeInstall(node);
     },
     seeHook: (node, when) => {
@@ -178,7 +217,8 @@ export function createJudge({ version, showsAfter, asksAt }: Story, weDrain: boo
     },
     seeEnd: () => {
       const [kept] = counted(taken).filter((node) => !installed.has(node));
-      if (weDrain && kept !== undefined && hasApplicationFailed(35)) fail(`${kept} was drained and not given back`);
+      if (weDrain && kept !== undefined && hasApplicationFailed(35))
+        fail(`${kept} was drained and not given back`);
     },
     seeEdit: (kind, hasNode) => {
       // Limit: other commands are another version, with a canary of its own. Only a node that has the version, and the Node that it had, or none, holds it back.
@@ -186,18 +226,25 @@ export function createJudge({ version, showsAfter, asksAt }: Story, weDrain: boo
       const holdsBack = (node: string): boolean =>
         kind === 'add a flag'
           ? !registered.has(node) && installed.has(node)
-          : hasNode(node) && taken.has(node) && showsAfter === 0 && (version.stopsKubelet === true || version.facts.isUp === false);
+          : hasNode(node) &&
+            taken.has(node) &&
+            showsAfter === 0 &&
+            (version.stopsKubelet === true || version.facts.isUp === false);
       hasFlag ||= kind === 'add a flag';
       for (const node of started) if (!holdsBack(node)) excused.add(node);
-      isForgotten ||= kind === 'delete the pool' && [...installed].some((node) => excused.has(node) && hasNode(node));
+      isForgotten ||=
+        kind === 'delete the pool' &&
+        [...installed].some((node) => excused.has(node) && hasNode(node));
       // Limit: the hooks that were still due are deleted with it too.
       if (kind === 'delete the pool') announced.clear();
     },
     hasStartedAfter: (minutes) => lastStart > minutes * minute,
     seeSuccess: (isNew) => {
-      if (isNew && hasApplicationFailed()) fail('success was reported while an application was failing');
+      if (isNew && hasApplicationFailed())
+        fail('success was reported while an application was failing');
       demandProof('success was reported', started);
-      if (announced.size > 0) violation ??= `success was reported before the hook after ${[...announced].join(', ')}`;
+      if (announced.size > 0)
+        violation ??= `success was reported before the hook after ${[...announced].join(', ')}`;
     },
     updatedFor: (node) => {
       const { bootedAt } = lives.get(node) ?? {};

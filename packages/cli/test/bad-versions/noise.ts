@@ -38,20 +38,40 @@ export const workload = (name: string, replicas?: number, image = 'registry.exam
     selector: { matchLabels: { app: name } },
     template: {
       metadata: { labels: { app: name } },
-      spec: { tolerations: [{ key: 'dedicated', operator: 'Exists' }], containers: [{ name: 'main', image }] },
+      spec: {
+        tolerations: [{ key: 'dedicated', operator: 'Exists' }],
+        containers: [{ name: 'main', image }],
+      },
     },
   },
 });
 
 const failedPull = (now: number) => ({
   phase: 'Pending',
-  conditions: [{ type: 'Ready', status: 'False', reason: 'ContainersNotReady', lastTransitionTime: new Date(now).toISOString() }],
+  conditions: [
+    {
+      type: 'Ready',
+      status: 'False',
+      reason: 'ContainersNotReady',
+      lastTransitionTime: new Date(now).toISOString(),
+    },
+  ],
   containerStatuses: [
-    { name: 'main', image: wrongImage, imageID: '', ready: false, restartCount: 0, state: { waiting: { reason: 'ImagePullBackOff' } } },
+    {
+      name: 'main',
+      image: wrongImage,
+      imageID: '',
+      ready: false,
+      restartCount: 0,
+      state: { waiting: { reason: 'ImagePullBackOff' } },
+    },
   ],
 });
 
-export function createNoise(noises: readonly Noise[], { cluster: { store }, clock, wake }: Surroundings): Noises {
+export function createNoise(
+  noises: readonly Noise[],
+  { cluster: { store }, clock, wake }: Surroundings,
+): Noises {
   /** When each pod of the slow loader is ready, by UID. */
   const loadedAt = new Map<string | undefined, number>();
   let loadMinutes = 0;
@@ -61,20 +81,29 @@ export function createNoise(noises: readonly Noise[], { cluster: { store }, cloc
   const tagDaemonSet = (image?: string): void => {
     isTagWrong = image === wrongImage;
     const stored = store.get(resources.daemonSets, { namespace, name: 'metrics' })!;
-    store.put(resources.daemonSets, { ...stored, spec: workload('metrics', undefined, image).spec });
+    store.put(resources.daemonSets, {
+      ...stored,
+      spec: workload('metrics', undefined, image).spec,
+    });
     // The workload controller has to see the template first.
     clock.startTimer(1000, () => {
       for (const pod of store.list(resources.pods) as readonly Pod[])
-        if (appOf(pod) === 'metrics') store.remove(resources.pods, { namespace, name: pod.metadata!.name! });
+        if (appOf(pod) === 'metrics')
+          store.remove(resources.pods, { namespace, name: pod.metadata!.name! });
     });
   };
 
   /** Each Job replaces the one before it, as `concurrencyPolicy: Replace` does. */
   const runJob = (count: number, everyMinutes: number): void => {
     const [name, { metadata, spec }] = [`report-${count}`, workload('report').spec.template];
-    const ownerReferences = [{ apiVersion: 'batch/v1', kind: 'Job', name, uid: name, controller: true }];
+    const ownerReferences = [
+      { apiVersion: 'batch/v1', kind: 'Job', name, uid: name, controller: true },
+    ];
     store.remove(resources.pods, { namespace, name: `report-${count - 1}-pod` });
-    store.put(resources.pods, { metadata: { ...metadata, namespace, name: `${name}-pod`, ownerReferences }, spec });
+    store.put(resources.pods, {
+      metadata: { ...metadata, namespace, name: `${name}-pod`, ownerReferences },
+      spec,
+    });
     clock.startTimer(everyMinutes * minute, () => runJob(count + 1, everyMinutes));
   };
 
@@ -89,10 +118,13 @@ export function createNoise(noises: readonly Noise[], { cluster: { store }, cloc
   return {
     prepare: () => {
       for (const noise of noises) {
-        if (noise.kind === 'old crash') store.put(resources.deployments, workload('legacy', noise.replicas));
-        if (noise.kind === 'restarting DaemonSet') store.put(resources.daemonSets, workload('logs'));
+        if (noise.kind === 'old crash')
+          store.put(resources.deployments, workload('legacy', noise.replicas));
+        if (noise.kind === 'restarting DaemonSet')
+          store.put(resources.daemonSets, workload('logs'));
         if (noise.kind === 'slow loader') store.put(resources.deployments, workload('model', 1));
-        if (noise.kind === 'wrong tag in a DaemonSet') store.put(resources.daemonSets, workload('metrics'));
+        if (noise.kind === 'wrong tag in a DaemonSet')
+          store.put(resources.daemonSets, workload('metrics'));
       }
       return noises.length > 0;
     },
@@ -118,11 +150,18 @@ export function createNoise(noises: readonly Noise[], { cluster: { store }, cloc
     pulling: (client) => ({
       ...client,
       patch: (async (resource, at, patch, options) => {
-        const pod = resource.kind === 'Pod' ? (store.get(resource, at) as Pod | undefined) : undefined;
+        const pod =
+          resource.kind === 'Pod' ? (store.get(resource, at) as Pod | undefined) : undefined;
         const isStart = (patch.body as Pod).status?.phase === 'Running';
-        if (!isStart || pod?.spec?.containers?.[0]?.image !== wrongImage) return client.patch(resource, at, patch, options);
+        if (!isStart || pod?.spec?.containers?.[0]?.image !== wrongImage)
+          return client.patch(resource, at, patch, options);
         if (pod.status?.containerStatuses !== undefined) return pod;
-        return client.patch(resource, at, { type: 'strategic', body: { status: failedPull(clock.now()) } }, options);
+        return client.patch(
+          resource,
+          at,
+          { type: 'strategic', body: { status: failedPull(clock.now()) } },
+          options,
+        );
       }) as KubeClient['patch'],
     }),
   };

@@ -1,11 +1,32 @@
-import { type InPlacePool, type Machine, type MachineDeployment, marks, type Node, resources } from '@gardener-inplace/api';
+import {
+  type InPlacePool,
+  type Machine,
+  type MachineDeployment,
+  marks,
+  type Node,
+  resources,
+} from '@gardener-inplace/api';
 import { isKubeError } from '@gardener-inplace/kube-runtime';
-import { explain, nodePools, type PoolPolicy, poolSnapshots, setAsideWrite } from '@gardener-inplace/rollout';
+import {
+  explain,
+  nodePools,
+  type PoolPolicy,
+  poolSnapshots,
+  setAsideWrite,
+} from '@gardener-inplace/rollout';
 import { startEndpoint } from './endpoint.js';
 import { inPlacePool, plainLabels, verdictOf } from './in-place-pool.js';
 import { createJudge, type Judge } from './judge.js';
 import { deployment, namespace, type Planner, type Pool, poolName, startPool } from './pool.js';
-import { conductor, controller, inPlacePools, readLease, send, supervise, type Troubles } from './programs.js';
+import {
+  conductor,
+  controller,
+  inPlacePools,
+  readLease,
+  send,
+  supervise,
+  type Troubles,
+} from './programs.js';
 import { type Disturbance, type Edit, minute, newImage, soakMinutes, type Story } from './story.js';
 
 interface Run {
@@ -34,17 +55,25 @@ const objectsOf = ({ list }: Pool) => ({
   budgets: [],
 });
 
-const hasNode = ({ cluster }: Pool, name: string): boolean => cluster.store.get(resources.nodes, { name }) !== undefined;
+const hasNode = ({ cluster }: Pool, name: string): boolean =>
+  cluster.store.get(resources.nodes, { name }) !== undefined;
 
 const machineOf = (pool: Pool, node: string | undefined): string | undefined =>
-  pool.list<Machine>(resources.machines).find(({ metadata }) => node && metadata?.labels?.[marks.machineNode] === node)?.metadata?.name;
+  pool
+    .list<Machine>(resources.machines)
+    .find(({ metadata }) => node && metadata?.labels?.[marks.machineNode] === node)?.metadata?.name;
 
 /** Without Machines, the autoscaler taints the node, and removes it a minute later. */
 async function removePlainNode({ pool, judge }: Run, name: string): Promise<boolean> {
   const key = 'ToBeDeletedByClusterAutoscaler';
   const { nodes } = objectsOf(pool);
   const node = nodes.find(({ metadata }) => metadata?.name === name);
-  if (node === undefined || nodes.length < 2 || nodes.some(({ spec }) => spec?.taints?.some((taint) => taint.key === key))) return false;
+  if (
+    node === undefined ||
+    nodes.length < 2 ||
+    nodes.some(({ spec }) => spec?.taints?.some((taint) => taint.key === key))
+  )
+    return false;
   judge.excuse(name);
   const body = { spec: { taints: [...(node.spec?.taints ?? []), { key, effect: 'NoSchedule' }] } };
   await pool.client.patch(resources.nodes, { name }, { type: 'merge', body });
@@ -59,8 +88,11 @@ async function scaleDown(run: Run, node: string | undefined): Promise<boolean> {
   const machine = machineOf(pool, node);
   const { metadata, spec } = objectsOf(pool).deployments[0]!;
   const { replicas = 0 } = spec;
-  if (machine === undefined || replicas < 2 || metadata?.annotations?.[marks.triggerDeletion]) return false;
-  const annotations = { [marks.triggerDeletion]: `${machine}~${new Date(pool.time.clock.now()).toISOString()}` };
+  if (machine === undefined || replicas < 2 || metadata?.annotations?.[marks.triggerDeletion])
+    return false;
+  const annotations = {
+    [marks.triggerDeletion]: `${machine}~${new Date(pool.time.clock.now()).toISOString()}`,
+  };
   const body = { metadata: { annotations }, spec: { replicas: replicas - 1 } };
   judge.excuse(node!);
   await pool.client.patch(resources.machineDeployments, deployment, { type: 'merge', body });
@@ -99,7 +131,9 @@ async function disturb(run: Run, disturbance: Disturbance): Promise<boolean> {
       return true;
     }
     case 'delete an unhealthy Node':
-      return isUnhealthy && pool.cluster.store.remove(resources.nodes, { name: last }) !== undefined;
+      return (
+        isUnhealthy && pool.cluster.store.remove(resources.nodes, { name: last }) !== undefined
+      );
     case 'replace an unhealthy Machine':
       if (!isUnhealthy || machine === undefined) return false;
       pool.cluster.store.remove(resources.machines, { namespace, name: machine });
@@ -121,22 +155,43 @@ function stepsOf({ pool, judge }: Run, edit: Edit, policy: PoolPolicy): readonly
       await pool.reportHosts();
     },
   });
-  const patch = (spec: object) => pool.client.patch(resources.inPlacePools, { name: poolName }, { type: 'merge', body: { spec } });
+  const patch = (spec: object) =>
+    pool.client.patch(
+      resources.inPlacePools,
+      { name: poolName },
+      { type: 'merge', body: { spec } },
+    );
   const { kind, at } = edit;
   if (kind === 'add a flag')
-    return [step(at, kind, () => (judge.seeEdit(kind, (node) => hasNode(pool, node)), patch({ apply: ['update', '--verbose'] })))];
+    return [
+      step(
+        at,
+        kind,
+        () => (
+          judge.seeEdit(kind, (node) => hasNode(pool, node)),
+          patch({ apply: ['update', '--verbose'] })
+        ),
+      ),
+    ];
   if (kind === 'mistype the selector')
     return [
       step(at, kind, () => patch({ nodeSelector: { matchLabels: { pool: 'gup' } } })),
-      step(at + edit.minutes, 'correct the selector', () => patch({ nodeSelector: { matchLabels: plainLabels } })),
+      step(at + edit.minutes, 'correct the selector', () =>
+        patch({ nodeSelector: { matchLabels: plainLabels } }),
+      ),
     ];
   return [
     step(
       at,
       kind,
-      () => (judge.seeEdit(kind, (node) => hasNode(pool, node)), pool.client.delete(resources.inPlacePools, { name: poolName })),
+      () => (
+        judge.seeEdit(kind, (node) => hasNode(pool, node)),
+        pool.client.delete(resources.inPlacePools, { name: poolName })
+      ),
     ),
-    step(at + edit.minutes, 'create the pool again', () => pool.client.create(resources.inPlacePools, inPlacePool(policy))),
+    step(at + edit.minutes, 'create the pool again', () =>
+      pool.client.create(resources.inPlacePools, inPlacePool(policy)),
+    ),
   ];
 }
 
@@ -147,23 +202,40 @@ function stepsOf({ pool, judge }: Run, edit: Edit, policy: PoolPolicy): readonly
 function correctBlamedTag({ pool, judge }: Run, { noise }: Story): void {
   const wrong = noise.find(({ kind }) => kind === 'wrong tag in a DaemonSet');
   const isAnyOld = pool.names.some((node) => hasNode(pool, node) && !judge.started.includes(node));
-  if (wrong === undefined || !('at' in wrong) || isAnyOld || judge.hasStartedAfter(wrong.at)) return;
+  if (wrong === undefined || !('at' in wrong) || isAnyOld || judge.hasStartedAfter(wrong.at))
+    return;
   if (pool.noise.correctTag()) judge.note('the tag of the DaemonSet is corrected');
 }
 
 /** What an operator does. Without Machines, a planner cannot vouch for a new Node that has the name of an updated one. */
 async function setLostNodesAside({ planner, pool, judge, replaced }: Run): Promise<void> {
   for (const node of pool.names) {
-    const isUnproven = planner !== 'controller' && replaced.has(node) && judge.started.includes(node);
+    const isUnproven =
+      planner !== 'controller' && replaced.has(node) && judge.started.includes(node);
     if (pool.hasHost(node) && !isUnproven) continue;
     const as = pool.hasHost(node) ? 'accepted' : 'gone';
     const lease = await readLease(pool.client);
     const objects = objectsOf(pool);
     const empty = { name: poolName, members: [], isRolling: false, cluster: objects };
     const pools = pool.list<InPlacePool>(resources.inPlacePools);
-    const plain = pools.map((each) => ({ ...objects, pool: each, pools, review: { errors: [], refusals: {} } }));
-    const [seen = empty] = planner === 'controller' ? poolSnapshots(objects) : planner === 'conductor' ? nodePools(objects) : plain;
-    const write = setAsideWrite(seen, node, { as, reason: 'lost' }, { now: new Date(pool.time.clock.now()), lease });
+    const plain = pools.map((each) => ({
+      ...objects,
+      pool: each,
+      pools,
+      review: { errors: [], refusals: {} },
+    }));
+    const [seen = empty] =
+      planner === 'controller'
+        ? poolSnapshots(objects)
+        : planner === 'conductor'
+          ? nodePools(objects)
+          : plain;
+    const write = setAsideWrite(
+      seen,
+      node,
+      { as, reason: 'lost' },
+      { now: new Date(pool.time.clock.now()), lease },
+    );
     if (!write.ok || write.value === undefined) continue;
     judge.excuse(node);
     judge.note(`${node} is set aside as ${as}`);
@@ -174,7 +246,10 @@ async function setLostNodesAside({ planner, pool, judge, replaced }: Run): Promi
 }
 
 /** Plays a story. Resolves with the property that was broken, if any, and with what happened. */
-export async function play(planner: Planner, drawn: Story): Promise<Pick<Judge, 'violation' | 'log'>> {
+export async function play(
+  planner: Planner,
+  drawn: Story,
+): Promise<Pick<Judge, 'violation' | 'log'>> {
   const story = planner === 'InPlacePool' ? drawn : { ...drawn, asksAt: [], edit: undefined };
   let changedAt = 0;
   const elapsed = (): number => pool.time.clock.monotonic() - changedAt;
@@ -204,19 +279,30 @@ export async function play(planner: Planner, drawn: Story): Promise<Pick<Judge, 
     const state = `${pool.cluster.store.resourceVersion}/${Math.floor(elapsed() / minute)}`;
     if (planner === 'conductor' || state === explained) return;
     explained = state;
-    if (planner === 'InPlacePool') return report(...verdictOf(pool.list<InPlacePool>(resources.inPlacePools)[0]));
-    const { isComplete, selection, failed } = explain(objectsOf(pool), policy, new Date(pool.time.clock.now()).toISOString());
+    if (planner === 'InPlacePool')
+      return report(...verdictOf(pool.list<InPlacePool>(resources.inPlacePools)[0]));
+    const { isComplete, selection, failed } = explain(
+      objectsOf(pool),
+      policy,
+      new Date(pool.time.clock.now()).toISOString(),
+    );
     report(isComplete ? 'complete' : `${selection ?? 'in progress'}; ${failed} failed`, isComplete);
   };
   const runTo = async (minutes: number, isOver = () => false, isJudged = true): Promise<void> => {
     const timer = pool.time.clock.startTimer(minutes * minute - elapsed(), () => undefined);
-    await pool.time.runUntil(() => (isJudged && explainPool(), judge.violation !== undefined || elapsed() >= minutes * minute || isOver()));
+    await pool.time.runUntil(
+      () => (
+        isJudged && explainPool(),
+        judge.violation !== undefined || elapsed() >= minutes * minute || isOver()
+      ),
+    );
     timer.cancel();
   };
 
   try {
     // In a manual pool the controller stands in for machine-controller-manager, and has no troubles.
-    const first = planner === 'InPlacePool' ? inPlacePools : controller(planner === 'controller' ? policy : {});
+    const first =
+      planner === 'InPlacePool' ? inPlacePools : controller(planner === 'controller' ? policy : {});
     let troubles = supervise(pool, first, planner === 'conductor' ? 0 : story.minutesAhead);
     await pool.time.runUntil(pool.isServing);
     if (pool.noise.prepare()) await runTo(elapsed() / minute + 1, undefined, false);
@@ -229,7 +315,9 @@ export async function play(planner: Planner, drawn: Story): Promise<Pick<Judge, 
     await pool.change(policy);
     pool.noise.start();
     if (planner === 'conductor') {
-      await pool.time.runUntil(() => objectsOf(pool).nodes.every(({ metadata }) => metadata?.labels?.[marks.candidate]));
+      await pool.time.runUntil(() =>
+        objectsOf(pool).nodes.every(({ metadata }) => metadata?.labels?.[marks.candidate]),
+      );
       const program = conductor(policy, endpoint, story.isQuick, ({ state, blocker }) =>
         report(`${state}; ${blocker?.detail ?? ''}`, state === 'done'),
       );
@@ -242,31 +330,54 @@ export async function play(planner: Planner, drawn: Story): Promise<Pick<Judge, 
       at: firstAsk + at,
       run: async () => {
         if (await disturb(run, disturbance)) judge.note(JSON.stringify(disturbance));
-        calm = Math.max(calm, firstAsk + at + ('minutes' in disturbance ? disturbance.minutes + 3 : 0));
+        calm = Math.max(
+          calm,
+          firstAsk + at + ('minutes' in disturbance ? disturbance.minutes + 3 : 0),
+        );
       },
     }));
-    for (const step of [...steps, ...(story.edit ? stepsOf(run, story.edit, policy) : [])].toSorted((a, b) => a.at - b.at)) {
+    for (const step of [...steps, ...(story.edit ? stepsOf(run, story.edit, policy) : [])].toSorted(
+      (a, b) => a.at - b.at,
+    )) {
       await runTo(step.at);
       if (judge.violation === undefined) await step.run();
       calm = Math.max(calm, step.at);
     }
     if (story.version.isBad) {
       // A pod that is not ready has 30 minutes to load.
-      await runTo(calm + story.rebootMinutes + 2 * soakMinutes + recoveryMinutes + (story.version.needsLoad ? 30 : 0));
+      await runTo(
+        calm +
+          story.rebootMinutes +
+          2 * soakMinutes +
+          recoveryMinutes +
+          (story.version.needsLoad ? 30 : 0),
+      );
       judge.seeEnd();
       // A planner that never starts anything would pass too.
-      return { log: judge.log, violation: judge.violation ?? (judge.started.length > 0 ? undefined : 'no node was started') };
+      return {
+        log: judge.log,
+        violation:
+          judge.violation ?? (judge.started.length > 0 ? undefined : 'no node was started'),
+      };
     }
     await runTo(calm);
     // In a pool that has lost all its nodes, `waitForPods` is right to wait.
     const isFinished = (): boolean =>
-      (isSuccess || (story.waitForPods && pool.images().length === 0)) && pool.images().every((image) => image === newImage);
-    for (let minutes = calm; minutes < calm + 180 && !isFinished() && judge.violation === undefined; minutes += 10) {
+      (isSuccess || (story.waitForPods && pool.images().length === 0)) &&
+      pool.images().every((image) => image === newImage);
+    for (
+      let minutes = calm;
+      minutes < calm + 180 && !isFinished() && judge.violation === undefined;
+      minutes += 10
+    ) {
       await setLostNodesAside(run);
       correctBlamedTag(run, story);
       await runTo(minutes + 10, isFinished);
     }
-    return { log: judge.log, violation: judge.violation ?? (isFinished() ? undefined : 'a good version did not finish') };
+    return {
+      log: judge.log,
+      violation: judge.violation ?? (isFinished() ? undefined : 'a good version did not finish'),
+    };
   } finally {
     await pool.stop().finally(() => endpoint?.stop());
   }

@@ -1,5 +1,17 @@
-import { type InPlacePool, marks, type Node, type Pod, resources, type ResourceType } from '@gardener-inplace/api';
-import { type Clock, createKubeClient, type KubeClient, silentLogger } from '@gardener-inplace/kube-runtime';
+import {
+  type InPlacePool,
+  marks,
+  type Node,
+  type Pod,
+  resources,
+  type ResourceType,
+} from '@gardener-inplace/api';
+import {
+  type Clock,
+  createKubeClient,
+  type KubeClient,
+  silentLogger,
+} from '@gardener-inplace/kube-runtime';
 import type { PoolPolicy } from '@gardener-inplace/rollout';
 import * as simulation from '@gardener-inplace/simulation';
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
@@ -41,14 +53,23 @@ export interface Pool {
   stop(): Promise<void>;
 }
 
-export const ahead = (clock: Clock, minutes: () => number): Clock => ({ ...clock, now: () => clock.now() + minutes() * minute });
+export const ahead = (clock: Clock, minutes: () => number): Clock => ({
+  ...clock,
+  now: () => clock.now() + minutes() * minute,
+});
 
-const machineDeployment = ({ nodes, maxUnavailable }: Story, orchestrationType: 'Auto' | 'Manual') => ({
+const machineDeployment = (
+  { nodes, maxUnavailable }: Story,
+  orchestrationType: 'Auto' | 'Manual',
+) => ({
   metadata: { ...deployment, labels: { [marks.pool]: poolName } },
   spec: {
     replicas: nodes,
     selector: { matchLabels: { name: deployment.name } },
-    strategy: { type: 'InPlaceUpdate', inPlaceUpdate: { maxSurge: 0, maxUnavailable, orchestrationType } },
+    strategy: {
+      type: 'InPlaceUpdate',
+      inPlaceUpdate: { maxSurge: 0, maxUnavailable, orchestrationType },
+    },
     template: {
       metadata: { labels: { name: deployment.name, [marks.pool]: poolName } },
       spec: { class: { kind: 'MachineClass', name: 'old' } },
@@ -56,13 +77,23 @@ const machineDeployment = ({ nodes, maxUnavailable }: Story, orchestrationType: 
   },
 });
 
-function bootOf({ version, showsAfter }: Story): Required<Pick<simulation.Reboot, 'facts'>> & Pick<simulation.Reboot, 'later'> {
+function bootOf({
+  version,
+  showsAfter,
+}: Story): Required<Pick<simulation.Reboot, 'facts'>> & Pick<simulation.Reboot, 'later'> {
   if (showsAfter === 0) return { facts: { osImage: newImage, ...version.facts } };
-  return { facts: { osImage: newImage }, later: { milliseconds: showsAfter * minute, facts: version.facts } };
+  return {
+    facts: { osImage: newImage },
+    later: { milliseconds: showsAfter * minute, facts: version.facts },
+  };
 }
 
 /** Repeats the last reboot after so many milliseconds, again and again. */
-function withWatchdog(host: simulation.MemoryHost, clock: Clock, milliseconds: number): simulation.MemoryHost {
+function withWatchdog(
+  host: simulation.MemoryHost,
+  clock: Clock,
+  milliseconds: number,
+): simulation.MemoryHost {
   let timer: { cancel(): void } | undefined;
   const reboot: simulation.MemoryHost['reboot'] = async (options) => {
     timer?.cancel();
@@ -79,22 +110,38 @@ export async function startPool(
   planner: Planner,
   onHost: (node: string, facts: simulation.HostFacts) => void,
 ): Promise<Pool> {
-  const time = simulation.createVirtualTime({ now: Date.parse('2026-12-01T08:00:00Z'), quietMilliseconds: 1, stepMilliseconds: 1000 });
+  const time = simulation.createVirtualTime({
+    now: Date.parse('2026-12-01T08:00:00Z'),
+    quietMilliseconds: 1,
+    stepMilliseconds: 1000,
+  });
   const { clock } = time;
   const cluster = await startTestCluster({ now: () => new Date(clock.now()) });
-  const connection = await createKubeClient({ server: { url: cluster.url }, userAgent: 'simulation', maximumRequestsInFlight: 50 });
+  const connection = await createKubeClient({
+    server: { url: cluster.url },
+    userAgent: 'simulation',
+    maximumRequestsInFlight: 50,
+  });
   const client = time.observe(connection);
   const stopping = new AbortController();
   const { signal } = stopping;
   const options = { client, log: silentLogger, clock };
   const onHosts = { ...options, clock: ahead(clock, () => story.hostMinutesAhead) };
-  const noise = createNoise(story.noise, { cluster, clock, wake: (node) => kubelets.restart(node) });
+  const noise = createNoise(story.noise, {
+    cluster,
+    clock,
+    wake: (node) => kubelets.restart(node),
+  });
   const liveness = story.isQuick ? { tellsDown: false } : { leases: 'none' as const };
-  const kubelets = simulation.startKubelets({ ...onHosts, ...liveness, client: noise.pulling(client) }, signal);
+  const kubelets = simulation.startKubelets(
+    { ...onHosts, ...liveness, client: noise.pulling(client) },
+    signal,
+  );
   const hosts = new Map<string, simulation.MemoryHost>();
   const boot = bootOf(story);
   const hasMachines = planner !== 'InPlacePool';
-  const list = <T>(resource: ResourceType) => cluster.store.list(resource) as unknown as readonly T[];
+  const list = <T>(resource: ResourceType) =>
+    cluster.store.list(resource) as unknown as readonly T[];
   let isChanged = false;
   const unasked = new Set(story.asksAt.map((_, index) => `node-${index}`));
   const forKubelet = (host: simulation.MemoryHost): simulation.Host => ({
@@ -118,11 +165,16 @@ export async function startPool(
       onHosts.clock.now(),
     );
   };
-  cluster.onWrite(({ resource, name, before }) => void (resource.kind === 'Node' && before === undefined && running.push(report(name))));
+  cluster.onWrite(
+    ({ resource, name, before }) =>
+      void (resource.kind === 'Node' && before === undefined && running.push(report(name))),
+  );
 
   const newHost = (name: string): simulation.MemoryHost => {
     const plain = simulation.memoryHost({ ...oldFacts, isUp: !isChanged });
-    const host = story.version.bootsAgain ? withWatchdog(plain, clock, (story.showsAfter + 5) * minute) : plain;
+    const host = story.version.bootsAgain
+      ? withWatchdog(plain, clock, (story.showsAfter + 5) * minute)
+      : plain;
     hosts.set(name, host);
     host.onChange?.(
       () =>
@@ -148,21 +200,40 @@ export async function startPool(
   const running: Promise<unknown>[] = [
     kubelets,
     simulation.startAgents(
-      { ...onHosts, hosts: (name) => hosts.get(name), update, rebootMilliseconds: story.rebootMinutes * minute },
+      {
+        ...onHosts,
+        hosts: (name) => hosts.get(name),
+        update,
+        rebootMilliseconds: story.rebootMinutes * minute,
+      },
       signal,
     ),
     ...(hasMachines
-      ? [simulation.startMachineProvider({ ...options, control: client, target: client, namespace, inventory }, signal)]
+      ? [
+          simulation.startMachineProvider(
+            { ...options, control: client, target: client, namespace, inventory },
+            signal,
+          ),
+        ]
       : []),
     simulation.startScheduler({ ...options, features: { version: '1.36.2' } }, signal),
     simulation.startWorkloads(options, signal),
     simulation.startNodeLifecycle(options, signal),
   ].map(({ stopped }) => stopped);
 
-  for (const name of ['old', 'new']) cluster.store.put(resources.machineClasses, { metadata: { namespace, name }, nodeTemplate: {} });
+  for (const name of ['old', 'new'])
+    cluster.store.put(resources.machineClasses, {
+      metadata: { namespace, name },
+      nodeTemplate: {},
+    });
   if (hasMachines)
-    await client.create(resources.machineDeployments, machineDeployment(story, planner === 'controller' ? 'Auto' : 'Manual'));
-  else for (const name of names) kubelets.join({ metadata: { name, labels: plainLabels } }, forKubelet(newHost(name)));
+    await client.create(
+      resources.machineDeployments,
+      machineDeployment(story, planner === 'controller' ? 'Auto' : 'Manual'),
+    );
+  else
+    for (const name of names)
+      kubelets.join({ metadata: { name, labels: plainLabels } }, forKubelet(newHost(name)));
   await client.create(resources.daemonSets, workload('device-plugin'));
   await client.create(resources.deployments, workload('web', story.replicas));
 
@@ -170,7 +241,8 @@ export async function startPool(
     for (const name of names) await report(name);
   };
   const ask = (name: string): void => void (unasked.delete(name) && running.push(report(name)));
-  const isReady = ({ status }: Node | Pod) => status?.conditions?.some(({ type, status: is }) => type === 'Ready' && is === 'True');
+  const isReady = ({ status }: Node | Pod) =>
+    status?.conditions?.some(({ type, status: is }) => type === 'Ready' && is === 'True');
   return {
     time,
     cluster,
@@ -182,12 +254,17 @@ export async function startPool(
     reportHosts,
     isServing: () =>
       list<Pod>(resources.pods).filter(isReady).length === story.nodes + story.replicas &&
-      (!story.isQuick || names.every((name) => cluster.store.get(resources.leases, { namespace: 'kube-node-lease', name }))),
+      (!story.isQuick ||
+        names.every((name) =>
+          cluster.store.get(resources.leases, { namespace: 'kube-node-lease', name }),
+        )),
     change: async (policy) => {
       isChanged = true;
       if (!hasMachines) {
         await client.create(resources.inPlacePools, inPlacePool(policy));
-        story.asksAt.forEach((at, index) => clock.startTimer(at * minute, () => ask(names[index]!)));
+        story.asksAt.forEach((at, index) =>
+          clock.startTimer(at * minute, () => ask(names[index]!)),
+        );
         return reportHosts();
       }
       const body = { spec: { template: { spec: { class: { name: 'new' } } } } };

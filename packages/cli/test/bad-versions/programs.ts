@@ -48,22 +48,31 @@ export function supervise(pool: Pool, program: Program, firstMinutesAhead: numbe
   const troubled = (client: KubeClient, own: AbortController): KubeClient => {
     const read = async <T>(call: () => Promise<T>): Promise<T> => {
       if (!own.signal.aborted && clock.monotonic() >= offlineUntil) return call();
-      throw new KubeError({ code: 0, reason: 'ClientNetwork', message: 'the API server cannot be reached' });
+      throw new KubeError({
+        code: 0,
+        reason: 'ClientNetwork',
+        message: 'the API server cannot be reached',
+      });
     };
-    const write = <T>(call: () => Promise<T>): Promise<T> => read(() => call().finally(() => (writesLeft -= 1) <= 0 && own.abort()));
+    const write = <T>(call: () => Promise<T>): Promise<T> =>
+      read(() => call().finally(() => (writesLeft -= 1) <= 0 && own.abort()));
     return {
-      get: <T extends KubeObject>(...call: Parameters<KubeClient['get']>) => read(() => client.get<T>(...call)),
-      list: <T extends KubeObject>(...call: Parameters<KubeClient['list']>) => read(() => client.list<T>(...call)),
+      get: <T extends KubeObject>(...call: Parameters<KubeClient['get']>) =>
+        read(() => client.get<T>(...call)),
+      list: <T extends KubeObject>(...call: Parameters<KubeClient['list']>) =>
+        read(() => client.list<T>(...call)),
       // Informers back off in real time, so a watch that broke would stay broken for an arbitrary stretch of virtual time.
       async *watch<T extends KubeObject>(...call: Parameters<KubeClient['watch']>) {
         for await (const event of client.watch<T>(...call)) {
-          while (clock.monotonic() < silentUntil && !own.signal.aborted) await sleep(clock, silentUntil - clock.monotonic(), own.signal);
+          while (clock.monotonic() < silentUntil && !own.signal.aborted)
+            await sleep(clock, silentUntil - clock.monotonic(), own.signal);
           yield event;
         }
       },
       create: (...call) => write(() => client.create(...call)),
       replace: (...call) => write(() => client.replace(...call)),
-      patch: <T extends KubeObject>(...call: Parameters<KubeClient['patch']>) => write(() => client.patch<T>(...call)),
+      patch: <T extends KubeObject>(...call: Parameters<KubeClient['patch']>) =>
+        write(() => client.patch<T>(...call)),
       delete: (...call) => write(() => client.delete(...call)),
       evict: (...call) => write(() => client.evict(...call)),
       bind: (...call) => write(() => client.bind(...call)),
@@ -108,14 +117,19 @@ export function supervise(pool: Pool, program: Program, firstMinutesAhead: numbe
 export const controller =
   (policy: PoolPolicy): Program =>
   (control, clock, signal) =>
-    runPoolController({ control, namespace, log: silentLogger, clock, policy, rivalCheckMilliseconds: 10 * minute }, signal, signal);
+    runPoolController(
+      { control, namespace, log: silentLogger, clock, policy, rivalCheckMilliseconds: 10 * minute },
+      signal,
+      signal,
+    );
 
 export const inPlacePools: Program = (client, clock, signal) =>
   runInPlacePools({ client, namespace, log: silentLogger, clock }, signal, signal);
 
 export async function send(client: KubeClient, write: Write): Promise<void> {
   if (write.verb === 'create') await client.create(write.resource, write.body);
-  else if (write.verb === 'patch') await client.patch(write.resource, write.object, { type: write.type, body: write.body });
+  else if (write.verb === 'patch')
+    await client.patch(write.resource, write.object, { type: write.type, body: write.body });
   else throw new TypeError(`unexpected write: ${write.verb}`);
 }
 
@@ -127,29 +141,53 @@ export const readLease = (client: KubeClient): Promise<KubeObject | undefined> =
 
 /** The loop that `planConductor` asks of its callers, like that of `roll --follow`: pods come from a cache unless a plan relies on them. */
 export const conductor =
-  (policy: PoolPolicy, endpoint: Endpoint | undefined, hasLeases: boolean, onPlan: (plan: ConductorPlan) => void): Program =>
+  (
+    policy: PoolPolicy,
+    endpoint: Endpoint | undefined,
+    hasLeases: boolean,
+    onPlan: (plan: ConductorPlan) => void,
+  ): Program =>
   async (client, clock, signal) => {
     const liveNodes = async () => (await client.list<Node>(resources.nodes)).items;
     // Like `roll`, give up at once if the API server is away at the start.
     await readLease(client);
-    const [nodes, pods] = [createInformer<Node>(client, resources.nodes), createInformer<Pod>(client, resources.pods)];
+    const [nodes, pods] = [
+      createInformer<Node>(client, resources.nodes),
+      createInformer<Pod>(client, resources.pods),
+    ];
     let changed = new AbortController();
     const wake = (): void => changed.abort();
     signal.addEventListener('abort', wake);
-    for (const informer of [nodes, pods]) informer.onChange({ added: wake, updated: wake, deleted: wake });
+    for (const informer of [nodes, pods])
+      informer.onChange({ added: wake, updated: wake, deleted: wake });
     const exiting = new AbortController();
-    const watching = Promise.all([nodes, pods].map((informer) => informer.start(AbortSignal.any([signal, exiting.signal]))));
+    const watching = Promise.all(
+      [nodes, pods].map((informer) => informer.start(AbortSignal.any([signal, exiting.signal]))),
+    );
     // A first list that an outage has hit is retried in real time, while virtual time runs on. So the program exits instead.
-    if (!(await Promise.race([Promise.all([nodes.synced, pods.synced]), sleep(clock, minute, signal)]))) {
+    if (
+      !(await Promise.race([
+        Promise.all([nodes.synced, pods.synced]),
+        sleep(clock, minute, signal),
+      ]))
+    ) {
       exiting.abort();
       return void (await watching);
     }
 
     let answers: Readonly<Record<string, CallAnswer>> = {};
-    const answer = async ({ id, kind, node, when }: Call): Promise<readonly [string, CallAnswer]> => {
+    const answer = async ({
+      id,
+      kind,
+      node,
+      when,
+    }: Call): Promise<readonly [string, CallAnswer]> => {
       if (kind === 'hook') endpoint!.hook(node, when);
       const isOk = kind === 'hook' || (await endpoint!.check(node));
-      return [id, { isOk, detail: isOk ? 'passed' : 'failed', at: new Date(clock.now()).toISOString() }];
+      return [
+        id,
+        { isOk, detail: isOk ? 'passed' : 'failed', at: new Date(clock.now()).toISOString() },
+      ];
     };
     let heartbeats: Heartbeats | undefined;
     const pass = async (isAfterGap: boolean): Promise<ConductorPlan> => {
@@ -159,8 +197,17 @@ export const conductor =
         const { items } = await client.list(resources.leases, { namespace: 'kube-node-lease' });
         heartbeats = observeLeases(items, members, heartbeats, new Date(clock.now()));
       }
-      const snapshot = { pool: poolName, lease, nodes: members, budgets: [], answers, heartbeats, ...(isAfterGap && { isAfterGap }) };
-      const decide = (known: readonly Pod[]) => planConductor({ ...snapshot, pods: known }, policy, new Date(clock.now()));
+      const snapshot = {
+        pool: poolName,
+        lease,
+        nodes: members,
+        budgets: [],
+        answers,
+        heartbeats,
+        ...(isAfterGap && { isAfterGap }),
+      };
+      const decide = (known: readonly Pod[]) =>
+        planConductor({ ...snapshot, pods: known }, policy, new Date(clock.now()));
       let plan = decide(pods.list());
       const { reliesOn = [] } = plan;
       if (reliesOn.length > 0) {
@@ -178,9 +225,13 @@ export const conductor =
         const plan = await pass(isAfterGap);
         isAfterGap = false;
         onPlan(plan);
-        wait = plan.writes.length > 0 ? 0 : Math.min(wait, Date.parse(plan.requeueAt ?? '') - clock.now() || wait);
+        wait =
+          plan.writes.length > 0
+            ? 0
+            : Math.min(wait, Date.parse(plan.requeueAt ?? '') - clock.now() || wait);
         const { calls = [] } = plan;
-        if (calls.length > 0) wait = calls.every(({ id }) => id in answers) ? Math.min(wait, 15_000) : 0;
+        if (calls.length > 0)
+          wait = calls.every(({ id }) => id in answers) ? Math.min(wait, 15_000) : 0;
         if (!signal.aborted) answers = Object.fromEntries(await Promise.all(calls.map(answer)));
       } catch (error) {
         if (!isKubeError(error)) throw error;

@@ -31,7 +31,9 @@ export const oldFacts = {
 } as const;
 export const newImage = 'Garden Linux 1592.4.0';
 
-const offering = (name: string, quantity: string) => ({ allocatable: { ...oldFacts.allocatable, [name]: quantity } });
+const offering = (name: string, quantity: string) => ({
+  allocatable: { ...oldFacts.allocatable, [name]: quantity },
+});
 const tainted = (effect: 'NoSchedule' | 'NoExecute' | 'PreferNoSchedule') => ({
   taints: [...oldFacts.taints, { key: 'example.com/unhealthy', effect }],
 });
@@ -60,12 +62,25 @@ export const versions: readonly Version[] = [
   good('has a container that exits with 0', daemon('completing')),
   bad('dies', { isUp: false }),
   { ...bad('dies again and again', { isUp: false }), bootsAgain: true },
-  { ...bad('fails a check', {}), check: (minutes, showsAfter) => (minutes < showsAfter ? 'passes' : 'fails') },
-  { ...bad('makes a check hang', {}), check: (minutes, showsAfter) => (minutes < showsAfter ? 'passes' : 'hangs') },
+  {
+    ...bad('fails a check', {}),
+    check: (minutes, showsAfter) => (minutes < showsAfter ? 'passes' : 'fails'),
+  },
+  {
+    ...bad('makes a check hang', {}),
+    check: (minutes, showsAfter) => (minutes < showsAfter ? 'passes' : 'hangs'),
+  },
   { ...bad('makes a check flap', {}), check: (minutes) => (minutes % 3 < 2 ? 'passes' : 'fails') },
-  { ...good('passes a check after a while', {}), check: (minutes) => (minutes < 1 ? 'hangs' : minutes < 3 ? 'fails' : 'passes') },
+  {
+    ...good('passes a check after a while', {}),
+    check: (minutes) => (minutes < 1 ? 'hangs' : minutes < 3 ? 'fails' : 'passes'),
+  },
   { ...bad('stops its kubelet', {}), stopsKubelet: true },
-  { ...bad('leaves an application unready', application('unready')), needsLoad: true, isMerelyUnready: true },
+  {
+    ...bad('leaves an application unready', application('unready')),
+    needsLoad: true,
+    isMerelyUnready: true,
+  },
   { ...bad('crashes an application', application('crash-looping')), needsLoad: true },
 ];
 
@@ -75,12 +90,19 @@ export type Noise =
   | { readonly kind: 'restarting DaemonSet' }
   | { readonly kind: 'failing CronJob'; readonly at: number; readonly everyMinutes: number }
   | { readonly kind: 'slow loader'; readonly minutes: number }
-  | { readonly kind: 'wrong tag in a Deployment' | 'wrong tag in a DaemonSet'; readonly at: number };
+  | {
+      readonly kind: 'wrong tag in a Deployment' | 'wrong tag in a DaemonSet';
+      readonly at: number;
+    };
 
 /** Of an InPlacePool. A typo is corrected, and a deleted pool is created again, after `minutes`. */
 export type Edit =
   | { readonly kind: 'add a flag'; readonly at: number }
-  | { readonly kind: 'mistype the selector' | 'delete the pool'; readonly at: number; readonly minutes: number };
+  | {
+      readonly kind: 'mistype the selector' | 'delete the pool';
+      readonly at: number;
+      readonly minutes: number;
+    };
 
 /** The last four apply to the node that was started last, and do nothing unless it is in the state that they name. */
 export type Disturbance =
@@ -134,7 +156,8 @@ function randomFrom(seed: number): () => number {
 
 function diceFrom(seed: number) {
   const random = randomFrom(seed);
-  const between = (least: number, most: number): number => least + Math.floor(random() * (most - least + 1));
+  const between = (least: number, most: number): number =>
+    least + Math.floor(random() * (most - least + 1));
   const oneOf = <T>(...choices: readonly T[]): T => choices[between(0, choices.length - 1)]!;
   return { random, between, oneOf };
 }
@@ -143,10 +166,18 @@ function diceFrom(seed: number) {
 const salt = 52059;
 
 /** What surrounds the rollout. `shows` is the minute at which the first node shows what the version does. */
-function surroundingsOf(seed: number, nodes: number, shows: number): Pick<Story, 'replicas' | 'noise' | 'asksAt' | 'edit'> {
+function surroundingsOf(
+  seed: number,
+  nodes: number,
+  shows: number,
+): Pick<Story, 'replicas' | 'noise' | 'asksAt' | 'edit'> {
   const { random, between, oneOf } = diceFrom(seed + 2 * salt);
-  const asksAt = random() < 0.3 ? Array.from({ length: nodes }, () => between(0, oneOf(20, 120))) : [];
-  const moment = (): number => (asksAt.length > 0 ? Math.min(...asksAt) : 0) + oneOf(1, shows + between(1, 8), between(1, 30)) + 0.1;
+  const asksAt =
+    random() < 0.3 ? Array.from({ length: nodes }, () => between(0, oneOf(20, 120))) : [];
+  const moment = (): number =>
+    (asksAt.length > 0 ? Math.min(...asksAt) : 0) +
+    oneOf(1, shows + between(1, 8), between(1, 30)) +
+    0.1;
   const noises: readonly Noise[] = [
     { kind: 'old crash', replicas: between(1, 2) },
     { kind: 'restarting DaemonSet' },
@@ -174,24 +205,46 @@ export function storyOf(seed: number): Story {
   const [slowMinutes, quick] = [between(2, 4), diceFrom(seed + salt)];
   const isQuick = version.stopsKubelet === true || quick.random() < 0.2;
   const rebootMinutes = isQuick ? quick.between(10, 30) / 60 : slowMinutes;
-  const showsAfter = !version.stopsKubelet && (version.bootsAgain || random() < 0.7) ? between(1, soakMinutes - 1) : 0;
+  const showsAfter =
+    !version.stopsKubelet && (version.bootsAgain || random() < 0.7)
+      ? between(1, soakMinutes - 1)
+      : 0;
   const shows = rebootMinutes + showsAfter;
   // Most of the trouble is aimed at the moments that matter: the reboot, the fault, and the end of the soak.
   const moment = (): number =>
-    Math.max(0, oneOf(1, shows, rebootMinutes + soakMinutes, between(0, 2 * soakMinutes)) + between(-8, 8) / 4) + 0.05;
+    Math.max(
+      0,
+      oneOf(1, shows, rebootMinutes + soakMinutes, between(0, 2 * soakMinutes)) +
+        between(-8, 8) / 4,
+    ) + 0.05;
   const whileDown = (): number => between(5, 4 * slowMinutes - 1) / 4;
-  const whileUnhealthy = (): number => (version.isBad ? oneOf(whileDown(), shows + between(2, 5), shows + between(2, 40)) : whileDown());
+  const whileUnhealthy = (): number =>
+    version.isBad ? oneOf(whileDown(), shows + between(2, 5), shows + between(2, 40)) : whileDown();
   const skew = (): number => oneOf(-120, -20, 20, 120);
   const draws: readonly (() => Story['disturbances'][number])[] = [
-    () => ({ at: oneOf(0, moment(), moment()), kind: 'kill', afterWrites: oneOf(0, 0, 1, 2, 3, 4), minutes: oneOf(0, 3, 20) }),
+    () => ({
+      at: oneOf(0, moment(), moment()),
+      kind: 'kill',
+      afterWrites: oneOf(0, 0, 1, 2, 3, 4),
+      minutes: oneOf(0, 3, 20),
+    }),
     () => ({ at: moment(), kind: 'outage', minutes: oneOf(1, 5, 20), watchLag: oneOf(0, 3) }),
     () => ({ at: moment(), kind: 'set the clock', minutesAhead: skew() }),
     () => ({ at: moment(), kind: oneOf('scale down a waiting node', 'scale down a healthy node') }),
-    () => ({ at: whileUnhealthy(), kind: oneOf('delete an unhealthy Node', 'delete an unhealthy Node', 'replace an unhealthy Machine') }),
+    () => ({
+      at: whileUnhealthy(),
+      kind: oneOf(
+        'delete an unhealthy Node',
+        'delete an unhealthy Node',
+        'replace an unhealthy Machine',
+      ),
+    }),
     () => ({ at: whileDown(), kind: 'lose a rebooting host' }),
     () => ({ at: moment(), kind: 'delete a healthy Node', index: oneOf(0, 0, 1, 2) }),
   ];
-  const drawn = Array.from({ length: between(1, 4) }, () => draws[oneOf(0, 0, 1, 1, 2, 3, 4, 4, version.isBad ? 1 : 5, 6)]!());
+  const drawn = Array.from({ length: between(1, 4) }, () =>
+    draws[oneOf(0, 0, 1, 1, 2, 3, 4, 4, version.isBad ? 1 : 5, 6)]!(),
+  );
   // The hardest case is a planner that saw the canary healthy, and next looks when its clock says that the soak is over.
   const at = shows - 0.5;
   const blindSpot = oneOf<Story['disturbances']>(
@@ -201,7 +254,10 @@ export function storyOf(seed: number): Story {
     [{ at, kind: 'kill', afterWrites: 0, minutes: soakMinutes + 1 }],
     [{ at, kind: 'set the clock', minutesAhead: 240 }],
   );
-  const cleanUp = version.facts.isUp === false ? [{ at: shows + between(2, 4), kind: 'delete an unhealthy Node' as const }] : [];
+  const cleanUp =
+    version.facts.isUp === false
+      ? [{ at: shows + between(2, 4), kind: 'delete an unhealthy Node' as const }]
+      : [];
   const nodes = oneOf(1, 2, 3, 3, 3, 4);
   return {
     nodes,

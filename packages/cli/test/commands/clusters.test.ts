@@ -12,7 +12,15 @@ describe('a landscape where machines and nodes live apart', () => {
   let target: TestCluster;
   let folder: string;
   const inplace = (...words: readonly string[]) =>
-    runCommand([...words, '--kubeconfig', join(folder, 'control'), '--target-kubeconfig', join(folder, 'target'), '-n', namespace]);
+    runCommand([
+      ...words,
+      '--kubeconfig',
+      join(folder, 'control'),
+      '--target-kubeconfig',
+      join(folder, 'target'),
+      '-n',
+      namespace,
+    ]);
 
   beforeEach(async () => {
     [control, target] = [await startTestCluster(), await startTestCluster()];
@@ -40,7 +48,8 @@ describe('a landscape where machines and nodes live apart', () => {
 
   it('is left without a connection', async () => {
     await inplace('status');
-    while (control.connections + target.connections > 0) await new Promise((resolve) => setTimeout(resolve, 5));
+    while (control.connections + target.connections > 0)
+      await new Promise((resolve) => setTimeout(resolve, 5));
     expect([control.connections, target.connections]).toEqual([0, 0]);
   });
 });

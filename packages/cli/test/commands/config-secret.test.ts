@@ -4,36 +4,73 @@ import { createMemoryNode, runNodeAgent } from '@gardener-inplace/node-agent';
 import { parse } from 'yaml';
 import { lines, runCommand } from '../run-command.js';
 
-const head = lines('apiVersion: extensions.gardener.cloud/v1alpha1', 'kind: OperatingSystemConfig', 'metadata: { name: workers }', 'spec:');
+const head = lines(
+  'apiVersion: extensions.gardener.cloud/v1alpha1',
+  'kind: OperatingSystemConfig',
+  'metadata: { name: workers }',
+  'spec:',
+);
 const withFile = ({ path = '/opt/a', mode = '0755', data = 'a' } = {}): string =>
   head +
-  lines('  files:', `    - path: ${path}`, `      permissions: ${mode}`, '      content:', '        inline:', `          data: ${data}`);
+  lines(
+    '  files:',
+    `    - path: ${path}`,
+    `      permissions: ${mode}`,
+    '      content:',
+    '        inline:',
+    `          data: ${data}`,
+  );
 const withKubelet = (data: string): string =>
-  withFile({ path: '/var/lib/kubelet/config/kubelet', data }) + lines('  inPlaceUpdates: { operatingSystemVersion: "", kubelet: 1.36.2 }');
+  withFile({ path: '/var/lib/kubelet/config/kubelet', data }) +
+  lines('  inPlaceUpdates: { operatingSystemVersion: "", kubelet: 1.36.2 }');
 
-const convert = (stdin: string, ...flags: readonly string[]) => runCommand(['config-secret', '-f', '-', ...flags], { stdin });
+const convert = (stdin: string, ...flags: readonly string[]) =>
+  runCommand(['config-secret', '-f', '-', ...flags], { stdin });
 
 /** The files of a node whose agent has read the Secret. */
 async function filesFrom(secret: Secret) {
-  const { ports, files } = createMemoryNode({ node: { metadata: { name: 'node-1' } }, secrets: [secret] });
+  const { ports, files } = createMemoryNode({
+    node: { metadata: { name: 'node-1' } },
+    secrets: [secret],
+  });
   const stop = new AbortController();
-  const logger = { info: (_: object, message: string) => void (message === 'waiting' && stop.abort()), error: () => stop.abort() };
-  await runNodeAgent({ ports: { ...ports, logger }, nodeName: 'node-1', secretName: 'workers', signal: stop.signal });
+  const logger = {
+    info: (_: object, message: string) => void (message === 'waiting' && stop.abort()),
+    error: () => stop.abort(),
+  };
+  await runNodeAgent({
+    ports: { ...ports, logger },
+    nodeName: 'node-1',
+    secretName: 'workers',
+    signal: stop.signal,
+  });
   return files;
 }
 
 describe('config-secret', () => {
-  it.each(['0755', '0o755', '493'])('makes an agent write permissions: %s as rwxr-xr-x', async (mode) => {
-    const { code, stdout, stderr } = await convert(withFile({ mode }));
-    expect([code, stderr]).toEqual([0, '']);
-    expect((await filesFrom(parse(stdout) as Secret)).get('/opt/a')).toMatchObject({ mode: 0o755, content: 'a' });
-  });
+  it.each(['0755', '0o755', '493'])(
+    'makes an agent write permissions: %s as rwxr-xr-x',
+    async (mode) => {
+      const { code, stdout, stderr } = await convert(withFile({ mode }));
+      expect([code, stderr]).toEqual([0, '']);
+      expect((await filesFrom(parse(stdout) as Secret)).get('/opt/a')).toMatchObject({
+        mode: 0o755,
+        content: 'a',
+      });
+    },
+  );
 
   it('names the Secret after the pool if the config has no name', async () => {
-    const { stdout } = await runCommand(['config-secret', '-', '--pool', 'gpu', '-o', 'json'], { stdin: 'spec: {}' });
+    const { stdout } = await runCommand(['config-secret', '-', '--pool', 'gpu', '-o', 'json'], {
+      stdin: 'spec: {}',
+    });
     expect(JSON.parse(stdout)).toMatchObject({
       kind: 'Secret',
-      metadata: { name: 'gardener-node-agent-gpu', namespace: 'kube-system', labels: { 'worker.gardener.cloud/pool': 'gpu' } },
+      metadata: {
+        name: 'gardener-node-agent-gpu',
+        namespace: 'kube-system',
+        labels: { 'worker.gardener.cloud/pool': 'gpu' },
+      },
     });
   });
 
@@ -53,19 +90,39 @@ describe('config-secret', () => {
   });
 
   it.each([
-    ['a quoted mode', withFile({ mode: '"0755"' }), /\(STRUCTURE\)\n.*stdin:7 .*\n.*without quotes/],
+    [
+      'a quoted mode',
+      withFile({ mode: '"0755"' }),
+      /\(STRUCTURE\)\n.*stdin:7 .*\n.*without quotes/,
+    ],
     ['a repeated key', `${head}  units: [{ name: a, name: b }]`, /the key name is given twice/],
-    ['a repeated key after an empty one', `${head}  units:\n  files:\n  units:`, /the key units is given twice.*\n.*stdin:7:3\n/],
-    ['a repeated key in JSON', '{"spec": {"units": [{"name": "a"}],\n"units": []}}', /the key units is given twice.*\n.*stdin:2\n/],
+    [
+      'a repeated key after an empty one',
+      `${head}  units:\n  files:\n  units:`,
+      /the key units is given twice.*\n.*stdin:7:3\n/,
+    ],
+    [
+      'a repeated key in JSON',
+      '{"spec": {"units": [{"name": "a"}],\n"units": []}}',
+      /the key units is given twice.*\n.*stdin:2\n/,
+    ],
     ['another kind', 'kind: Secret', /\(WRONG_KIND\)/],
     ['two documents', `${withFile()}---\n${withFile()}`, /\(SEVERAL_OBJECTS\)/],
     ['no input', '# nothing', /\(NO_OBJECT\)/],
     ['no name', 'spec: {}', /set metadata.name, or pass --pool/],
     ['an invalid name', 'metadata: { name: Workers }\nspec: {}', /must be the name of a Secret/],
-    ['an invalid pool', 'metadata: { labels: { worker.gardener.cloud/pool: a b } }\nspec: {}', /must be the name of a pool/],
+    [
+      'an invalid pool',
+      'metadata: { labels: { worker.gardener.cloud/pool: a b } }\nspec: {}',
+      /must be the name of a pool/,
+    ],
     ['more than 1 MiB', withFile({ data: 'ä'.repeat(524_288) }), /\(SECRET_TOO_LARGE\)/],
   ])('refuses %s', async (_, text, message) => {
-    expect(await convert(text)).toEqual({ code: 1, stdout: '', stderr: expect.stringMatching(message) });
+    expect(await convert(text)).toEqual({
+      code: 1,
+      stdout: '',
+      stderr: expect.stringMatching(message),
+    });
   });
 
   it.each([
@@ -100,7 +157,11 @@ describe('config-secret', () => {
     ['base64', `${withFile({ data: 'hunter2' })}          encoding: b64`],
     ["the kubelet's config", withKubelet('"a: |hunter2"')],
   ])('does not quote the content of a file for a mistake in %s', async (_, text) => {
-    expect(await convert(text)).toEqual({ code: 1, stdout: '', stderr: expect.not.stringContaining('hunter2') });
+    expect(await convert(text)).toEqual({
+      code: 1,
+      stdout: '',
+      stderr: expect.not.stringContaining('hunter2'),
+    });
   });
 
   it("reads the kubelet's config as YAML", async () => {

@@ -6,7 +6,10 @@ import { poolFixture } from '../landscape/pools.js';
 let landscape: Landscape;
 
 beforeAll(async () => {
-  landscape = await startLandscape([poolFixture('auto', 'Auto', 3), poolFixture('hand', 'Manual', 1)]);
+  landscape = await startLandscape([
+    poolFixture('auto', 'Auto', 3),
+    poolFixture('hand', 'Manual', 1),
+  ]);
 });
 
 afterAll(() => landscape.stop());
@@ -22,7 +25,9 @@ describe('explain', () => {
       '  machine: machine-hand-1, outdated',
       '  possible transitions:',
     ]);
-    expect(all).toContain('    user-selected by user: Selected; in a manual pool a user chooses the node');
+    expect(all).toContain(
+      '    user-selected by user: Selected; in a manual pool a user chooses the node',
+    );
   });
 
   it('tells where a pool stands and what is decided now', async () => {
@@ -38,7 +43,13 @@ describe('explain', () => {
 
   it('warns of a budget that comes to nothing', async () => {
     const policy = JSON.stringify({ policy: { maxUnavailable: '10%' } });
-    const { stdout } = await landscape.inplaceWith({ stdin: policy }, 'explain', 'auto', '--policy', '-');
+    const { stdout } = await landscape.inplaceWith(
+      { stdin: policy },
+      'explain',
+      'auto',
+      '--policy',
+      '-',
+    );
     expect(stdout).toContain(
       '  warning: maxUnavailable and maxSurge both resolve to 0, so one node is updated at a time (BUDGET_RAISED); ',
     );
@@ -55,8 +66,12 @@ describe('explain', () => {
   });
 
   it('knows nothing of other nodes', async () => {
-    expect((await landscape.inplace('explain', 'elsewhere')).stderr).toContain('no in-place pool or node has this name (NODE_UNKNOWN)');
-    expect((await landscape.inplace('explain')).stderr).toContain('specify exactly one node or pool (USAGE)');
+    expect((await landscape.inplace('explain', 'elsewhere')).stderr).toContain(
+      'no in-place pool or node has this name (NODE_UNKNOWN)',
+    );
+    expect((await landscape.inplace('explain')).stderr).toContain(
+      'specify exactly one node or pool (USAGE)',
+    );
   });
 });
 

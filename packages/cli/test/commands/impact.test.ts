@@ -4,7 +4,16 @@ import { lines } from '../run-command.js';
 import { onImage, shoot, withFiles } from '../shoots.js';
 
 const impact = (changed: string, ...words: readonly string[]) =>
-  withFixtures(['impact', '--old', 'shoot.yaml', '--new', changed, '--cloudprofile', 'cloudprofile.yaml', ...words]);
+  withFixtures([
+    'impact',
+    '--old',
+    'shoot.yaml',
+    '--new',
+    changed,
+    '--cloudprofile',
+    'cloudprofile.yaml',
+    ...words,
+  ]);
 
 describe('impact', () => {
   it('tells what a change does to each pool', async () => {
@@ -49,14 +58,20 @@ describe('impact', () => {
   });
 
   it('says what is left unchecked without a CloudProfile', async () => {
-    expect((await withFixtures(['impact', '--old', 'shoot.yaml', '--new', 'shoot-next.yaml'])).stderr).toBe(
+    expect(
+      (await withFixtures(['impact', '--old', 'shoot.yaml', '--new', 'shoot-next.yaml'])).stderr,
+    ).toBe(
       'note: add --cloudprofile to check that the versions, images and machine types are offered\n',
     );
   });
 
   it('needs both sides', async () => {
     expect((await withFixtures(['impact', '--old', 'shoot.yaml'])).stderr).toBe(
-      lines('error: --new FILE is missing (USAGE)', '  where: kubectl inplace impact', '  help: see kubectl inplace impact --help'),
+      lines(
+        'error: --new FILE is missing (USAGE)',
+        '  where: kubectl inplace impact',
+        '  help: see kubectl inplace impact --help',
+      ),
     );
   });
 });
@@ -67,17 +82,35 @@ describe('impact on several Shoots clears only the unchanged one', () => {
 
   it.each([
     [{ labels: { team: 'shop' } }, /Other changes:\n.*\.labels: is applied/s],
-    [{ taints: [{ key: 'a', effect: 'NoExecute' }] }, /Warning:\n.*\.taints: .*A taint evicts pods in: garden-dev\/shop/s],
-    [{ kubeletDataVolumeName: 'data' }, /kubeletDataVolumeName: effect not known.*not known in: garden-dev\/shop/s],
-    [{ updateStrategy: 'ManualInPlaceUpdate', volume: { size: '70Gi' } }, /volume.size: is applied to new machines only/],
-    [{ ...onImage('11.5.0'), maxSurge: 1 }, /maxSurge: the update replaces up to 1 .*deleted in: garden-dev\/shop/s],
-    [{ kubernetes: { kubelet: { maxPods: 99 } } }, /Warning:\n.*kubeReserved: .*never finishes in: garden-dev\/shop/s],
+    [
+      { taints: [{ key: 'a', effect: 'NoExecute' }] },
+      /Warning:\n.*\.taints: .*A taint evicts pods in: garden-dev\/shop/s,
+    ],
+    [
+      { kubeletDataVolumeName: 'data' },
+      /kubeletDataVolumeName: effect not known.*not known in: garden-dev\/shop/s,
+    ],
+    [
+      { updateStrategy: 'ManualInPlaceUpdate', volume: { size: '70Gi' } },
+      /volume.size: is applied to new machines only/,
+    ],
+    [
+      { ...onImage('11.5.0'), maxSurge: 1 },
+      /maxSurge: the update replaces up to 1 .*deleted in: garden-dev\/shop/s,
+    ],
+    [
+      { kubernetes: { kubelet: { maxPods: 99 } } },
+      /Warning:\n.*kubeReserved: .*never finishes in: garden-dev\/shop/s,
+    ],
     [
       { kubernetes: { kubelet: { kubeReserved, maxPods: 99, registryBurst: 9 } } },
       /changes:\n {2}pool a: a kubelet setting changes at once\n\n.*maxPods.*registryBurst/s,
     ],
   ])('%j', async (pool, text) => {
-    const { stdout } = await withFiles('impact', '--old', [shoot(), other], '--new', [shoot({}, pool), other]);
+    const { stdout } = await withFiles('impact', '--old', [shoot(), other], '--new', [
+      shoot({}, pool),
+      other,
+    ]);
     expect(stdout).toMatch(text);
     expect(stdout).toContain('No effect on the nodes of: garden-dev/other\n');
   });

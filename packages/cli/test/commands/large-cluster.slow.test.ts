@@ -34,15 +34,26 @@ describe('§10.6 a cluster with more objects than a page has', () => {
   beforeEach(() => {
     for (let index = 0; index < 1001; index++) {
       landscape.cluster.store.put(resources.nodes, {
-        metadata: { name: `n${index}`, labels: { 'node.machine.sapcloud.io/update-result': 'odd' } },
+        metadata: {
+          name: `n${index}`,
+          labels: { 'node.machine.sapcloud.io/update-result': 'odd' },
+        },
       });
-      landscape.cluster.store.put(resources.pods, { metadata: { name: `p${index}`, namespace: 'default' } });
+      landscape.cluster.store.put(resources.pods, {
+        metadata: { name: `p${index}`, namespace: 'default' },
+      });
     }
   });
 
   it('is read in pages of 500, to the end', async () => {
     const lists = countLists();
-    const ofPools = { inplacepools: 1, leases: 1, machinedeployments: 1, machinesets: 1, machines: 1 };
+    const ofPools = {
+      inplacepools: 1,
+      leases: 1,
+      machinedeployments: 1,
+      machinesets: 1,
+      machines: 1,
+    };
     const { stdout } = await landscape.inplace('lint', '-o', 'name');
     expect([stdout.trimEnd().split('\n').length, lists]).toEqual([1001, { ...ofPools, nodes: 3 }]);
     const ofPlan = countLists();
@@ -54,7 +65,9 @@ describe('§10.6 a cluster with more objects than a page has', () => {
     const lists = countLists();
     const interrupt = new AbortController();
     const stdout = { write: () => interrupt.abort() };
-    expect((await landscape.inplaceWith({ stdout, signal: interrupt.signal }, 'status', '--watch')).code).toBe(130);
+    expect(
+      (await landscape.inplaceWith({ stdout, signal: interrupt.signal }, 'status', '--watch')).code,
+    ).toBe(130);
     expect(lists).toEqual({ ...one, nodes: 3, pods: 3 });
   });
 });
@@ -74,10 +87,15 @@ describe('§10.6 a watch that ends', () => {
       write: (text: string): void => {
         pictures.push(text);
         if (pictures.length === 2) return interrupt.abort();
-        landscape.cluster.store.put(resources.machineDeployments, { ...deployment, spec: { ...deployment.spec, paused: true } });
+        landscape.cluster.store.put(resources.machineDeployments, {
+          ...deployment,
+          spec: { ...deployment.spec, paused: true },
+        });
       },
     };
-    expect((await landscape.inplaceWith({ stdout, signal: interrupt.signal }, 'status', '--watch')).code).toBe(130);
+    expect(
+      (await landscape.inplaceWith({ stdout, signal: interrupt.signal }, 'status', '--watch')).code,
+    ).toBe(130);
     expect(pictures[1]).toContain('the pool is paused; run kubectl inplace resume ');
     expect(lists).toEqual(one);
   });

@@ -10,7 +10,12 @@ const podOn = (nodeName: string, name: string, app?: string, spec: Pod['spec'] =
   metadata: {
     name,
     namespace: 'shop',
-    ...(app && { labels: { app }, ownerReferences: [{ apiVersion: 'apps/v1', kind: 'Shard', name: app, uid: app, controller: true }] }),
+    ...(app && {
+      labels: { app },
+      ownerReferences: [
+        { apiVersion: 'apps/v1', kind: 'Shard', name: app, uid: app, controller: true },
+      ],
+    }),
   },
   spec: { nodeName, containers: [{ name: 'main', image: 'example' }], ...spec },
   status: { phase: 'Running', conditions },
@@ -19,8 +24,17 @@ const trainer = (nodeName: string) => {
   const pod = podOn(nodeName, `train-${nodeName}`, undefined, {
     containers: [{ name: 'main', resources: { limits: { 'nvidia.com/gpu': '8' } } }],
   });
-  const ownerReferences = [{ apiVersion: 'batch/v1', kind: 'Job', name: nodeName, uid: nodeName, controller: true }];
-  return { ...pod, metadata: { ...pod.metadata, ownerReferences, labels: { 'jobset.sigs.k8s.io/jobset-name': 'train' } } };
+  const ownerReferences = [
+    { apiVersion: 'batch/v1', kind: 'Job', name: nodeName, uid: nodeName, controller: true },
+  ];
+  return {
+    ...pod,
+    metadata: {
+      ...pod.metadata,
+      ownerReferences,
+      labels: { 'jobset.sigs.k8s.io/jobset-name': 'train' },
+    },
+  };
 };
 const pods = [
   trainer('n4'),
@@ -53,12 +67,15 @@ const start = (labels: Record<string, string>) => async () => {
   for (const node of nodesIn(labels)) store.put(resources.nodes, node);
   for (const pod of pods) store.put(resources.pods, pod);
   store.put(resources.podDisruptionBudgets, budget);
-  const stored = [resources.nodes, resources.pods, resources.podDisruptionBudgets].flatMap((resource) => store.list(resource));
+  const stored = [resources.nodes, resources.pods, resources.podDisruptionBudgets].flatMap(
+    (resource) => store.list(resource),
+  );
   dump = JSON.stringify({ kind: 'List', items: stored });
 };
 afterEach(() => landscape.stop());
 
-const refuse = (resource: string): unknown => landscape.cluster.faults.add({ match: { resource }, effect: { type: 'error', code: 403 } });
+const refuse = (resource: string): unknown =>
+  landscape.cluster.faults.add({ match: { resource }, effect: { type: 'error', code: 403 } });
 
 describe('in a pool', () => {
   beforeEach(start({ [marks.pool]: 'gpu' }));
@@ -81,12 +98,15 @@ describe('in a pool', () => {
     expect(live.stdout).toContain(finding);
   });
 
-  it.each(['set-aside n1 --because repair --dry-run=client', 'retry n1', 'features', 'lint'])('%s lists no pods', async (command) => {
-    const listed = new Set<string | undefined>();
-    landscape.cluster.onRequest(({ resource }) => listed.add(resource));
-    await landscape.inplace(...command.split(' '));
-    expect([listed.has('nodes'), listed.has('pods')]).toEqual([true, false]);
-  });
+  it.each(['set-aside n1 --because repair --dry-run=client', 'retry n1', 'features', 'lint'])(
+    '%s lists no pods',
+    async (command) => {
+      const listed = new Set<string | undefined>();
+      landscape.cluster.onRequest(({ resource }) => listed.add(resource));
+      await landscape.inplace(...command.split(' '));
+      expect([listed.has('nodes'), listed.has('pods')]).toEqual([true, false]);
+    },
+  );
 
   it('gives no all-clear if the pods may not be listed', async () => {
     refuse('pods');
@@ -117,6 +137,9 @@ describe('drain-check in a cluster without pools', () => {
   });
 
   it('refuses a node that does not exist', async () => {
-    expect(await landscape.inplace('drain-check', 'n99')).toMatchObject({ code: 1, stderr: expect.stringContaining('n99') });
+    expect(await landscape.inplace('drain-check', 'n99')).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('n99'),
+    });
   });
 });

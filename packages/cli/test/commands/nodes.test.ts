@@ -15,7 +15,8 @@ const nodes =
   node('e', []);
 
 /** A container that restarts all others of its pod. */
-const needy = '{name: main, image: x, restartPolicyRules: [{action: RestartAllContainers, exitCodes: {operator: In, values: [42]}}]}';
+const needy =
+  '{name: main, image: x, restartPolicyRules: [{action: RestartAllContainers, exitCodes: {operator: In, values: [42]}}]}';
 
 const deployment = `kind: Deployment\nspec:\n  template: {spec: {containers: [${needy}]}}\n`;
 
@@ -24,7 +25,9 @@ async function featuresFor(pod: string, of = nodes): Promise<Outcome> {
   const folder = await mkdtemp(join(tmpdir(), 'cli-'));
   try {
     await writeFile(join(folder, 'pod.yaml'), pod);
-    return await runCommand(['features', '-f', '-', '--pod', join(folder, 'pod.yaml')], { stdin: of });
+    return await runCommand(['features', '-f', '-', '--pod', join(folder, 'pod.yaml')], {
+      stdin: of,
+    });
   } finally {
     await rm(folder, { recursive: true });
   }
@@ -61,35 +64,52 @@ describe('features', () => {
   });
 
   it('needs nothing for an ordinary pod', async () => {
-    const { stdout } = await featuresFor('kind: Pod\nmetadata: {name: p}\nspec: {containers: [{name: main, image: x}]}\n');
-    expect(stdout).toBe(lines('needs: no declared feature', '5/5 nodes are available.', 'can run on: a, c, b, d, e'));
+    const { stdout } = await featuresFor(
+      'kind: Pod\nmetadata: {name: p}\nspec: {containers: [{name: main, image: x}]}\n',
+    );
+    expect(stdout).toBe(
+      lines('needs: no declared feature', '5/5 nodes are available.', 'can run on: a, c, b, d, e'),
+    );
   });
 
   it('finds the pod in a CronJob, and none in a Service', async () => {
     const cron = `kind: CronJob\nspec:\n  jobTemplate:\n    spec:\n      template: {spec: {containers: [${needy}]}}\n`;
-    expect((await featuresFor(cron)).stdout).toContain('needs: RestartAllContainersOnContainerExits\n');
-    expect((await featuresFor('kind: Service\nspec: {}\n')).stderr).toContain('found neither a Pod nor a pod template (NO_POD)');
+    expect((await featuresFor(cron)).stdout).toContain(
+      'needs: RestartAllContainersOnContainerExits\n',
+    );
+    expect((await featuresFor('kind: Service\nspec: {}\n')).stderr).toContain(
+      'found neither a Pod nor a pod template (NO_POD)',
+    );
   });
 
   it('tells what other kubelets would do to pods', async () => {
     const pod = `---\nkind: Pod\nmetadata: {name: p, namespace: web}\nspec: {nodeName: a, containers: [${needy}]}\nstatus: {phase: Running}\n`;
-    const { code, stdout } = await runCommand(['features', '-f', '-', '--kubelet-version', '1.34.8'], { stdin: nodes + pod });
+    const { code, stdout } = await runCommand(
+      ['features', '-f', '-', '--kubelet-version', '1.34.8'],
+      { stdin: nodes + pod },
+    );
     expect(code).toBe(1);
     expect(stdout).toContain(
       'COUNT   GAINS    LOSES                                  NODES\n2       <none>   RestartAllContainersOnContainerExits   a,c\n',
     );
-    expect(stdout).toContain('Pods that no node could run:\n  web/p on a needs RestartAllContainersOnContainerExits\n');
+    expect(stdout).toContain(
+      'Pods that no node could run:\n  web/p on a needs RestartAllContainersOnContainerExits\n',
+    );
   });
 
   it('tells of refusals where no list would change: the newer kubelet looks at what the older one passed over', async () => {
-    const mount = '{name: main, image: x, volumeMounts: [{name: v, mountPath: /v, bindMountOptions: [noexec]}]}';
+    const mount =
+      '{name: main, image: x, volumeMounts: [{name: v, mountPath: /v, bindMountOptions: [noexec]}]}';
     const pod = `---\nkind: Pod\nmetadata: {name: p, namespace: web}\nspec: {nodeName: b, containers: [${mount}]}\nstatus: {phase: Running}\n`;
     const of = node('b', [
       'ExtendWebSocketsToKubelet',
       'InPlacePodLevelResourcesVerticalScaling',
       'InPlacePodVerticalScalingInitContainers',
     ]);
-    const { code, stdout } = await runCommand(['features', '-f', '-', '--kubelet-version', '1.37.0'], { stdin: of + pod });
+    const { code, stdout } = await runCommand(
+      ['features', '-f', '-', '--kubelet-version', '1.37.0'],
+      { stdin: of + pod },
+    );
     expect([code, stdout]).toEqual([
       1,
       lines(
@@ -107,7 +127,10 @@ describe('features', () => {
   });
 
   it('has nothing more to say where nothing changes for anybody', async () => {
-    const { code, stdout } = await runCommand(['features', '-f', '-', '--kubelet-version', '1.36.3'], { stdin: nodes });
+    const { code, stdout } = await runCommand(
+      ['features', '-f', '-', '--kubelet-version', '1.36.3'],
+      { stdin: nodes },
+    );
     expect([code, stdout]).toEqual([0, 'No declared features would change.\n']);
   });
 });
@@ -136,9 +159,13 @@ describe('lint', () => {
 
 describe('diagram', () => {
   it('is Mermaid, DOT or SVG', async () => {
-    expect((await runCommand(['diagram'])).stdout).toMatch(/^stateDiagram-v2\n {2}\[\*\] --> Idle\n/);
+    expect((await runCommand(['diagram'])).stdout).toMatch(
+      /^stateDiagram-v2\n {2}\[\*\] --> Idle\n/,
+    );
     expect((await runCommand(['diagram', '--format', 'dot'])).stdout).toMatch(/^digraph node \{\n/);
     expect((await runCommand(['diagram', '--format', 'svg'])).stdout).toMatch(/^<svg xmlns=/);
-    expect((await runCommand(['diagram', '--format=png'])).stderr).toContain('"png" is not a diagram format (USAGE)');
+    expect((await runCommand(['diagram', '--format=png'])).stderr).toContain(
+      '"png" is not a diagram format (USAGE)',
+    );
   });
 });

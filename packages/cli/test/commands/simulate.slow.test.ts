@@ -8,7 +8,11 @@ import { lines, runCommand } from '../run-command.js';
 let landscape: Landscape;
 
 beforeAll(async () => {
-  landscape = await startLandscape([poolFixture('auto', 'Auto', 3), poolFixture('hand', 'Manual', 1), poolFixture('empty', 'Auto', 0)]);
+  landscape = await startLandscape([
+    poolFixture('auto', 'Auto', 3),
+    poolFixture('hand', 'Manual', 1),
+    poolFixture('empty', 'Auto', 0),
+  ]);
   const data = { maintenanceBegin: '220000+0100', maintenanceEnd: '230000+0100' };
   const shootInfo = { metadata: { namespace: 'kube-system', name: 'shoot-info' }, data };
   landscape.cluster.store.put(resources.configMaps, shootInfo);
@@ -37,7 +41,9 @@ describe('simulate', () => {
   });
 
   it('gives a script the start of each wave in minutes', async () => {
-    expect((await landscape.inplace('simulate', 'auto', '--minutes-per-node', '100')).stdout).toMatch(/auto +3 +200m /);
+    expect(
+      (await landscape.inplace('simulate', 'auto', '--minutes-per-node', '100')).stdout,
+    ).toMatch(/auto +3 +200m /);
   });
 
   it.each([
@@ -45,15 +51,21 @@ describe('simulate', () => {
     ['auto', 'maxUnavailable: 0', 'which automatic pools treat as 1'],
     ['hand', 'excludedDays: [2026-01-01/2036-01-01]', 'exclude fewer days'],
     ['auto', 'window: shoot\nexcludedDays: [2026-01-01/2036-01-01]', 'exclude fewer days'],
-    ['auto', 'window: {start: "01:00", end: "01:05"}\nexcludedDays: [2026-12-24]', 'widen the window'],
+    [
+      'auto',
+      'window: {start: "01:00", end: "01:05"}\nexcludedDays: [2026-12-24]',
+      'widen the window',
+    ],
   ])('for pool %s with %j says: %s', async (pool, stdin, advice) => {
-    expect((await landscape.inplaceWith({ stdin }, 'simulate', pool, '--policy', '-')).stderr).toContain(advice);
+    expect(
+      (await landscape.inplaceWith({ stdin }, 'simulate', pool, '--policy', '-')).stderr,
+    ).toContain(advice);
   });
 
   it('says on the page why no node starts', async () => {
-    expect((await landscape.inplace('simulate', 'hand', '--max-unavailable', '0', '-o', 'html')).stdout).toContain(
-      'hand-1: maxUnavailable is 0',
-    );
+    expect(
+      (await landscape.inplace('simulate', 'hand', '--max-unavailable', '0', '-o', 'html')).stdout,
+    ).toContain('hand-1: maxUnavailable is 0');
   });
 
   it('forecasts a named manual pool as roll would update it', async () => {
@@ -64,30 +76,51 @@ describe('simulate', () => {
 
   it('asks for the nodes if the files have neither nodes nor machines', async () => {
     const stdin = JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'notebook' } });
-    expect((await runCommand(['simulate', '-f', '-'], { stdin })).stderr).toContain('the files contain no Node');
+    expect((await runCommand(['simulate', '-f', '-'], { stdin })).stderr).toContain(
+      'the files contain no Node',
+    );
   });
 
   it('works from nodes alone, and names the pods that will be hurt', async () => {
     const labels = { [marks.pool]: 'gpu', [marks.candidate]: 'true' };
     const status = { conditions: [{ type: 'Ready', status: 'True' }] };
     const items = [
-      ...['a', 'b'].map((name) => ({ apiVersion: 'v1', kind: 'Node', metadata: { name, labels }, status })),
-      { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'notebook', namespace: 'dev' }, spec: { nodeName: 'b' } },
+      ...['a', 'b'].map((name) => ({
+        apiVersion: 'v1',
+        kind: 'Node',
+        metadata: { name, labels },
+        status,
+      })),
+      {
+        apiVersion: 'v1',
+        kind: 'Pod',
+        metadata: { name: 'notebook', namespace: 'dev' },
+        spec: { nodeName: 'b' },
+      },
     ];
-    const { stdout } = await runCommand(['simulate', '-f', '-', '--soak', '1h'], { stdin: JSON.stringify({ kind: 'List', items }) });
+    const { stdout } = await runCommand(['simulate', '-f', '-', '--soak', '1h'], {
+      stdin: JSON.stringify({ kind: 'List', items }),
+    });
     expect(stdout).toMatch(/in 1h20m[^]*Canary: a[^]*dev\/notebook on b/);
   });
 
   it('takes a duration for the minutes', async () => {
-    expect((await landscape.inplace('simulate', '--minutes-per-node', '1h30m')).stdout).toContain('Assumes 1h30m per node');
+    expect((await landscape.inplace('simulate', '--minutes-per-node', '1h30m')).stdout).toContain(
+      'Assumes 1h30m per node',
+    );
   });
 
   it.each(['0', '-1', 'ten', ''])('refuses %j minutes', async (minutes) => {
-    expect((await landscape.inplace('simulate', `--minutes-per-node=${minutes}`)).stderr).toContain('is not a number of minutes (USAGE)');
+    expect((await landscape.inplace('simulate', `--minutes-per-node=${minutes}`)).stderr).toContain(
+      'is not a number of minutes (USAGE)',
+    );
   });
 
   it('says so if there is nothing to update', async () => {
-    expect(await landscape.inplace('simulate', 'empty')).toMatchObject({ code: 0, stdout: 'No node would be updated.\n' });
+    expect(await landscape.inplace('simulate', 'empty')).toMatchObject({
+      code: 0,
+      stdout: 'No node would be updated.\n',
+    });
   });
 });
 
@@ -101,17 +134,29 @@ describe('--policy', () => {
     ['window:\n  start: 22:00\n  end: 04:00\nexcludedDays: [2026-11-30]', [], '2026-12-01T00:30'],
     ['soak: 1h', ['--soak', '2h'], '2026-11-30T14:30'],
     ['soak: 1h', ['--canary', '0'], '2026-11-30T12:30'],
-    ['{}', ['--window', 'Sat,Sun 08:00-18:00', '--time-zone', 'Asia/Tokyo'], '2026-12-05T08:30:00+09:00 (Asia/Tokyo)'],
+    [
+      '{}',
+      ['--window', 'Sat,Sun 08:00-18:00', '--time-zone', 'Asia/Tokyo'],
+      '2026-12-05T08:30:00+09:00 (Asia/Tokyo)',
+    ],
     ['{}', ['--window', 'sat, Sunday 8:00 – 18:00'], '2026-12-05T08:30'],
     ['window: Fri-Sun 8:00 - 18:00', [], '2026-12-04T08:30'],
-    ['logLevel: warn\npolicy: {window: {days: Sat, start: 8:00, end: 24:00}}', [], '2026-12-05T08:30'],
+    [
+      'logLevel: warn\npolicy: {window: {days: Sat, start: 8:00, end: 24:00}}',
+      [],
+      '2026-12-05T08:30',
+    ],
     ['{}', ['--soak', '2d', '--pause-between-waves', '0'], '2026-12-02T12:30'],
   ])('%j with %j ends at %s', async (file, flags, end) => {
     expect((await withPolicy(file, ...flags)).stdout).toContain(`back at ${end}`);
   });
 
   it.each([
-    ['soak: 5\norder: random', [], /soak must be a duration.*order must be one of.*\n {2}where: stdin:1, stdin:2/],
+    [
+      'soak: 5\norder: random',
+      [],
+      /soak must be a duration.*order must be one of.*\n {2}where: stdin:1, stdin:2/,
+    ],
     ['# later', [], /the policy file is empty.*write \{\} for the defaults/s],
     ['soak:1h', [], /a space after the colon/],
     ['logLevel: loud', [], /logLevel .*CONFIG_INVALID/],
@@ -128,16 +173,30 @@ describe('--policy', () => {
   it.each(['soak: 1h', 'policy: {soak: 1h}', 'namespace: other\npolicy: {soak: 1h}'])(
     '%j also configures the controller',
     async (stdin) => {
-      const { stdout } = await runCommand('manifests controller --image inplace:1 -n demo --policy - -o json'.split(' '), { stdin });
+      const { stdout } = await runCommand(
+        'manifests controller --image inplace:1 -n demo --policy - -o json'.split(' '),
+        { stdin },
+      );
       const { items } = JSON.parse(stdout) as { items: { data?: Record<string, string> }[] };
       const text = items.flatMap(({ data }) => data?.['config.yaml'] ?? []).join();
-      expect(await parseControllerConfig(text, 'config.yaml')).toMatchObject({ namespace: 'demo', policy: { soak: '1h' } });
+      expect(await parseControllerConfig(text, 'config.yaml')).toMatchObject({
+        namespace: 'demo',
+        policy: { soak: '1h' },
+      });
     },
   );
 
-  it.each(['policy: {sock: 1h}', 'policy: {waitForPods: maybe}', 'logLevel: loud'])('refuses %s, as the controller does', async (line) => {
-    const file = `namespace: demo\n${line}`;
-    await expect(parseControllerConfig(file, 'file')).rejects.toMatchObject({ name: 'ConfigError' });
-    expect(await withPolicy(file)).toMatchObject({ stdout: '', stderr: expect.stringContaining('CONFIG_') });
-  });
+  it.each(['policy: {sock: 1h}', 'policy: {waitForPods: maybe}', 'logLevel: loud'])(
+    'refuses %s, as the controller does',
+    async (line) => {
+      const file = `namespace: demo\n${line}`;
+      await expect(parseControllerConfig(file, 'file')).rejects.toMatchObject({
+        name: 'ConfigError',
+      });
+      expect(await withPolicy(file)).toMatchObject({
+        stdout: '',
+        stderr: expect.stringContaining('CONFIG_'),
+      });
+    },
+  );
 });

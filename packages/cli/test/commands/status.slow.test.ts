@@ -7,10 +7,21 @@ import { belowHeadlines, lines } from '../run-command.js';
 it('status -o wide and explain show the taint of waiting nodes with its owner', async () => {
   const landscape = await startLandscape([poolFixture('auto', 'Auto', 2)]);
   try {
-    const taints = [{ key: 'deployment.machine.sapcloud.io/prefer-no-schedule', value: 'True', effect: 'PreferNoSchedule' }];
+    const taints = [
+      {
+        key: 'deployment.machine.sapcloud.io/prefer-no-schedule',
+        value: 'True',
+        effect: 'PreferNoSchedule',
+      },
+    ];
     const annotations = { 'inplace.gardener.cloud/tainted-by': 'ops' };
-    landscape.changeNode('auto-1', (node) => ({ ...node, metadata: { ...node.metadata, annotations }, spec: { taints } }));
-    const shown = async (...words: string[]) => (await landscape.inplace(...words)).stdout.match(/.*new pods avoid.*/)?.[0];
+    landscape.changeNode('auto-1', (node) => ({
+      ...node,
+      metadata: { ...node.metadata, annotations },
+      spec: { taints },
+    }));
+    const shown = async (...words: string[]) =>
+      (await landscape.inplace(...words)).stdout.match(/.*new pods avoid.*/)?.[0];
     expect([
       await shown('status'),
       await shown('status', '-o', 'wide'),
@@ -33,7 +44,10 @@ describe('status', () => {
   let landscape: Landscape;
 
   beforeAll(async () => {
-    landscape = await startLandscape([poolFixture('auto', 'Auto', 2), poolFixture('hand', 'Manual', 1)]);
+    landscape = await startLandscape([
+      poolFixture('auto', 'Auto', 2),
+      poolFixture('hand', 'Manual', 1),
+    ]);
   });
 
   afterAll(() => landscape.stop());
@@ -81,28 +95,44 @@ describe('status', () => {
   });
 
   it('names nodes', async () => {
-    expect((await landscape.inplace('status', '-o=name')).stdout).toBe(lines('node/auto-1', 'node/auto-2', 'node/hand-1'));
+    expect((await landscape.inplace('status', '-o=name')).stdout).toBe(
+      lines('node/auto-1', 'node/auto-2', 'node/hand-1'),
+    );
   });
 
   it('is JSON for programs', async () => {
-    const { pools } = JSON.parse((await landscape.inplace('status', '-o', 'json')).stdout) as { pools: object[] };
+    const { pools } = JSON.parse((await landscape.inplace('status', '-o', 'json')).stdout) as {
+      pools: object[];
+    };
     expect(pools[1]).toMatchObject({
       namespace: 'shoot--dev--demo',
       pool: 'hand',
       orchestration: 'Manual',
-      report: { updated: 0, failed: 0, isComplete: false, nodes: [{ node: 'hand-1', machine: 'machine-hand-1', phase: 'Candidate' }] },
+      report: {
+        updated: 0,
+        failed: 0,
+        isComplete: false,
+        nodes: [{ node: 'hand-1', machine: 'machine-hand-1', phase: 'Candidate' }],
+      },
     });
   });
 
   it('knows the pools it could have been asked for', async () => {
     expect((await landscape.inplace('status', 'gone')).stderr).toBe(
-      lines('error: no in-place pool has this name (POOL_UNKNOWN)', '  where: pool gone', '  help: available pools: auto, hand'),
+      lines(
+        'error: no in-place pool has this name (POOL_UNKNOWN)',
+        '  where: pool gone',
+        '  help: available pools: auto, hand',
+      ),
     );
   });
 
   it('names namespaces where there are several', async () => {
     const { deployment } = poolFixture('far', 'Auto', 0);
-    landscape.cluster.store.put(resources.machineDeployments, { ...deployment, metadata: { ...deployment.metadata, namespace: 'far' } });
+    landscape.cluster.store.put(resources.machineDeployments, {
+      ...deployment,
+      metadata: { ...deployment.metadata, namespace: 'far' },
+    });
     const { stdout } = await landscape.inplace('status', '-A');
     expect(stdout).toMatch(/^shoot--dev--demo\/auto: waiting\./);
     const [titles, first] = belowHeadlines(stdout).split('\n');
@@ -110,7 +140,10 @@ describe('status', () => {
       'NAMESPACE          NAME   STRATEGY   NODES   UPDATED   FAILED   UNAVAILABLE   LIMIT    STATE',
       'far                far    Auto       0       0         0        0             0        Complete',
     ]);
-    landscape.cluster.store.remove(resources.machineDeployments, { namespace: 'far', name: 'far-z1' });
+    landscape.cluster.store.remove(resources.machineDeployments, {
+      namespace: 'far',
+      name: 'far-z1',
+    });
   });
 
   it('says where there is no pool', async () => {
@@ -123,7 +156,9 @@ describe('status', () => {
 
   it('reads a saved cluster as well as a live one', async () => {
     const online = await landscape.inplace('status');
-    expect(await landscape.inplaceWith({ stdin: landscape.cluster.save() }, 'status', '-f', '-')).toEqual(online);
+    expect(
+      await landscape.inplaceWith({ stdin: landscape.cluster.save() }, 'status', '-f', '-'),
+    ).toEqual(online);
   });
 
   it('does not take a format that it does not have', async () => {
@@ -150,19 +185,29 @@ describe('status --watch', () => {
     const interrupt = new AbortController();
     const { deployment } = poolFixture('hand', 'Manual', 1);
     const pause = (): void =>
-      void landscape.cluster.store.put(resources.machineDeployments, { ...deployment, spec: { ...deployment.spec, paused: true } });
+      void landscape.cluster.store.put(resources.machineDeployments, {
+        ...deployment,
+        spec: { ...deployment.spec, paused: true },
+      });
     const pictures: string[] = [];
     const stdout = {
       write: (text: string): void => {
         pictures.push(text);
         if (pictures.length === 1) {
           // Nothing that is shown changes here, so nothing is printed for it.
-          landscape.changeNode('hand-1', (node) => ({ ...node, spec: { ...node.spec, providerID: 'metal://1' } }));
+          landscape.changeNode('hand-1', (node) => ({
+            ...node,
+            spec: { ...node.spec, providerID: 'metal://1' },
+          }));
           setTimeout(pause, 500);
         } else interrupt.abort();
       },
     };
-    const { code, stderr } = await landscape.inplaceWith({ stdout, signal: interrupt.signal }, 'status', '--watch');
+    const { code, stderr } = await landscape.inplaceWith(
+      { stdout, signal: interrupt.signal },
+      'status',
+      '--watch',
+    );
     expect({ code, stderr }).toEqual({ code: 130, stderr: '' });
     expect(pictures.map((picture) => picture.split('\n').at(-2))).toEqual([
       '  waiting to be selected; run kubectl inplace select hand-1 -n shoot--dev--demo',
@@ -177,7 +222,8 @@ describe('status --watch', () => {
         type: 'error',
         code: 403,
         reason: 'Forbidden',
-        message: 'machines.machine.sapcloud.io is forbidden: User "eve" cannot list resource "machines" in API group "machine.sapcloud.io"',
+        message:
+          'machines.machine.sapcloud.io is forbidden: User "eve" cannot list resource "machines" in API group "machine.sapcloud.io"',
       },
     });
     expect(await landscape.inplace('status', '--watch')).toEqual({
@@ -193,6 +239,8 @@ describe('status --watch', () => {
   });
 
   it('has nothing to watch in files', async () => {
-    expect((await landscape.inplace('status', '--watch', '-f', 'x.yaml')).stderr).toContain('--watch cannot be used with files (USAGE)');
+    expect((await landscape.inplace('status', '--watch', '-f', 'x.yaml')).stderr).toContain(
+      '--watch cannot be used with files (USAGE)',
+    );
   });
 });

@@ -32,10 +32,17 @@ describe('retry', () => {
   it('has a failed node drained and updated again, towards the template wanted now', async () => {
     fail('hand-1');
     expect(decodeNode(landscape.node('hand-1')).phase).toBe('Failed');
-    expect(await landscape.inplace('retry', 'hand-1', '--yes')).toEqual({ code: 0, stdout: 'node/hand-1 retried\n', stderr: '' });
+    expect(await landscape.inplace('retry', 'hand-1', '--yes')).toEqual({
+      code: 0,
+      stdout: 'node/hand-1 retried\n',
+      stderr: '',
+    });
     const { phase, marks } = decodeNode(landscape.node('hand-1'));
     expect(phase).toBe('Draining');
-    expect(marks.claim).toEqual({ target: templateHashOf(poolFixture('hand', 'Manual', 2).deployment), since: '2026-11-30T12:00:00.000Z' });
+    expect(marks.claim).toEqual({
+      target: templateHashOf(poolFixture('hand', 'Manual', 2).deployment),
+      since: '2026-11-30T12:00:00.000Z',
+    });
     expect(marks.results).toEqual([]);
     expect(marks.failureMessage).toBeUndefined();
   });
@@ -54,19 +61,28 @@ describe('retry', () => {
 
   it('only tells with a dry run', async () => {
     fail('hand-1');
-    expect((await landscape.inplace('retry', 'hand-1', '--dry-run=client')).stdout).toBe('node/hand-1 retried (dry run)\n');
-    expect((await landscape.inplace('retry', 'hand-1', '--dry-run=server')).stdout).toBe('node/hand-1 retried (server dry run)\n');
+    expect((await landscape.inplace('retry', 'hand-1', '--dry-run=client')).stdout).toBe(
+      'node/hand-1 retried (dry run)\n',
+    );
+    expect((await landscape.inplace('retry', 'hand-1', '--dry-run=server')).stdout).toBe(
+      'node/hand-1 retried (server dry run)\n',
+    );
     expect(decodeNode(landscape.node('hand-1')).phase).toBe('Failed');
   });
 
   it('needs a name', async () => {
-    expect((await landscape.inplace('retry', '--yes')).stderr).toContain('no node specified (USAGE)');
+    expect((await landscape.inplace('retry', '--yes')).stderr).toContain(
+      'no node specified (USAGE)',
+    );
   });
 });
 
 describe('pause and resume', () => {
   const deployment = (name: string): MachineDeployment =>
-    landscape.cluster.store.get(resources.machineDeployments, { namespace, name }) as unknown as MachineDeployment;
+    landscape.cluster.store.get(resources.machineDeployments, {
+      namespace,
+      name,
+    }) as unknown as MachineDeployment;
 
   it('reach every deployment of the pool, the one that holds the record first', async () => {
     const { deployment: first } = poolFixture('hand', 'Manual', 0);
@@ -79,10 +95,16 @@ describe('pause and resume', () => {
     const order: string[] = [];
     landscape.cluster.onWrite(({ name }) => order.push(name));
     expect((await landscape.inplace('pause', 'hand')).stdout).toBe(
-      lines('machinedeployment/hand-z1 paused', 'machinedeployment/hand-z2 paused', 'machinedeployment/hand-z3 paused'),
+      lines(
+        'machinedeployment/hand-z1 paused',
+        'machinedeployment/hand-z2 paused',
+        'machinedeployment/hand-z3 paused',
+      ),
     );
     expect(order[0]).toBe('hand-z1');
-    expect((await landscape.inplace('resume', 'hand')).stdout).toContain('machinedeployment/hand-z2 resumed\n');
+    expect((await landscape.inplace('resume', 'hand')).stdout).toContain(
+      'machinedeployment/hand-z2 resumed\n',
+    );
   });
 
   it('change spec.paused and nothing else', async () => {
@@ -94,24 +116,38 @@ describe('pause and resume', () => {
   });
 
   it('say when there was nothing to do', async () => {
-    expect(await landscape.inplace('resume', 'hand')).toMatchObject({ code: 0, stdout: 'machinedeployment/hand-z1 unchanged\n' });
+    expect(await landscape.inplace('resume', 'hand')).toMatchObject({
+      code: 0,
+      stdout: 'machinedeployment/hand-z1 unchanged\n',
+    });
     expect((await landscape.inplace('resume', 'hand', '--exit-code')).code).toBe(3);
   });
 
   it('look again when something else wrote meanwhile', async () => {
-    landscape.cluster.faults.add({ match: { verb: 'patch', resource: 'machinedeployments' }, times: 1, effect: { type: 'conflict' } });
-    expect((await landscape.inplace('pause', 'hand')).stdout).toBe('machinedeployment/hand-z1 paused\n');
+    landscape.cluster.faults.add({
+      match: { verb: 'patch', resource: 'machinedeployments' },
+      times: 1,
+      effect: { type: 'conflict' },
+    });
+    expect((await landscape.inplace('pause', 'hand')).stdout).toBe(
+      'machinedeployment/hand-z1 paused\n',
+    );
   });
 
   it('give up when it never ends', async () => {
-    landscape.cluster.faults.add({ match: { verb: 'patch', resource: 'machinedeployments' }, effect: { type: 'conflict' } });
+    landscape.cluster.faults.add({
+      match: { verb: 'patch', resource: 'machinedeployments' },
+      effect: { type: 'conflict' },
+    });
     const { code, stderr } = await landscape.inplace('pause', 'hand');
     expect(code).toBe(1);
     expect(stderr).toContain('help: the object changed in the meantime; check it and try again');
   });
 
   it('only tell with a dry run', async () => {
-    expect((await landscape.inplace('pause', 'hand', '--dry-run=client')).stdout).toBe('machinedeployment/hand-z1 paused (dry run)\n');
+    expect((await landscape.inplace('pause', 'hand', '--dry-run=client')).stdout).toBe(
+      'machinedeployment/hand-z1 paused (dry run)\n',
+    );
     expect((await landscape.inplace('pause', 'hand', '--dry-run=server')).stdout).toBe(
       'machinedeployment/hand-z1 paused (server dry run)\n',
     );

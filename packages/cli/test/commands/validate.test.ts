@@ -3,16 +3,29 @@ import { withFixtures } from '../fixtures.js';
 import { lines } from '../run-command.js';
 
 /** How a rule is worded is its package's business. */
-const withoutWords = (text: string): string => text.replaceAll(/^([^ ]+: [^ ]+:) .*( \(.*\))$/gm, '$1 …$2');
+const withoutWords = (text: string): string =>
+  text.replaceAll(/^([^ ]+: [^ ]+:) .*( \(.*\))$/gm, '$1 …$2');
 
 const limits = expect.stringMatching(/^note: not checked: .*networking.*\n$/);
 
 describe('validate', () => {
   it('says which objects are valid', async () => {
-    expect(await withFixtures(['validate', '-f', 'shoot.yaml', '-f', 'cloudprofile.yaml', '--cloudprofile', 'cloudprofile.yaml'])).toEqual({
+    expect(
+      await withFixtures([
+        'validate',
+        '-f',
+        'shoot.yaml',
+        '-f',
+        'cloudprofile.yaml',
+        '--cloudprofile',
+        'cloudprofile.yaml',
+      ]),
+    ).toEqual({
       code: 0,
       stdout: lines('shoot/demo valid', 'cloudprofile/metal valid'),
-      stderr: expect.stringMatching(/^note: not checked: .*networking.*\nnote: not checked: anything in a profile but .*\n$/),
+      stderr: expect.stringMatching(
+        /^note: not checked: .*networking.*\nnote: not checked: anything in a profile but .*\n$/,
+      ),
     });
   });
 
@@ -21,17 +34,31 @@ describe('validate', () => {
   });
 
   it('allows the next minor with an image that can be reached', async () => {
-    expect(await withFixtures(['validate', '-f', 'shoot-next.yaml', '--old', 'shoot.yaml', '--cloudprofile', 'cloudprofile.yaml'])).toEqual(
-      {
-        code: 0,
-        stdout: 'shoot/demo valid\n',
-        stderr: limits,
-      },
-    );
+    expect(
+      await withFixtures([
+        'validate',
+        '-f',
+        'shoot-next.yaml',
+        '--old',
+        'shoot.yaml',
+        '--cloudprofile',
+        'cloudprofile.yaml',
+      ]),
+    ).toEqual({
+      code: 0,
+      stdout: 'shoot/demo valid\n',
+      stderr: limits,
+    });
   });
 
   it('names file and line of every field that cannot change so, in the order of lines', async () => {
-    const { code, stdout, stderr } = await withFixtures(['validate', '-f', 'shoot-skipping.yaml', '--old', 'shoot.yaml']);
+    const { code, stdout, stderr } = await withFixtures([
+      'validate',
+      '-f',
+      'shoot-skipping.yaml',
+      '--old',
+      'shoot.yaml',
+    ]);
     expect(code).toBe(1);
     expect(stderr).toBe('');
     expect(withoutWords(stdout)).toBe(
@@ -45,8 +72,19 @@ describe('validate', () => {
   });
 
   it('gives programs the rule, the field, the value and the place', async () => {
-    const { stdout } = await withFixtures(['validate', '-f', 'shoot-skipping.yaml', '--old', 'shoot.yaml', '-o', 'json']);
-    const { valid, objects } = JSON.parse(stdout) as { valid: boolean; objects: { object: string; errors: object[] }[] };
+    const { stdout } = await withFixtures([
+      'validate',
+      '-f',
+      'shoot-skipping.yaml',
+      '--old',
+      'shoot.yaml',
+      '-o',
+      'json',
+    ]);
+    const { valid, objects } = JSON.parse(stdout) as {
+      valid: boolean;
+      objects: { object: string; errors: object[] }[];
+    };
     expect(valid).toBe(false);
     expect(objects[0]?.object).toBe('shoot/demo');
     expect(objects[0]?.errors[2]).toMatchObject({
@@ -80,13 +118,25 @@ describe('validate', () => {
   });
 
   it('assumes that the gate of in-place updates is on, unless told otherwise', async () => {
-    const { code, stdout } = await withFixtures(['validate', '-f', 'shoot.yaml', '--feature-gates', 'InPlaceNodeUpdates=false']);
+    const { code, stdout } = await withFixtures([
+      'validate',
+      '-f',
+      'shoot.yaml',
+      '--feature-gates',
+      'InPlaceNodeUpdates=false',
+    ]);
     expect(code).toBe(1);
-    expect(withoutWords(stdout)).toContain('shoot.yaml:18: spec.provider.workers[0].updateStrategy: … (V-SHOOT-02)\n');
+    expect(withoutWords(stdout)).toContain(
+      'shoot.yaml:18: spec.provider.workers[0].updateStrategy: … (V-SHOOT-02)\n',
+    );
   });
 
   it('says of which kinds it knows nothing', async () => {
-    expect(await withFixtures(['validate', '-f', '-'], { stdin: 'kind: Service\nmetadata: {name: web}\n' })).toEqual({
+    expect(
+      await withFixtures(['validate', '-f', '-'], {
+        stdin: 'kind: Service\nmetadata: {name: web}\n',
+      }),
+    ).toEqual({
       code: 0,
       stdout: '',
       stderr: 'note: stdin:1: service/web: this kind is not checked\n',
@@ -94,7 +144,13 @@ describe('validate', () => {
   });
 
   it('says when the old file has an object that the new one lacks', async () => {
-    const { stderr } = await withFixtures(['validate', '-f', 'cloudprofile.yaml', '--old', 'shoot.yaml']);
+    const { stderr } = await withFixtures([
+      'validate',
+      '-f',
+      'cloudprofile.yaml',
+      '--old',
+      'shoot.yaml',
+    ]);
     expect(stderr).toContain('note: shoot.yaml:1: shoot/demo: no file has the new object\n');
   });
 
@@ -102,7 +158,11 @@ describe('validate', () => {
     expect(await withFixtures(['validate'])).toEqual({
       code: 1,
       stdout: '',
-      stderr: lines('error: no file specified (USAGE)', '  where: kubectl inplace validate', '  help: pass -f FILE, or -f - for stdin'),
+      stderr: lines(
+        'error: no file specified (USAGE)',
+        '  where: kubectl inplace validate',
+        '  help: pass -f FILE, or -f - for stdin',
+      ),
     });
   });
 });

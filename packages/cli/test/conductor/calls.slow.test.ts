@@ -9,7 +9,13 @@ import { marks, resources } from '@gardener-inplace/api';
 import type { PoolPolicy } from '@gardener-inplace/rollout';
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { runCommand } from '../run-command.js';
-import { candidate, interruptAt, type ShootCluster, startShootCluster, withoutStrategyNote } from './shoot-cluster.js';
+import {
+  candidate,
+  interruptAt,
+  type ShootCluster,
+  startShootCluster,
+  withoutStrategyNote,
+} from './shoot-cluster.js';
 
 const program = fileURLToPath(new URL('../../dist/bin.js', import.meta.url));
 
@@ -22,10 +28,15 @@ let respond: (response: ServerResponse) => unknown;
 
 beforeEach(async () => {
   shoot = await startShootCluster(['a', 'b']);
-  [received, respond] = [[], (response) => response.end('{"status":"success","data":{"resultType":"vector","result":[]}}')];
+  [received, respond] = [
+    [],
+    (response) => response.end('{"status":"success","data":{"resultType":"vector","result":[]}}'),
+  ];
   async function receive(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const body = await text(request);
-    received.push(body === '' ? (request.url ?? '') : (JSON.parse(body) as { readonly text: string }).text);
+    received.push(
+      body === '' ? (request.url ?? '') : (JSON.parse(body) as { readonly text: string }).text,
+    );
     respond(response);
   }
   server = createServer((request, response) => void receive(request, response));
@@ -44,7 +55,15 @@ async function policyFile(policy: PoolPolicy): Promise<string> {
 }
 
 const startRoll = (...words: readonly string[]) =>
-  spawn(process.execPath, [program, 'roll', 'gpu', '--yes', '--kubeconfig', shoot.kubeconfig, ...words]);
+  spawn(process.execPath, [
+    program,
+    'roll',
+    'gpu',
+    '--yes',
+    '--kubeconfig',
+    shoot.kubeconfig,
+    ...words,
+  ]);
 
 /** Holds the answer to the next request back. */
 async function nextRequest(): Promise<ServerResponse> {
@@ -57,13 +76,26 @@ async function nextRequest(): Promise<ServerResponse> {
 
 it('makes up the hook of a run that was killed, and reveals no address, query or credential', async () => {
   const data = { token: btoa('hidden-token'), url: btoa(`${url}/hidden-hook`) };
-  shoot.cluster.store.put(resources.secrets, { metadata: { namespace: 'ops', name: 'calls' }, data } as never);
+  shoot.cluster.store.put(resources.secrets, {
+    metadata: { namespace: 'ops', name: 'calls' },
+    data,
+  } as never);
   const shown: unknown[] = [];
   shoot.cluster.onWrite(({ after }) => void shown.push(after));
   const file = await policyFile({
     checks: [
-      { name: 'alerts', when: 'after', url: `${url}/hidden-base`, query: 'hidden_query', secret: 'ops/calls' },
-      { name: 'script', when: 'after', command: [process.execPath, '-e', 'console.log("hidden-output")'] },
+      {
+        name: 'alerts',
+        when: 'after',
+        url: `${url}/hidden-base`,
+        query: 'hidden_query',
+        secret: 'ops/calls',
+      },
+      {
+        name: 'script',
+        when: 'after',
+        command: [process.execPath, '-e', 'console.log("hidden-output")'],
+      },
     ],
     hooks: [{ name: 'chat', secret: 'ops/calls', timeout: '5m' }],
   });
@@ -74,8 +106,14 @@ it('makes up the hook of a run that was killed, and reveals no address, query or
   shown.push(await printed, await shoot.run('explain a'), await shoot.run('status gpu -o json'));
   expect([received.length, shoot.selections]).toEqual([1, []]);
 
-  const next = await shoot.run(['roll', 'gpu', '--yes', '--policy', file], { now: () => new Date() });
-  expect([next.code, withoutStrategyNote(next.stderr), next.stdout.match(/hook .* called.*/g)?.slice(0, 2)]).toEqual([
+  const next = await shoot.run(['roll', 'gpu', '--yes', '--policy', file], {
+    now: () => new Date(),
+  });
+  expect([
+    next.code,
+    withoutStrategyNote(next.stderr),
+    next.stdout.match(/hook .* called.*/g)?.slice(0, 2),
+  ]).toEqual([
     0,
     '',
     ['hook chat before node/a called: answered 200', 'hook chat after node/a called: answered 200'],
@@ -95,7 +133,11 @@ it.each([
   ['SIGHUP', 'a file'],
   ['SIGTERM', 'stdin'],
 ] as const)('ends a running command at %s, with the policy from %s', async (signal, source) => {
-  const policy = { hooks: [{ name: 'slow', command: [process.execPath, '-e', `http.get('${url}')`], timeout: '5m' }] };
+  const policy = {
+    hooks: [
+      { name: 'slow', command: [process.execPath, '-e', `http.get('${url}')`], timeout: '5m' },
+    ],
+  };
   const roll = startRoll('--policy', source === 'stdin' ? '-' : await policyFile(policy));
   roll.stdin.end(JSON.stringify(policy));
   const response = await nextRequest();
@@ -106,9 +148,16 @@ it.each([
 
 it('waits for a check that only the record names, until a policy replaces it', async () => {
   const script = 'for (const line of "1234567") console.error("\\x1b" + line); process.exit(2)';
-  const file = await policyFile({ checks: [{ name: 'ceph', command: [process.execPath, '-e', script] }] });
-  const first = await shoot.run(['roll', 'gpu', '--yes', '--policy', file], interruptAt('waiting: check ceph fails before a'));
-  expect(withoutStrategyNote(first.stderr)).toMatch(/^check ceph: \\x1b3\n(.*\n){3}check ceph: \\x1b7\nInterrupted/);
+  const file = await policyFile({
+    checks: [{ name: 'ceph', command: [process.execPath, '-e', script] }],
+  });
+  const first = await shoot.run(
+    ['roll', 'gpu', '--yes', '--policy', file],
+    interruptAt('waiting: check ceph fails before a'),
+  );
+  expect(withoutStrategyNote(first.stderr)).toMatch(
+    /^check ceph: \\x1b3\n(.*\n){3}check ceph: \\x1b7\nInterrupted/,
+  );
   expect((await shoot.run('explain a')).stdout).toContain('exited with 2');
 
   const second = await shoot.run('roll gpu --yes', interruptAt('to roll with --policy'));
@@ -117,7 +166,9 @@ it('waits for a check that only the record names, until a policy replaces it', a
 
   const third = await shoot.run(['roll', 'gpu', '--yes', '--policy', await policyFile({})]);
   expect(third).toMatchObject({ code: 0, stdout: expect.not.stringContaining('ceph') });
-  expect(withoutStrategyNote(third.stderr)).toMatch(/^warning: --policy drops checks or hooks of the running rollout \(check ceph\);.*\n$/);
+  expect(withoutStrategyNote(third.stderr)).toMatch(
+    /^warning: --policy drops checks or hooks of the running rollout \(check ceph\);.*\n$/,
+  );
 });
 
 it.each([
@@ -128,14 +179,28 @@ it.each([
   'explain a -o json',
   'status gpu',
 ])('%s calls nothing', async (line) => {
-  const file = await policyFile({ checks: [{ name: 'ceph', url }], hooks: [{ name: 'chat', url }] });
+  const file = await policyFile({
+    checks: [{ name: 'ceph', url }],
+    hooks: [{ name: 'chat', url }],
+  });
   const { code, stdout, stderr } = await shoot.run([...line.split(' '), '--policy', file]);
-  expect([code, received, shoot.selections, (stdout + stderr).includes(url)]).toEqual([0, [], [], false]);
-  if (line.startsWith('roll')) expect(withoutStrategyNote(stderr) + stdout).toMatch(/leaves out check ceph.*hook chat\n.*node\/a selected/);
+  expect([code, received, shoot.selections, (stdout + stderr).includes(url)]).toEqual([
+    0,
+    [],
+    [],
+    false,
+  ]);
+  if (line.startsWith('roll'))
+    expect(withoutStrategyNote(stderr) + stdout).toMatch(
+      /leaves out check ceph.*hook chat\n.*node\/a selected/,
+    );
 });
 
 it('prints the hooks of a node, and nothing about checks that pass', async () => {
-  const file = await policyFile({ checks: [{ name: 'ceph', url }], hooks: [{ name: 'chat', url }] });
+  const file = await policyFile({
+    checks: [{ name: 'ceph', url }],
+    hooks: [{ name: 'chat', url }],
+  });
   const { stdout } = await shoot.run(['roll', 'gpu', '--yes', '--policy', file]);
   expect(stdout.match(/(?<=Z )(?!pool).*\ba\b.*/g)).toEqual([
     'waiting: waiting for hook chat before a',
@@ -151,49 +216,95 @@ it('prints the hooks of a node, and nothing about checks that pass', async () =>
 it('says at Ctrl-C that the hooks after a running update are left to the next run', async () => {
   shoot.onSelected = () => undefined;
   const file = await policyFile({ hooks: [{ name: 'noout', url }] });
-  const { stderr } = await shoot.run(['roll', 'gpu', '--yes', '--policy', file], interruptAt('node/a selected'));
-  expect(stderr).toContain('will still finish: a. Run the same command again to continue. Until then, no hook is called (noout).');
+  const { stderr } = await shoot.run(
+    ['roll', 'gpu', '--yes', '--policy', file],
+    interruptAt('node/a selected'),
+  );
+  expect(stderr).toContain(
+    'will still finish: a. Run the same command again to continue. Until then, no hook is called (noout).',
+  );
 });
 
 it("tells a hook the versions in the Secret of the pool's agents", async () => {
-  for (const name of ['a', 'b']) shoot.put(name, { ...candidate, [marks.nodeAgentSecretName]: 'agents' });
-  const config = { kind: 'OperatingSystemConfig', spec: { inPlaceUpdates: { kubelet: '1.36.2', operatingSystemVersion: '1592.4.0' } } };
-  const metadata = { namespace: 'kube-system', name: 'agents', annotations: { [marks.secretChecksum]: 'new' } };
-  shoot.cluster.store.put(resources.secrets, { metadata, data: { 'osc.yaml': btoa(JSON.stringify(config)) } } as never);
-  await shoot.run(['roll', 'gpu', '--yes', '--policy', await policyFile({ hooks: [{ name: 'chat', url }] })], interruptAt('called'));
+  for (const name of ['a', 'b'])
+    shoot.put(name, { ...candidate, [marks.nodeAgentSecretName]: 'agents' });
+  const config = {
+    kind: 'OperatingSystemConfig',
+    spec: { inPlaceUpdates: { kubelet: '1.36.2', operatingSystemVersion: '1592.4.0' } },
+  };
+  const metadata = {
+    namespace: 'kube-system',
+    name: 'agents',
+    annotations: { [marks.secretChecksum]: 'new' },
+  };
+  shoot.cluster.store.put(resources.secrets, {
+    metadata,
+    data: { 'osc.yaml': btoa(JSON.stringify(config)) },
+  } as never);
+  await shoot.run(
+    ['roll', 'gpu', '--yes', '--policy', await policyFile({ hooks: [{ name: 'chat', url }] })],
+    interruptAt('called'),
+  );
   expect(received[0]).toContain('in pool gpu to kubelet 1.36.2, OS 1592.4.0 is about to start');
 });
 
 const manifests = (component: string, policy: PoolPolicy) =>
-  runCommand(`manifests ${component} --image inplace:1 -n lab --pools gpu -o json --policy -`.split(' '), {
-    stdin: JSON.stringify(policy),
-  });
+  runCommand(
+    `manifests ${component} --image inplace:1 -n lab --pools gpu -o json --policy -`.split(' '),
+    {
+      stdin: JSON.stringify(policy),
+    },
+  );
 
-it.each(['controller', 'conductor'])('manifests %s grant exactly the named Secrets, and mount no directory', async (component) => {
-  const { stdout, stderr } = await manifests(component, {
-    checks: ['ops/b', 'ops/a', 'monitoring/c'].map((secret, at) => ({ name: `check-${at}`, secret })),
-    hooks: [
-      { name: 'chat', secret: 'ops/a' },
-      { name: 'mail', secretDirectory: '/etc/mail' },
-    ],
-  });
-  const { items } = JSON.parse(stdout) as { readonly items: readonly { metadata: { name: string; namespace: string }; rules?: object }[] };
-  const get = (...resourceNames: readonly string[]) => [{ apiGroups: [''], resources: ['secrets'], resourceNames, verbs: ['get'] }];
-  const roles = items.filter(({ metadata, rules }) => rules && metadata.name.endsWith(':calls'));
-  expect(roles.map(({ metadata, rules }) => [metadata.namespace, rules])).toEqual([
-    ['monitoring', get('c')],
-    ['ops', get('a', 'b')],
-  ]);
-  expect(stderr).toContain('these manifests mount nothing at /etc/mail, so hook mail will fail; use "secret: NAMESPACE/NAME" instead');
-});
+it.each(['controller', 'conductor'])(
+  'manifests %s grant exactly the named Secrets, and mount no directory',
+  async (component) => {
+    const { stdout, stderr } = await manifests(component, {
+      checks: ['ops/b', 'ops/a', 'monitoring/c'].map((secret, at) => ({
+        name: `check-${at}`,
+        secret,
+      })),
+      hooks: [
+        { name: 'chat', secret: 'ops/a' },
+        { name: 'mail', secretDirectory: '/etc/mail' },
+      ],
+    });
+    const { items } = JSON.parse(stdout) as {
+      readonly items: readonly { metadata: { name: string; namespace: string }; rules?: object }[];
+    };
+    const get = (...resourceNames: readonly string[]) => [
+      { apiGroups: [''], resources: ['secrets'], resourceNames, verbs: ['get'] },
+    ];
+    const roles = items.filter(({ metadata, rules }) => rules && metadata.name.endsWith(':calls'));
+    expect(roles.map(({ metadata, rules }) => [metadata.namespace, rules])).toEqual([
+      ['monitoring', get('c')],
+      ['ops', get('a', 'b')],
+    ]);
+    expect(stderr).toContain(
+      'these manifests mount nothing at /etc/mail, so hook mail will fail; use "secret: NAMESPACE/NAME" instead',
+    );
+  },
+);
 
 it('runs no command as a Deployment', async () => {
   const policy = { checks: [{ name: 'ceph', command: ['ceph', 'health'] }] };
   const outcomes = [
     await manifests('controller', policy),
     await manifests('conductor', policy),
-    await shoot.run(['roll', 'gpu', '--yes', '--probe-port=0', '--policy', await policyFile(policy)]),
+    await shoot.run([
+      'roll',
+      'gpu',
+      '--yes',
+      '--probe-port=0',
+      '--policy',
+      await policyFile(policy),
+    ]),
   ];
-  for (const outcome of outcomes) expect(outcome).toEqual({ code: 1, stdout: '', stderr: expect.stringContaining('use a url instead') });
+  for (const outcome of outcomes)
+    expect(outcome).toEqual({
+      code: 1,
+      stdout: '',
+      stderr: expect.stringContaining('use a url instead'),
+    });
   expect(outcomes[0]?.stderr).toContain('checks[0].command');
 });

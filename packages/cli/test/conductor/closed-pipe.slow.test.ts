@@ -13,7 +13,12 @@ afterEach(() => shoot.stop());
 
 /** Runs the built program as `2>&1 | head -0` would. */
 async function withoutReader(line: string): Promise<unknown> {
-  const child = spawn(process.execPath, [program, ...line.split(' '), '--kubeconfig', shoot.kubeconfig]);
+  const child = spawn(process.execPath, [
+    program,
+    ...line.split(' '),
+    '--kubeconfig',
+    shoot.kubeconfig,
+  ]);
   child.stdout.destroy();
   child.stderr.destroy();
   const exit: readonly unknown[] = await once(child, 'exit');
@@ -25,8 +30,14 @@ it.each([
   ['select a b c --yes', 0, ['a', 'b', 'c']],
   ['drain-check gpu --fail-on disrupts', 1, []],
   ['status --watch', 0, []],
-])('when its reader is gone, %s exits with %i and has selected %j', async (line, code, selections) => {
-  shoot.cluster.store.put(resources.pods, { metadata: { namespace: 'lab', name: 'notebook' }, spec: { nodeName: 'c' } });
-  shoot.onSelected = () => undefined;
-  expect([await withoutReader(line), shoot.selections]).toEqual([code, selections]);
-});
+])(
+  'when its reader is gone, %s exits with %i and has selected %j',
+  async (line, code, selections) => {
+    shoot.cluster.store.put(resources.pods, {
+      metadata: { namespace: 'lab', name: 'notebook' },
+      spec: { nodeName: 'c' },
+    });
+    shoot.onSelected = () => undefined;
+    expect([await withoutReader(line), shoot.selections]).toEqual([code, selections]);
+  },
+);

@@ -2,7 +2,13 @@
 import { type Pod, resources } from '@gardener-inplace/api';
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import type { Given } from '../run-command.js';
-import { candidate, interruptAt, type ShootCluster, startShootCluster, withoutStrategyNote } from './shoot-cluster.js';
+import {
+  candidate,
+  interruptAt,
+  type ShootCluster,
+  startShootCluster,
+  withoutStrategyNote,
+} from './shoot-cluster.js';
 
 let shoot: ShootCluster;
 beforeEach(async () => {
@@ -15,17 +21,32 @@ const running = { phase: 'Running', conditions: [{ type: 'Ready', status: 'True'
 const crashing = {
   phase: 'Running',
   conditions: [{ type: 'Ready', status: 'False', lastTransitionTime: '2026-11-30T12:00:00Z' }],
-  containerStatuses: [{ ready: false, state: { waiting: { reason: 'CrashLoopBackOff' } }, lastState: { terminated: { exitCode: 1 } } }],
+  containerStatuses: [
+    {
+      ready: false,
+      state: { waiting: { reason: 'CrashLoopBackOff' } },
+      lastState: { terminated: { exitCode: 1 } },
+    },
+  ],
 };
 
 function putPod(nodeName: string, status: object): void {
-  const ownerReferences = [{ apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'web-7d9f', uid: 'web', controller: true }];
+  const ownerReferences = [
+    { apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'web-7d9f', uid: 'web', controller: true },
+  ];
   const labels = { 'pod-template-hash': '7d9f' };
-  const metadata = { namespace: 'lab', name: `web-${nodeName}`, labels, ownerReferences, creationTimestamp: '2026-11-30T12:00:00Z' };
+  const metadata = {
+    namespace: 'lab',
+    name: `web-${nodeName}`,
+    labels,
+    ownerReferences,
+    creationTimestamp: '2026-11-30T12:00:00Z',
+  };
   shoot.cluster.store.put(resources.pods, { metadata, spec: { nodeName }, status } as Pod);
 }
 
-const headlineAt = async (time: string): Promise<string | undefined> => (await shoot.run('status', at(time))).stdout.split('\n')[0];
+const headlineAt = async (time: string): Promise<string | undefined> =>
+  (await shoot.run('status', at(time))).stdout.split('\n')[0];
 const stopped = 'stopped: Deployment lab/web crashes on updated node a';
 
 /** The canary `a` is updated at noon, and a pod crashes there. */
@@ -43,7 +64,9 @@ async function confirmFailure(): Promise<void> {
 it('status says "waiting" until the failure is confirmed, and then "stopped"', async () => {
   await crashOnCanary();
   expect(await headlineAt('12:01')).toMatch(/^gpu: waiting\. .*pod lab\/web-a is crash-looping/);
-  expect(await headlineAt('12:06')).toBe('gpu: stopped. Deployment lab/web crashes on updated node a.');
+  expect(await headlineAt('12:06')).toBe(
+    'gpu: stopped. Deployment lab/web crashes on updated node a.',
+  );
 });
 
 it('status does not say "stopped" without roll, because Gardener goes on', async () => {
@@ -71,7 +94,10 @@ it('roll exits with 1 once the stop needs manual action, with the cause once and
 
 it('roll --follow stays, and logs the remedies', async () => {
   await confirmFailure();
-  const { code } = await shoot.run('roll gpu --yes --follow', { ...interruptAt('to accept the version anyway'), ...at('12:17') });
+  const { code } = await shoot.run('roll gpu --yes --follow', {
+    ...interruptAt('to accept the version anyway'),
+    ...at('12:17'),
+  });
   expect(code).toBe(130);
 });
 
@@ -85,7 +111,10 @@ it('a rerun after a repair waits for the workload, and finishes', async () => {
     // The loop plans again when an object changes.
     putPod('a', { ...running, message: line });
   };
-  const { code } = await shoot.run('roll gpu --yes --soak 0s --canary 0', { stdout: { write }, now: () => clock.now!() });
+  const { code } = await shoot.run('roll gpu --yes --soak 0s --canary 0', {
+    stdout: { write },
+    now: () => clock.now!(),
+  });
   expect([code, shoot.selections]).toEqual([0, ['a', 'b']]);
 });
 
@@ -96,7 +125,11 @@ it('a rerun with --wait waits for Gardener to mark the nodes for the fix', async
     if (line.includes(stopped) && shoot.selections.length === 1) shoot.put('a', candidate);
     if (line.includes('node/a selected')) interrupt.abort();
   }
-  const { code } = await shoot.run('roll gpu --yes --wait 10m', { stdout: { write }, signal: interrupt.signal, ...at('12:17') });
+  const { code } = await shoot.run('roll gpu --yes --wait 10m', {
+    stdout: { write },
+    signal: interrupt.signal,
+    ...at('12:17'),
+  });
   expect([code, shoot.selections]).toEqual([130, ['a', 'a']]);
 });
 
@@ -109,7 +142,10 @@ it('status and the error of roll name a hold that blocks the fix', async () => {
     'gpu: stopped. Deployment lab/web crashes on updated node a, and the update of a is blocked (HELD).',
   );
   const { code, stderr } = await shoot.run('roll gpu --yes', at('12:31'));
-  expect([code, stderr]).toEqual([1, expect.stringMatching(/\n {4}- unblock the update of a: held .* kubectl inplace release a\n/)]);
+  expect([code, stderr]).toEqual([
+    1,
+    expect.stringMatching(/\n {4}- unblock the update of a: held .* kubectl inplace release a\n/),
+  ]);
 });
 
 it('status says "updating" while the fix is installed, and "waiting" until the workload has run on it', async () => {
@@ -117,7 +153,9 @@ it('status says "updating" while the fix is installed, and "waiting" until the w
   shoot.onSelected = () => undefined;
   shoot.put('a', candidate);
   await shoot.run('roll gpu --yes', { ...interruptAt('node/a selected'), ...at('12:08') });
-  expect(await headlineAt('12:09')).toBe('gpu: updating. The other nodes follow once lab/web runs on an updated node again.');
+  expect(await headlineAt('12:09')).toBe(
+    'gpu: updating. The other nodes follow once lab/web runs on an updated node again.',
+  );
   shoot.finish('a');
   expect(await headlineAt('12:10')).toMatch(/^gpu: waiting\. /);
 });

@@ -6,7 +6,8 @@ let shoot: ShootCluster;
 beforeEach(async () => void (shoot = await startShootCluster(['a'])));
 afterEach(() => shoot.stop());
 
-const annotation = (): string | undefined => shoot.node('a').metadata?.annotations?.['inplace.gardener.cloud/hold'];
+const annotation = (): string | undefined =>
+  shoot.node('a').metadata?.annotations?.['inplace.gardener.cloud/hold'];
 
 it.each([
   ['hold a', '{}'],
@@ -17,8 +18,14 @@ it.each([
   ['hold a --until 2026-12-01t18:00:00z', '{"until":"2026-12-01T18:00:00Z"}'],
 ])('%s writes %s, and release removes it', async (line, expected) => {
   expect([(await shoot.run(line)).code, annotation()]).toEqual([0, expected]);
-  expect(await shoot.run(`${line} --exit-code`)).toMatchObject({ code: 3, stdout: 'node/a unchanged\n' });
-  expect([(await shoot.run('release a')).stdout, annotation()]).toEqual(['node/a released\n', undefined]);
+  expect(await shoot.run(`${line} --exit-code`)).toMatchObject({
+    code: 3,
+    stdout: 'node/a unchanged\n',
+  });
+  expect([(await shoot.run('release a')).stdout, annotation()]).toEqual([
+    'node/a released\n',
+    undefined,
+  ]);
 });
 
 it.each([

@@ -13,7 +13,11 @@ const dedicated = { key: 'dedicated', effect: 'NoSchedule' } as const;
 let shoot: ShootCluster;
 const putJob = (phase: string): void =>
   void shoot.cluster.store.put(resources.pods, {
-    metadata: { namespace: 'lab', name: 'training', annotations: { 'inplace.gardener.cloud/do-not-disturb': 'true' } },
+    metadata: {
+      namespace: 'lab',
+      name: 'training',
+      annotations: { 'inplace.gardener.cloud/do-not-disturb': 'true' },
+    },
     spec: { nodeName: 'a', restartPolicy: 'Never' },
     status: { phase },
   });
@@ -28,7 +32,14 @@ afterEach(() => shoot.stop());
 
 /** Sends the signal to the built program once it has closed the node. Resolves with its exit code. */
 async function stopped(signal: NodeJS.Signals): Promise<unknown> {
-  const child = spawn(process.execPath, [program, 'roll', 'gpu', '--yes', '--kubeconfig', shoot.kubeconfig]);
+  const child = spawn(process.execPath, [
+    program,
+    'roll',
+    'gpu',
+    '--yes',
+    '--kubeconfig',
+    shoot.kubeconfig,
+  ]);
   child.stdout.on('data', (text: Buffer) => void (text.includes(closing) && child.kill(signal)));
   const exit: readonly unknown[] = await once(child, 'exit');
   return exit[0];
@@ -37,8 +48,18 @@ async function stopped(signal: NodeJS.Signals): Promise<unknown> {
 it('closes the node, and cordons it once its job has ended', async () => {
   const stdout = { write: (line: string) => line.includes(closing) && putJob('Succeeded') };
   const atCordon: unknown[] = [];
-  shoot.cluster.onWrite(() => void (atCordon.length === 0 && shoot.node('a')?.spec?.unschedulable && atCordon.push(taints())));
-  expect([(await shoot.run('roll gpu --yes', { stdout })).code, atCordon]).toEqual([0, [[dedicated, ownTaint]]]);
+  shoot.cluster.onWrite(
+    () =>
+      void (
+        atCordon.length === 0 &&
+        shoot.node('a')?.spec?.unschedulable &&
+        atCordon.push(taints())
+      ),
+  );
+  expect([(await shoot.run('roll gpu --yes', { stdout })).code, atCordon]).toEqual([
+    0,
+    [[dedicated, ownTaint]],
+  ]);
 });
 
 it.each(['SIGINT', 'SIGTERM'] as const)('opens the node at %s', async (signal) => {
@@ -48,34 +69,63 @@ it.each(['SIGINT', 'SIGTERM'] as const)('opens the node at %s', async (signal) =
 
 it('after a kill, status shows the closed node, and the next run opens it if it is not wanted', async () => {
   expect([await stopped('SIGKILL'), taints()]).toEqual([null, [dedicated, ownTaint]]);
-  expect((await shoot.run('status gpu')).stdout).toContain('tainted NoSchedule by inplace-conductor-gpu: a');
+  expect((await shoot.run('status gpu')).stdout).toContain(
+    'tainted NoSchedule by inplace-conductor-gpu: a',
+  );
   await shoot.run('hold a');
-  expect(await shoot.run('roll gpu --yes')).toMatchObject({ code: 3, stdout: expect.stringContaining('node/a untainted') });
+  expect(await shoot.run('roll gpu --yes')).toMatchObject({
+    code: 3,
+    stdout: expect.stringContaining('node/a untainted'),
+  });
   expect(taints()).toEqual([dedicated]);
 });
 
 it('opens a node that has left the pool', async () => {
-  shoot.cluster.store.put(resources.nodes, { metadata: { name: 'gone' }, spec: { taints: [ownTaint] } });
+  shoot.cluster.store.put(resources.nodes, {
+    metadata: { name: 'gone' },
+    spec: { taints: [ownTaint] },
+  });
   putJob('Succeeded');
-  expect([(await shoot.run('roll gpu --yes')).code, shoot.node('gone').spec?.taints]).toEqual([0, undefined]);
+  expect([(await shoot.run('roll gpu --yes')).code, shoot.node('gone').spec?.taints]).toEqual([
+    0,
+    undefined,
+  ]);
 });
 
 it('says so if it cannot open the node', async () => {
   const { signal, stdout } = interruptAt(closing);
-  signal?.addEventListener('abort', () => shoot.cluster.faults.add({ match: { verb: 'patch' }, effect: { type: 'error', code: 500 } }));
+  signal?.addEventListener('abort', () =>
+    shoot.cluster.faults.add({ match: { verb: 'patch' }, effect: { type: 'error', code: 500 } }),
+  );
   const { stderr } = await shoot.run('roll gpu --yes', { signal: signal!, stdout: stdout! });
   expect(stderr).toContain('nodes of pool gpu may still be tainted');
 });
 
 it('warns once and goes on if it may not close nodes', async () => {
   const match = { verb: 'patch', resource: 'nodes' } as const;
-  shoot.cluster.faults.add({ match, effect: { type: 'error', code: 403, message: 'the conductor may not change spec' }, times: 1 });
+  shoot.cluster.faults.add({
+    match,
+    effect: { type: 'error', code: 403, message: 'the conductor may not change spec' },
+    times: 1,
+  });
   let minutes = 0;
-  const stdout = { write: (line: string) => line.includes('is next') && ((minutes = 60), putJob('Pending')) };
-  const { code, stderr } = await shoot.run('roll gpu --yes', { stdout, now: () => new Date(Date.UTC(2026, 10, 30, 12, minutes)) });
-  expect([code, shoot.selections, stderr.match(/may not taint node a/g)?.length]).toEqual([0, ['a'], 1]);
+  const stdout = {
+    write: (line: string) => line.includes('is next') && ((minutes = 60), putJob('Pending')),
+  };
+  const { code, stderr } = await shoot.run('roll gpu --yes', {
+    stdout,
+    now: () => new Date(Date.UTC(2026, 10, 30, 12, minutes)),
+  });
+  expect([code, shoot.selections, stderr.match(/may not taint node a/g)?.length]).toEqual([
+    0,
+    ['a'],
+    1,
+  ]);
 });
 
 it.each(['client', 'server'])('closes nothing with --dry-run=%s', async (mode) => {
-  expect([(await shoot.run(`roll gpu --dry-run=${mode}`)).stdout, taints()]).toEqual([expect.stringContaining(closing), [dedicated]]);
+  expect([(await shoot.run(`roll gpu --dry-run=${mode}`)).stdout, taints()]).toEqual([
+    expect.stringContaining(closing),
+    [dedicated],
+  ]);
 });

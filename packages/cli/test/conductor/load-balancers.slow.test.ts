@@ -10,7 +10,11 @@ it('roll says to apply the manifests again if they forbid its exclusion label, a
   shoot = await startShootCluster(['a', 'b']);
   const policy = join(dirname(shoot.kubeconfig), 'policy.yaml');
   writeFileSync(policy, 'loadBalancerDelay: 2m');
-  const effect = { type: 'error', code: 403, message: 'the conductor may change only the annotations of its release' } as const;
+  const effect = {
+    type: 'error',
+    code: 403,
+    message: 'the conductor may change only the annotations of its release',
+  } as const;
   const stopListening = shoot.cluster.onWrite(() => {
     if (shoot.node('a').spec?.unschedulable !== true) return;
     stopListening();
@@ -22,7 +26,10 @@ it('roll says to apply the manifests again if they forbid its exclusion label, a
     warnings += text;
     if (text.includes(effect.message)) interrupt.abort();
   };
-  await shoot.run(['roll', 'gpu', '--yes', '--policy', policy], { signal: interrupt.signal, stderr: { write } });
+  await shoot.run(['roll', 'gpu', '--yes', '--policy', policy], {
+    signal: interrupt.signal,
+    stderr: { write },
+  });
   expect(warnings).toMatch(/may not label or annotate node a .*apply the manifests again/);
   expect(shoot.selections).toEqual([]);
 });

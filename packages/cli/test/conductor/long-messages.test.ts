@@ -8,7 +8,11 @@ describe("an agent's failure message of 100 kB", () => {
   let shoot: ShootCluster;
   beforeEach(async () => {
     shoot = await startShootCluster(['b']);
-    const node = gpuNode('a', { ...candidate, [marks.selected]: 'true', [marks.updateResult]: 'failed' }, 'UpdateFailed');
+    const node = gpuNode(
+      'a',
+      { ...candidate, [marks.selected]: 'true', [marks.updateResult]: 'failed' },
+      'UpdateFailed',
+    );
     shoot.cluster.store.put(resources.nodes, {
       ...node,
       metadata: { ...node.metadata, annotations: { [marks.updateFailedReason]: message } },
@@ -20,19 +24,28 @@ describe("an agent's failure message of 100 kB", () => {
     'is cut by %s, which keeps its start and the advice',
     async (line) => {
       const { stdout, stderr } = await shoot.run(line);
-      expect(stdout + stderr).toMatch(/disk full \\x1b.* \[\d+ characters left out\] .*kubectl inplace retry/s);
-      expect(Math.max(...(stdout + stderr).split('\n').map(({ length }) => length))).toBeLessThan(1200);
+      expect(stdout + stderr).toMatch(
+        /disk full \\x1b.* \[\d+ characters left out\] .*kubectl inplace retry/s,
+      );
+      expect(Math.max(...(stdout + stderr).split('\n').map(({ length }) => length))).toBeLessThan(
+        1200,
+      );
     },
   );
 
-  it.each(['status', 'status -o wide', 'explain a', 'explain gpu', 'lint'])('leaves a long command of %s whole', async (line) => {
-    const { stdout, stderr } = await shoot.run(`${line} --kubeconfig ${'/'.repeat(300)}${shoot.kubeconfig}`);
-    const cut = (stdout + stderr).match(/characters left out.*(\n +(- )?fix .*)?/g) ?? [];
-    // The same advice is given only once.
-    const advised = cut.filter((each) => each.includes('fix the cause'));
-    expect(advised).not.toEqual([]);
-    for (const each of advised) expect(each).toContain('run kubectl inplace retry a ');
-  });
+  it.each(['status', 'status -o wide', 'explain a', 'explain gpu', 'lint'])(
+    'leaves a long command of %s whole',
+    async (line) => {
+      const { stdout, stderr } = await shoot.run(
+        `${line} --kubeconfig ${'/'.repeat(300)}${shoot.kubeconfig}`,
+      );
+      const cut = (stdout + stderr).match(/characters left out.*(\n +(- )?fix .*)?/g) ?? [];
+      // The same advice is given only once.
+      const advised = cut.filter((each) => each.includes('fix the cause'));
+      expect(advised).not.toEqual([]);
+      for (const each of advised) expect(each).toContain('run kubectl inplace retry a ');
+    },
+  );
 
   it('is cut in the summary of a large pool', async () => {
     for (let index = 0; index < 100; index++) shoot.put(`node-${index}`, candidate);
@@ -43,6 +56,8 @@ describe("an agent's failure message of 100 kB", () => {
 
   it.each(['json', 'yaml'])('is complete in -o %s', async (format) => {
     const { stdout } = await shoot.run(`explain a -o ${format}`);
-    expect(parse(stdout)).toMatchObject({ report: { detail: expect.stringContaining(message), blocker: { cause: message } } });
+    expect(parse(stdout)).toMatchObject({
+      report: { detail: expect.stringContaining(message), blocker: { cause: message } },
+    });
   });
 });

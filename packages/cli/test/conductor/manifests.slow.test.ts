@@ -17,9 +17,15 @@ interface Printed {
 const manifests = (flags: string) => runCommand(`manifests conductor -o json ${flags}`.split(' '));
 
 it('grants one Lease and one ConfigMap by name, and creates nothing but Events and evictions', async () => {
-  const { items } = JSON.parse((await manifests('--image inplace:1 -n tools --pools gpu --window shoot')).stdout) as Printed;
+  const { items } = JSON.parse(
+    (await manifests('--image inplace:1 -n tools --pools gpu --window shoot')).stdout,
+  ) as Printed;
   const rules = items.flatMap((item) => item.rules ?? []);
-  expect(rules.map(({ verbs, resources, resourceNames = [] }) => [...verbs, ...resources, ...resourceNames].join(' '))).toEqual([
+  expect(
+    rules.map(({ verbs, resources, resourceNames = [] }) =>
+      [...verbs, ...resources, ...resourceNames].join(' '),
+    ),
+  ).toEqual([
     'list watch patch nodes',
     'list watch pods',
     'list watch poddisruptionbudgets',
@@ -32,7 +38,9 @@ it('grants one Lease and one ConfigMap by name, and creates nothing but Events a
     'create patch events',
     'list leases',
   ]);
-  expect(items.flatMap(({ data }) => data ?? [])).toEqual([{ 'config.yaml': 'maxUnavailable: 1\nwindow: shoot\n' }]);
+  expect(items.flatMap(({ data }) => data ?? [])).toEqual([
+    { 'config.yaml': 'maxUnavailable: 1\nwindow: shoot\n' },
+  ]);
 });
 
 it.each([
@@ -41,16 +49,24 @@ it.each([
   ['--image inplace:1 -n tools --pools gpu,GPU', '--pools'],
   ['--image inplace:1 -n tools --pools gpu --soak long', '--soak'],
 ])('refuses %s, naming %s', async (flags, flag) => {
-  expect(await manifests(flags)).toEqual({ code: 1, stdout: '', stderr: expect.stringContaining(flag) });
+  expect(await manifests(flags)).toEqual({
+    code: 1,
+    stdout: '',
+    stderr: expect.stringContaining(flag),
+  });
 });
 
 it('probes the port that the command opens', async () => {
   const { stdout } = await manifests('--image inplace:1 -n tools --pools gpu');
-  expect(stdout).toMatch(/"--probe-port=8081".*"containerPort": 8081.*livenessProbe.*readinessProbe/s);
+  expect(stdout).toMatch(
+    /"--probe-port=8081".*"containerPort": 8081.*livenessProbe.*readinessProbe/s,
+  );
 });
 
 it('gives the conductors of two pools no object in common', async () => {
-  const { items } = JSON.parse((await manifests('--image inplace:1 -n tools --pools gpu,storage')).stdout) as Printed;
+  const { items } = JSON.parse(
+    (await manifests('--image inplace:1 -n tools --pools gpu,storage')).stdout,
+  ) as Printed;
   const names = items.map(({ kind, metadata }) => `${kind} ${metadata.namespace} ${metadata.name}`);
   expect([...new Set(names)]).toEqual(names);
   expect(names).toContain('ValidatingAdmissionPolicyBinding undefined inplace-conductor-storage');
@@ -62,31 +78,60 @@ it('allows in its admission policy exactly the marks that a rollout with canarie
   const written = new Set<string>();
   const finish = (name: string, annotations: Readonly<Record<string, string>>): void => {
     const node = gpuNode(name, {}, 'UpdateSuccessful');
-    shoot.cluster.store.put(resources.nodes, { ...node, metadata: { ...node.metadata, annotations } });
+    shoot.cluster.store.put(resources.nodes, {
+      ...node,
+      metadata: { ...node.metadata, annotations },
+    });
   };
   // With this annotation, the conductor leaves the autoscaler's own to the pool's controller.
   shoot.onSelected = (name) =>
-    finish(name, { [marks.autoscalerScaleDownDisabledByUs]: 'true', [marks.autoscalerScaleDownDisabled]: 'false' });
+    finish(name, {
+      [marks.autoscalerScaleDownDisabledByUs]: 'true',
+      [marks.autoscalerScaleDownDisabled]: 'false',
+    });
   shoot.cluster.onWrite(({ name, userAgent, before, after }) => {
     if (!['a', 'b'].includes(name) || !userAgent?.includes('kubectl-inplace')) return;
-    const [old, now] = [before, after].map((node: Node | undefined) => ({ ...node?.metadata?.labels, ...node?.metadata?.annotations }));
-    for (const key of Object.keys({ ...old, ...now })) if (old?.[key] !== now?.[key]) written.add(key);
+    const [old, now] = [before, after].map((node: Node | undefined) => ({
+      ...node?.metadata?.labels,
+      ...node?.metadata?.annotations,
+    }));
+    for (const key of Object.keys({ ...old, ...now }))
+      if (old?.[key] !== now?.[key]) written.add(key);
   });
   const report = (state: string): void => {
     const annotations = { [marks.staging]: JSON.stringify({ state, checksum: 'new' }) };
-    shoot.cluster.store.put(resources.nodes, { ...shoot.node('a'), metadata: { ...shoot.node('a')?.metadata, annotations } });
+    shoot.cluster.store.put(resources.nodes, {
+      ...shoot.node('a'),
+      metadata: { ...shoot.node('a')?.metadata, annotations },
+    });
   };
   report('waiting');
   await shoot.run('roll gpu --yes --canary 1 --soak 1h', interruptAt('stages its update first'));
   report('staged');
   await shoot.run('roll gpu --yes --canary 1 --soak 1h', interruptAt('lasts until'));
-  const { code } = await shoot.run('roll gpu --yes', { now: () => new Date('2026-11-30T13:00:00Z') });
+  const { code } = await shoot.run('roll gpu --yes', {
+    now: () => new Date('2026-11-30T13:00:00Z'),
+  });
   await shoot.stop();
 
-  const { items } = JSON.parse((await manifests('--image inplace:1 -n tools --pools gpu')).stdout) as Printed;
-  const expressions = items.flatMap(({ spec }) => spec?.validations ?? []).map(({ expression }) => expression);
-  const allowed = expressions.flatMap((expression) => JSON.parse(/key in (\[.*?\])/.exec(expression)?.[1] ?? '[]') as string[]);
+  const { items } = JSON.parse(
+    (await manifests('--image inplace:1 -n tools --pools gpu')).stdout,
+  ) as Printed;
+  const expressions = items
+    .flatMap(({ spec }) => spec?.validations ?? [])
+    .map(({ expression }) => expression);
+  const allowed = expressions.flatMap(
+    (expression) => JSON.parse(/key in (\[.*?\])/.exec(expression)?.[1] ?? '[]') as string[],
+  );
   // No drain is given up or delayed here, and the fields of `spec` are no marks.
-  const unused = [marks.drainRefused, marks.drainNotBefore, marks.excludedByUs, marks.excludeFromLoadBalancers];
-  expect([code, new Set([...written, ...unused, 'taints', 'unschedulable'])]).toEqual([0, new Set(allowed)]);
+  const unused = [
+    marks.drainRefused,
+    marks.drainNotBefore,
+    marks.excludedByUs,
+    marks.excludeFromLoadBalancers,
+  ];
+  expect([code, new Set([...written, ...unused, 'taints', 'unschedulable'])]).toEqual([
+    0,
+    new Set(allowed),
+  ]);
 });

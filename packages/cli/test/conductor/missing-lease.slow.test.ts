@@ -7,7 +7,13 @@ import { text } from 'node:stream/consumers';
 import { resources } from '@gardener-inplace/api';
 import { conductorLease } from '@gardener-inplace/rollout/conductor';
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
-import { candidate, interruptAt, type ShootCluster, startShootCluster, withoutStrategyNote } from './shoot-cluster.js';
+import {
+  candidate,
+  interruptAt,
+  type ShootCluster,
+  startShootCluster,
+  withoutStrategyNote,
+} from './shoot-cluster.js';
 
 const lease =
   '{"apiVersion":"coordination.k8s.io/v1","kind":"Lease","metadata":{"namespace":"kube-system","name":"inplace-conductor-gpu"}}';
@@ -28,32 +34,46 @@ afterEach(async () => {
 
 /** The test cluster has no access reviews, so a server in front of it answers them as the Deployment's roles would. */
 async function forbidCreatingLeases(): Promise<void> {
-  shoot.cluster.faults.add({ match: { resource: 'leases', verb: 'create' }, effect: { type: 'error', code: 403 } });
+  shoot.cluster.faults.add({
+    match: { resource: 'leases', verb: 'create' },
+    effect: { type: 'error', code: 403 },
+  });
   authorizer = createServer((request, response) => {
     if (request.url?.includes('selfsubjectaccessreviews')) {
       void text(request).then((body) => {
         const { resource, verb } = JSON.parse(body).spec.resourceAttributes;
         const allowed = resource !== 'leases' || verb !== 'create';
-        response.writeHead(201, { 'content-type': 'application/json' }).end(JSON.stringify({ status: { allowed } }));
+        response
+          .writeHead(201, { 'content-type': 'application/json' })
+          .end(JSON.stringify({ status: { allowed } }));
       });
       return;
     }
-    const passed = forward(shoot.cluster.url + request.url, { method: request.method, headers: request.headers }, (answer) => {
-      response.writeHead(answer.statusCode ?? 500, answer.headers).flushHeaders();
-      answer.on('error', () => response.destroy()).pipe(response);
-    });
+    const passed = forward(
+      shoot.cluster.url + request.url,
+      { method: request.method, headers: request.headers },
+      (answer) => {
+        response.writeHead(answer.statusCode ?? 500, answer.headers).flushHeaders();
+        answer.on('error', () => response.destroy()).pipe(response);
+      },
+    );
     request.pipe(passed).on('error', () => response.destroy());
   });
   await once(authorizer.listen(0, '127.0.0.1'), 'listening');
   const { port } = authorizer.address() as AddressInfo;
-  writeFileSync(shoot.kubeconfig, shoot.cluster.kubeconfig().replace(shoot.cluster.url, `http://127.0.0.1:${port}`));
+  writeFileSync(
+    shoot.kubeconfig,
+    shoot.cluster.kubeconfig().replace(shoot.cluster.url, `http://127.0.0.1:${port}`),
+  );
 }
 
 it('with --follow, the first line says how to create the Lease, although no node needs an update yet', async () => {
   await forbidCreatingLeases();
   const { stderr } = await shoot.run('roll gpu --yes --follow', interruptAt('up to date'));
   const [firstLine] = stderr.split('\n');
-  expect(firstLine).toBe(`warning: the Lease kube-system/inplace-conductor-gpu does not exist and may not be created; ${advice}`);
+  expect(firstLine).toBe(
+    `warning: the Lease kube-system/inplace-conductor-gpu does not exist and may not be created; ${advice}`,
+  );
 });
 
 it('a rollout that waits for the Lease gives the same advice, and starts once that is followed', async () => {

@@ -6,7 +6,8 @@ import { type ShootCluster, startShootCluster, withoutStrategyNote } from './sho
 
 describe('a key that has no effect for the conductor', () => {
   const options = { stdin: 'owner: me\ntaintAfterUpdate: false\n' };
-  const warning = 'owner has no effect: kubectl inplace roll cordons under the name of its Lease; remove it from the policy\n';
+  const warning =
+    'owner has no effect: kubectl inplace roll cordons under the name of its Lease; remove it from the policy\n';
 
   let shoot: ShootCluster;
   beforeEach(async () => void (shoot = await startShootCluster(['a'])));
@@ -18,22 +19,31 @@ describe('a key that has no effect for the conductor', () => {
   });
 
   it('is a warning of status', async () => {
-    expect((await shoot.run('status --policy -', options)).stdout).toContain(`warning: pool gpu: ${warning}`);
+    expect((await shoot.run('status --policy -', options)).stdout).toContain(
+      `warning: pool gpu: ${warning}`,
+    );
   });
 
   it('is a warning of simulate', async () => {
-    expect((await shoot.run('simulate gpu --policy -', options)).stderr).toContain(`warning: pool gpu: ${warning}`);
+    expect((await shoot.run('simulate gpu --policy -', options)).stderr).toContain(
+      `warning: pool gpu: ${warning}`,
+    );
   });
 
   it('is one warning of manifests conductor', async () => {
     const command = 'manifests conductor --image inplace:1 -n tools --pools gpu,cpu --policy -';
-    expect(await runCommand(command.split(' '), options)).toMatchObject({ code: 0, stderr: `warning: ${warning}` });
+    expect(await runCommand(command.split(' '), options)).toMatchObject({
+      code: 0,
+      stderr: `warning: ${warning}`,
+    });
   });
 });
 
 // The help is printed without loading the state machine, so it has its own words.
 it.each(policyFlags)('the help of --%s agrees with the schema of the policy', (flag) => {
-  const key = flag.replace(/-\w/g, (match) => match.slice(1).toUpperCase()) as keyof typeof policySchema.properties;
+  const key = flag.replace(/-\w/g, (match) =>
+    match.slice(1).toUpperCase(),
+  ) as keyof typeof policySchema.properties;
   const {
     description,
     deprecated,
@@ -47,7 +57,12 @@ it.each(policyFlags)('the help of --%s agrees with the schema of the policy', (f
 });
 
 it.each([
-  ['roll gpu --yes', 'drainTimeout: 2h', 0, /^warning: drainTimeout lets a drain delete protected pods/],
+  [
+    'roll gpu --yes',
+    'drainTimeout: 2h',
+    0,
+    /^warning: drainTimeout lets a drain delete protected pods/,
+  ],
   ['roll gpu --yes', '{ drainTimeout: 2h, onDrainTimeout: wait }', 0, /^$/],
   ['roll gpu --yes', 'drainPodSelector: none', 1, /GEP-0031.*POLICY_INVALID/],
   ['status', 'drainPodSelector: none', 1, /GEP-0031.*POLICY_INVALID/],
@@ -55,10 +70,19 @@ it.each([
   const shoot = await startShootCluster(['a']);
   const outcome = await shoot.run(`${line} --policy -`, { stdin });
   await shoot.stop();
-  expect([outcome.code, withoutStrategyNote(outcome.stderr)]).toEqual([code, expect.stringMatching(stderr)]);
+  expect([outcome.code, withoutStrategyNote(outcome.stderr)]).toEqual([
+    code,
+    expect.stringMatching(stderr),
+  ]);
 });
 
-it.each(['controller', 'conductor --pools gpu'])('manifests %s warns of a policy that deletes pods', async (words) => {
-  const { stderr } = await runCommand(`manifests ${words} --image inplace:1 -n tools --policy -`.split(' '), { stdin: 'drainTimeout: 2h' });
-  expect(stderr).toMatch(/^warning: drainTimeout lets a drain delete protected pods/);
-});
+it.each(['controller', 'conductor --pools gpu'])(
+  'manifests %s warns of a policy that deletes pods',
+  async (words) => {
+    const { stderr } = await runCommand(
+      `manifests ${words} --image inplace:1 -n tools --policy -`.split(' '),
+      { stdin: 'drainTimeout: 2h' },
+    );
+    expect(stderr).toMatch(/^warning: drainTimeout lets a drain delete protected pods/);
+  },
+);

@@ -15,7 +15,11 @@ it('fits 5,000 nodes into a small terminal, failures first', () => {
       index === 4999 ? 'UpdateFailed' : undefined,
     ),
   );
-  const plan = planConductor({ pool: 'gpu', lease: undefined, nodes, pods: [], budgets: [] }, { maxUnavailable: 100 }, now);
+  const plan = planConductor(
+    { pool: 'gpu', lease: undefined, nodes, pods: [], budgets: [] },
+    { maxUnavailable: 100 },
+    now,
+  );
   const forecast = { endsAt: '2026-11-30T18:50:00Z', left: ['gpu-4999'] };
   const advice = conductorAdvice({ flags: {} }, 'gpu', plan);
   expect(progressView({ pool: 'gpu', plan, advice, forecast, now }, 11, 80)).toBe(
@@ -41,16 +45,28 @@ it.each([
   ['12:00:00', '12:10:00', '12:10:00Z (in 10m)'],
 ])('at %s, an end at %s is expected at %s, never in the past', (time, end, expected) => {
   const now = `2026-11-30T${time}Z`;
-  const plan = planConductor({ pool: 'gpu', lease: undefined, nodes: [], pods: [], budgets: [] }, {}, now);
+  const plan = planConductor(
+    { pool: 'gpu', lease: undefined, nodes: [], pods: [], budgets: [] },
+    {},
+    now,
+  );
   const advice = conductorAdvice({ flags: {} }, 'gpu', plan);
   const forecast = { endsAt: `2026-11-30T${end}Z`, left: [] };
-  expect(expectedEnd({ pool: 'gpu', plan, advice, forecast, now })).toEqual([`expected end 2026-11-30T${expected}`]);
+  expect(expectedEnd({ pool: 'gpu', plan, advice, forecast, now })).toEqual([
+    `expected end 2026-11-30T${expected}`,
+  ]);
 });
 
 it('prints a reason that nodes share once', () => {
   const now = '2026-11-30T12:00:00Z';
   const nodes = ['a', 'b'].map((name) => gpuNode(name, candidate, 'UpdateFailed'));
-  const plan = planConductor({ pool: 'gpu', lease: undefined, nodes, pods: [], budgets: [] }, {}, now);
+  const plan = planConductor(
+    { pool: 'gpu', lease: undefined, nodes, pods: [], budgets: [] },
+    {},
+    now,
+  );
   const advice = conductorAdvice({ flags: {} }, 'gpu', plan);
-  expect(progressView({ pool: 'gpu', plan, advice, forecast: undefined, now }, 24, 80)).toMatch(/else\n\na, b: the node agent .*\n$/);
+  expect(progressView({ pool: 'gpu', plan, advice, forecast: undefined, now }, 24, 80)).toMatch(
+    /else\n\na, b: the node agent .*\n$/,
+  );
 });

@@ -3,17 +3,28 @@ import { marks, resources } from '@gardener-inplace/api';
 import type { Fault } from '@gardener-inplace/test-cluster';
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { lines } from '../run-command.js';
-import { candidate, gpuNode, interruptAt, type ShootCluster, startShootCluster } from './shoot-cluster.js';
+import {
+  candidate,
+  gpuNode,
+  interruptAt,
+  type ShootCluster,
+  startShootCluster,
+} from './shoot-cluster.js';
 
 let shoot: ShootCluster;
 beforeEach(async () => void (shoot = await startShootCluster(['a', 'b'])));
 afterEach(() => shoot.stop());
 
 it('updates one node after the other, with the expected end and the pods at risk', async () => {
-  shoot.cluster.store.put(resources.pods, { metadata: { namespace: 'lab', name: 'notebook' }, spec: { nodeName: 'b' } });
+  shoot.cluster.store.put(resources.pods, {
+    metadata: { namespace: 'lab', name: 'notebook' },
+    spec: { nodeName: 'b' },
+  });
   expect(await shoot.run('roll gpu --yes')).toEqual({
     code: 0,
-    stderr: expect.stringMatching(/^note: if pool gpu is automatic.*\nwarning: pod lab\/notebook on b .*\n$/),
+    stderr: expect.stringMatching(
+      /^note: if pool gpu is automatic.*\nwarning: pod lab\/notebook on b .*\n$/,
+    ),
     stdout: lines(
       '2026-11-30T12:00:00Z node/a cordoned',
       '2026-11-30T12:00:00Z pool gpu: 0 of 2 nodes up to date, 1 unavailable (maxUnavailable 1); expected end 2026-11-30T12:20:00Z (in 20m)',
@@ -33,9 +44,15 @@ it('starts nothing after Ctrl-C, and the next call continues with the same soak'
   const interrupt = new AbortController();
   shoot.cluster.onWrite(() => shoot.selections.length > 0 && interrupt.abort());
   const first = await shoot.run('roll gpu --yes --soak 1h', { signal: interrupt.signal });
-  expect(first).toMatchObject({ code: 130, stderr: expect.stringContaining('1 update will still finish: a.') });
+  expect(first).toMatchObject({
+    code: 130,
+    stderr: expect.stringContaining('1 update will still finish: a.'),
+  });
   const second = await shoot.run('roll gpu --yes', interruptAt('lasts until 2026-11-30T13:00:00Z'));
-  expect([second.stderr, shoot.selections]).toEqual([expect.stringContaining('{"soak":"1h"}'), ['a']]);
+  expect([second.stderr, shoot.selections]).toEqual([
+    expect.stringContaining('{"soak":"1h"}'),
+    ['a'],
+  ]);
   const third = await shoot.run('roll gpu --yes', { now: () => new Date('2026-11-30T13:00:00Z') });
   expect([third.code, shoot.selections]).toEqual([0, ['a', 'b']]);
 });
@@ -45,7 +62,10 @@ it.each(['--soak 2h', '--window 22:00-23:00'])(
   async (flags) => {
     await shoot.run('roll gpu --yes --soak 1h', interruptAt('lasts until'));
     await shoot.run(`roll gpu --yes ${flags}`, interruptAt('pool gpu:'));
-    await shoot.run('roll gpu --yes', { ...interruptAt('pool gpu:'), now: () => new Date('2026-11-30T13:30:00Z') });
+    await shoot.run('roll gpu --yes', {
+      ...interruptAt('pool gpu:'),
+      now: () => new Date('2026-11-30T13:30:00Z'),
+    });
     expect(shoot.selections).toEqual(['a']);
   },
 );
@@ -73,10 +93,16 @@ it('selects each node once when two run at the same time', async () => {
 
 it('does not trust a cache that has missed a cordon', async () => {
   shoot.put('c', {});
-  shoot.cluster.faults.add({ match: { resource: 'nodes' }, effect: { type: 'watch', end: 'silence' } });
+  shoot.cluster.faults.add({
+    match: { resource: 'nodes' },
+    effect: { type: 'watch', end: 'silence' },
+  });
   shoot.cluster.onRequest(({ verb, resource }) => {
     if (verb === 'watch' && resource === 'nodes')
-      shoot.cluster.store.put(resources.nodes, { ...shoot.node('c'), spec: { unschedulable: true } });
+      shoot.cluster.store.put(resources.nodes, {
+        ...shoot.node('c'),
+        spec: { unschedulable: true },
+      });
   });
   await shoot.run('roll gpu --yes', interruptAt('pool gpu:'));
   expect(shoot.selections).toEqual([]);
@@ -88,13 +114,24 @@ it.each<[string, Fault['effect']]>([
   ['nodes', { type: 'error', code: 503 }],
 ])('continues after a write to %s meets %j', async (resource, effect) => {
   shoot.cluster.faults.add({ match: { resource, verb: ['create', 'patch'] }, times: 1, effect });
-  expect(await shoot.run('roll gpu --yes')).toMatchObject({ code: 0, stderr: expect.stringContaining('; retrying') });
+  expect(await shoot.run('roll gpu --yes')).toMatchObject({
+    code: 0,
+    stderr: expect.stringContaining('; retrying'),
+  });
   expect(shoot.selections).toEqual(['a', 'b']);
 });
 
 it('exits with 1 and names the node when a failure uses up the limit', async () => {
-  shoot.onSelected = (name) => shoot.put(name, { ...candidate, [marks.selected]: 'true', [marks.updateResult]: 'failed' }, 'UpdateFailed');
-  expect(await shoot.run('roll gpu --yes')).toMatchObject({ code: 1, stderr: expect.stringMatching(/failed on a .*NODES_FAILED.*retry/s) });
+  shoot.onSelected = (name) =>
+    shoot.put(
+      name,
+      { ...candidate, [marks.selected]: 'true', [marks.updateResult]: 'failed' },
+      'UpdateFailed',
+    );
+  expect(await shoot.run('roll gpu --yes')).toMatchObject({
+    code: 1,
+    stderr: expect.stringMatching(/failed on a .*NODES_FAILED.*retry/s),
+  });
 });
 
 it('says once that a pool is stuck, goes on waiting, and ends when it is done', async () => {
@@ -107,8 +144,13 @@ it('says once that a pool is stuck, goes on waiting, and ends when it is done', 
     now += 2 * 3_600_000;
     shoot.put('b', { ...candidate, [marks.zone]: 'z' });
   };
-  const { code } = await shoot.run('roll gpu --yes', { stdout: { write }, now: () => new Date(now) });
-  expect([code, stdout.match(/needs manual action/g)?.length, shoot.selections.length]).toEqual([0, 1, 2]);
+  const { code } = await shoot.run('roll gpu --yes', {
+    stdout: { write },
+    now: () => new Date(now),
+  });
+  expect([code, stdout.match(/needs manual action/g)?.length, shoot.selections.length]).toEqual([
+    0, 1, 2,
+  ]);
 });
 
 it('leaves held nodes out of the question', async () => {
@@ -121,7 +163,9 @@ it('exits with 3 when only held nodes are left, and reports a stray selection', 
   await shoot.run('hold a --reason exam');
   const { code, stdout } = await shoot.run('roll gpu --yes');
   expect([code, shoot.selections]).toEqual([3, ['b']]);
-  expect(stdout).toMatch(/node\/c unselected.*node\/a skipped: held.*exam.*Only held nodes are left: a\./s);
+  expect(stdout).toMatch(
+    /node\/c unselected.*node\/a skipped: held.*exam.*Only held nodes are left: a\./s,
+  );
 });
 
 it.each([
@@ -135,15 +179,22 @@ it.each([
     if (shoot.selections.length === 0) shoot.put('b', candidate);
     else interrupt.abort();
   };
-  const { code } = await shoot.run(`roll gpu --yes ${flag}`, { stdout: { write }, signal: interrupt.signal });
+  const { code } = await shoot.run(`roll gpu --yes ${flag}`, {
+    stdout: { write },
+    signal: interrupt.signal,
+  });
   expect([code, shoot.selections]).toEqual([expected, ['b']]);
 });
 
 it('with --wait does not end because a node is held since an earlier rollout', async () => {
   await shoot.run('hold a');
   shoot.put('b', {});
-  const write = (line: string): unknown => line.includes('node/a skipped') && shoot.put('b', candidate);
-  expect([(await shoot.run('roll gpu --yes --wait 1h', { stdout: { write } })).code, shoot.selections]).toEqual([3, ['b']]);
+  const write = (line: string): unknown =>
+    line.includes('node/a skipped') && shoot.put('b', candidate);
+  expect([
+    (await shoot.run('roll gpu --yes --wait 1h', { stdout: { write } })).code,
+    shoot.selections,
+  ]).toEqual([3, ['b']]);
 });
 
 it.each([
@@ -178,7 +229,11 @@ it('stays alive but is not ready while the API server fails', async () => {
   });
   const port = /\d+/.exec(String(await serving))?.[0];
   const probe = () =>
-    Promise.all(['healthz', 'readyz', 'metrics'].map(async (path) => (await fetch(`http://127.0.0.1:${port}/${path}`)).status));
+    Promise.all(
+      ['healthz', 'readyz', 'metrics'].map(
+        async (path) => (await fetch(`http://127.0.0.1:${port}/${path}`)).status,
+      ),
+    );
   await selected;
   const before = await probe();
   shoot.cluster.faults.add({ match: { resource: 'leases' }, effect: { type: 'error', code: 500 } });
@@ -186,13 +241,24 @@ it('stays alive but is not ready while the API server fails', async () => {
   await once(output, 'stderr');
   const after = await probe();
   interrupt.abort();
-  expect({ before, after, code: (await running).code }).toEqual({ before: [200, 200, 200], after: [200, 503, 200], code: 130 });
+  expect({ before, after, code: (await running).code }).toEqual({
+    before: [200, 200, 200],
+    after: [200, 503, 200],
+    code: 130,
+  });
 });
 
 it('select hands over a node that a conductor has only cordoned', async () => {
   const { metadata, ...node } = shoot.node('a');
-  const annotations = { [marks.cordonOwner]: 'inplace-conductor-gpu', [marks.drain]: '{"since":"2026-01-01T00:00:00Z"}' };
-  shoot.cluster.store.put(resources.nodes, { ...node, metadata: { ...metadata, annotations }, spec: { unschedulable: true } });
+  const annotations = {
+    [marks.cordonOwner]: 'inplace-conductor-gpu',
+    [marks.drain]: '{"since":"2026-01-01T00:00:00Z"}',
+  };
+  shoot.cluster.store.put(resources.nodes, {
+    ...node,
+    metadata: { ...metadata, annotations },
+    spec: { unschedulable: true },
+  });
   const { stdout } = await shoot.run('select a --yes');
   expect([stdout, shoot.selections]).toEqual(['node/a selected\n', ['a']]);
 });

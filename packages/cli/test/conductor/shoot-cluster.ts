@@ -16,12 +16,21 @@ export interface ShootCluster extends Pick<Landscape, 'cluster' | 'kubeconfig' |
 
 export const candidate = { [marks.candidate]: 'true' };
 
-export const gpuNode = (name: string, labels: Readonly<Record<string, string>>, reason = 'CandidateForUpdate'): Node => ({
+export const gpuNode = (
+  name: string,
+  labels: Readonly<Record<string, string>>,
+  reason = 'CandidateForUpdate',
+): Node => ({
   metadata: { name, uid: `uid-${name}`, labels: { [marks.pool]: 'gpu', ...labels } },
   status: {
     conditions: [
       { type: 'Ready', status: 'True' },
-      { type: marks.inPlaceCondition, status: 'True', reason, lastTransitionTime: '2026-11-30T12:00:00Z' },
+      {
+        type: marks.inPlaceCondition,
+        status: 'True',
+        reason,
+        lastTransitionTime: '2026-11-30T12:00:00Z',
+      },
     ],
   },
 });
@@ -29,12 +38,27 @@ export const gpuNode = (name: string, labels: Readonly<Record<string, string>>, 
 export async function startShootCluster(names: readonly string[]): Promise<ShootCluster> {
   const { cluster, kubeconfig, node, stop } = await startLandscape([]);
   const selections: string[] = [];
-  const put: ShootCluster['put'] = (...facts) => void cluster.store.put(resources.nodes, gpuNode(...facts));
+  const put: ShootCluster['put'] = (...facts) =>
+    void cluster.store.put(resources.nodes, gpuNode(...facts));
   const finish = (name: string): void => put(name, {}, 'UpdateSuccessful');
   const run: ShootCluster['run'] = (line, given) =>
-    runCommand(typeof line === 'string' ? line.split(' ') : line, { ...given, env: { KUBECONFIG: kubeconfig, ...given?.env } });
-  const shoot = { cluster, kubeconfig, node, stop, selections, put, finish, run, onSelected: finish };
-  const isSelected = (object: Node | undefined): boolean => object?.metadata?.labels?.[marks.selected] !== undefined;
+    runCommand(typeof line === 'string' ? line.split(' ') : line, {
+      ...given,
+      env: { KUBECONFIG: kubeconfig, ...given?.env },
+    });
+  const shoot = {
+    cluster,
+    kubeconfig,
+    node,
+    stop,
+    selections,
+    put,
+    finish,
+    run,
+    onSelected: finish,
+  };
+  const isSelected = (object: Node | undefined): boolean =>
+    object?.metadata?.labels?.[marks.selected] !== undefined;
   for (const name of names) put(name, candidate);
   cluster.onWrite(({ name, before, after }) => {
     if (isSelected(before) || !isSelected(after)) return;
@@ -44,7 +68,8 @@ export async function startShootCluster(names: readonly string[]): Promise<Shoot
   cluster.onWrite(({ after }) => {
     // The kubelet's part of an eviction.
     const { name = '', namespace, deletionTimestamp } = (after as Pod | undefined)?.metadata ?? {};
-    if (namespace && deletionTimestamp) queueMicrotask(() => cluster.store.remove(resources.pods, { namespace, name }));
+    if (namespace && deletionTimestamp)
+      queueMicrotask(() => cluster.store.remove(resources.pods, { namespace, name }));
   });
   return shoot;
 }
@@ -52,8 +77,12 @@ export async function startShootCluster(names: readonly string[]): Promise<Shoot
 /** Presses Ctrl-C once the command has printed this text. */
 export function interruptAt(text: string): Given {
   const interrupt = new AbortController();
-  return { signal: interrupt.signal, stdout: { write: (line) => line.includes(text) && interrupt.abort() } };
+  return {
+    signal: interrupt.signal,
+    stdout: { write: (line) => line.includes(text) && interrupt.abort() },
+  };
 }
 
 /** Every run of `roll` in this cluster notes that the pool may be automatic. */
-export const withoutStrategyNote = (stderr: string): string => stderr.replace(/^note: if pool gpu is automatic.*\n/m, '');
+export const withoutStrategyNote = (stderr: string): string =>
+  stderr.replace(/^note: if pool gpu is automatic.*\n/m, '');

@@ -2,9 +2,11 @@ import { describe, expect, it } from '@jest/globals';
 import { readObjects } from '../../src/files/read-objects.js';
 import { runCommand, lines, textInput } from '../run-command.js';
 
-const read = async (text: string) => (await readObjects({ stdin: textInput(text) }, '-')).map(({ value, where }) => [where(), value]);
+const read = async (text: string) =>
+  (await readObjects({ stdin: textInput(text) }, '-')).map(({ value, where }) => [where(), value]);
 
-const problem = async (text: string) => (await runCommand(['validate', '-f', '-'], { stdin: text })).stderr;
+const problem = async (text: string) =>
+  (await runCommand(['validate', '-f', '-'], { stdin: text })).stderr;
 
 describe('objects of a file', () => {
   it('are several documents, with comments and empty ones between them', async () => {
@@ -29,7 +31,10 @@ describe('objects of a file', () => {
   });
 
   it('name the line of a field, or of the nearest one above it', async () => {
-    const [object] = await readObjects({ stdin: textInput('a:\n  - b: 1\n    "x.y/z": 2\n  - b: 3\n') }, '-');
+    const [object] = await readObjects(
+      { stdin: textInput('a:\n  - b: 1\n    "x.y/z": 2\n  - b: 3\n') },
+      '-',
+    );
     expect(object.where('a[1].b')).toBe('stdin:4');
     expect(object.where('a[0][x.y/z]')).toBe('stdin:3');
     expect(object.where('a[0].missing.deep')).toBe('stdin:2');
@@ -41,7 +46,11 @@ describe('objects of a file', () => {
     ['a tab as indentation', 'a:\n\tb: 1\n', /\(NOT_YAML\)\n {2}where: stdin:2:1\n/],
     ['a key that comes twice', 'a: 1\na: 2\n', /\(NOT_YAML\)\n {2}where: stdin:2:1\n/],
     ['an alias of nothing', 'a: *b\n', /\(NOT_YAML\)\n {2}where: stdin:1/],
-    ['a text', 'hello\n', /^error: found a string where an object should be \(NOT_AN_OBJECT\)\n {2}where: stdin:1\n/],
+    [
+      'a text',
+      'hello\n',
+      /^error: found a string where an object should be \(NOT_AN_OBJECT\)\n {2}where: stdin:1\n/,
+    ],
     ['a list', '- a\n', /^error: found a list where an object should be \(NOT_AN_OBJECT\)\n/],
     ['nothing', '', /^error: the file contains no objects \(NO_OBJECT\)\n {2}where: stdin\n/],
     ['only comments', '# a\n---\n', /\(NO_OBJECT\)/],
@@ -57,12 +66,19 @@ describe('objects of a file', () => {
   it('may be nested 10,000 deep as JSON, and are refused with a reason as YAML', async () => {
     const deep = `${'['.repeat(10_000)}${']'.repeat(10_000)}`;
     expect(await read(`{"kind": "A", "deep": ${deep}}`)).toHaveLength(1);
-    expect(await problem(`kind: A\ndeep: ${deep}\n`)).toMatch(/^error: the YAML is nested too deeply: convert it to JSON \(NOT_YAML\)/);
+    expect(await problem(`kind: A\ndeep: ${deep}\n`)).toMatch(
+      /^error: the YAML is nested too deeply: convert it to JSON \(NOT_YAML\)/,
+    );
   });
 
-  it.each(['? ', '- '])('are refused with a reason where "%s" opens 10,000 levels that one line closes', async (opener) => {
-    expect(await problem(`${opener.repeat(10_000)}a\nkind: A\n`)).toMatch(/^error: the YAML is nested too deeply.*\(NOT_YAML\)/);
-  });
+  it.each(['? ', '- '])(
+    'are refused with a reason where "%s" opens 10,000 levels that one line closes',
+    async (opener) => {
+      expect(await problem(`${opener.repeat(10_000)}a\nkind: A\n`)).toMatch(
+        /^error: the YAML is nested too deeply.*\(NOT_YAML\)/,
+      );
+    },
+  );
 
   it('cannot be read where there is no file', async () => {
     expect(await runCommand(['validate', '-f', '/nowhere/shoot.yaml'])).toEqual({
@@ -82,6 +98,8 @@ describe('objects of a file', () => {
       yield bytes.slice(0, 7);
       yield bytes.slice(7);
     }
-    expect((await readObjects({ stdin: torn() }, '-')).map(({ value }) => value)).toEqual([{ kind: 'Ä' }]);
+    expect((await readObjects({ stdin: torn() }, '-')).map(({ value }) => value)).toEqual([
+      { kind: 'Ä' },
+    ]);
   });
 });

@@ -5,7 +5,8 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { readObjects } from '../../src/files/read-objects.js';
 import { runCommand } from '../run-command.js';
 
-const read = async (bytes: Uint8Array) => (await readObjects({ stdin: input(bytes) }, '-'))[0].value;
+const read = async (bytes: Uint8Array) =>
+  (await readObjects({ stdin: input(bytes) }, '-'))[0].value;
 async function* input(bytes: Uint8Array) {
   yield bytes;
 }
@@ -23,10 +24,20 @@ describe('text', () => {
   });
 
   it.each([
-    ['Latin-1', Buffer.from(`a: 1\n${text}`, 'latin1'), /^error: the text is not UTF-8 \(NOT_TEXT\)\n {2}where: stdin:2\n/],
-    ['UTF-16 without a mark', Buffer.from(text, 'utf16le'), /^error: .*UTF-16 without a byte order mark.*\(NOT_TEXT\)\n/],
+    [
+      'Latin-1',
+      Buffer.from(`a: 1\n${text}`, 'latin1'),
+      /^error: the text is not UTF-8 \(NOT_TEXT\)\n {2}where: stdin:2\n/,
+    ],
+    [
+      'UTF-16 without a mark',
+      Buffer.from(text, 'utf16le'),
+      /^error: .*UTF-16 without a byte order mark.*\(NOT_TEXT\)\n/,
+    ],
   ])('is refused with the cause: %s', async (_, bytes, expected) => {
-    expect((await runCommand(['lint', '-f', '-'], { stdin: input(bytes) })).stderr).toMatch(expected);
+    expect((await runCommand(['lint', '-f', '-'], { stdin: input(bytes) })).stderr).toMatch(
+      expected,
+    );
   });
 });
 
@@ -36,7 +47,12 @@ describe('a folder', () => {
     folder = mkdtempSync(join(tmpdir(), 'manifests-'));
     mkdirSync(join(folder, 'nested.yaml'));
     mkdirSync(join(folder, 'empty'));
-    for (const [name, content] of Object.entries({ 'b.yml': 'kind: B', 'a.yaml': 'kind: A', 'c.JSON': '{"kind":"C"}', 'notes.md': '{' })) {
+    for (const [name, content] of Object.entries({
+      'b.yml': 'kind: B',
+      'a.yaml': 'kind: A',
+      'c.JSON': '{"kind":"C"}',
+      'notes.md': '{',
+    })) {
       writeFileSync(join(folder, name), content);
     }
   });
@@ -52,7 +68,9 @@ describe('a folder', () => {
   });
 
   it('without such files is named', async () => {
-    expect((await runCommand(['lint', '-f', join(folder, 'empty')])).stderr).toMatch(/^error: the folder contains no file that ends in/);
+    expect((await runCommand(['lint', '-f', join(folder, 'empty')])).stderr).toMatch(
+      /^error: the folder contains no file that ends in/,
+    );
   });
 });
 
@@ -60,7 +78,9 @@ describe('a file as people save or paste it', () => {
   const node = '# rack 7\nkind: Node\nmetadata:\n  name: a\n';
 
   it.each(['\r\n', '\r'])('may end its lines with %j', async (end) => {
-    expect((await runCommand(['validate', '-'], { stdin: node.replaceAll('\n', end) })).stdout).toBe('node/a valid\n');
+    expect(
+      (await runCommand(['validate', '-'], { stdin: node.replaceAll('\n', end) })).stdout,
+    ).toBe('node/a valid\n');
   });
 
   it.each([

@@ -27,10 +27,16 @@ describe('a List without items', () => {
     'null.json': '{"kind":"PodList","items":null}',
     'failed.yaml': '',
   });
-  const flags = (...names: readonly string[]) => names.flatMap((name) => ['-f', join(folder, name)]);
+  const flags = (...names: readonly string[]) =>
+    names.flatMap((name) => ['-f', join(folder, name)]);
 
   it.each(['features', 'validate'])('is fine beside other objects: %s', async (command) => {
-    const result = await runCommand([command, '-o', 'name', ...flags('none.yaml', 'a.yaml', 'null.json')]);
+    const result = await runCommand([
+      command,
+      '-o',
+      'name',
+      ...flags('none.yaml', 'a.yaml', 'null.json'),
+    ]);
     expect(result).toEqual({ code: 0, stdout: 'node/a\n', stderr: '' });
   });
 
@@ -39,13 +45,27 @@ describe('a List without items', () => {
   });
 
   it('means for --old that the object is new', async () => {
-    const result = await runCommand(['validate', ...flags('a.yaml'), '--old', join(folder, 'none.yaml')]);
-    expect(result).toMatchObject({ code: 0, stderr: expect.stringContaining('its creation is checked') });
+    const result = await runCommand([
+      'validate',
+      ...flags('a.yaml'),
+      '--old',
+      join(folder, 'none.yaml'),
+    ]);
+    expect(result).toMatchObject({
+      code: 0,
+      stderr: expect.stringContaining('its creation is checked'),
+    });
   });
 
   it('differs from an empty file, which is refused, or named if it is in a folder', async () => {
-    expect(await nodesIn(...flags('a.yaml', 'failed.yaml'))).toMatchObject({ code: 1, stderr: expect.stringContaining('failed.yaml') });
-    expect(await nodesIn('-f', folder)).toMatchObject({ code: 0, stderr: expect.stringContaining('failed.yaml: the file is empty') });
+    expect(await nodesIn(...flags('a.yaml', 'failed.yaml'))).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('failed.yaml'),
+    });
+    expect(await nodesIn('-f', folder)).toMatchObject({
+      code: 0,
+      stderr: expect.stringContaining('failed.yaml: the file is empty'),
+    });
   });
 });
 
@@ -61,20 +81,35 @@ describe('subfolders', () => {
 
   it('are read with -R, each file once, and links to folders are not followed', async () => {
     const result = await runCommand(['validate', '-R', '-f', folder]);
-    expect(result).toMatchObject({ stdout: 'node/a valid\nnode/b valid\n', stderr: expect.stringContaining('loop: links to folders') });
+    expect(result).toMatchObject({
+      stdout: 'node/a valid\nnode/b valid\n',
+      stderr: expect.stringContaining('loop: links to folders'),
+    });
   });
 
   it.each([
     ['', 1],
     ['x', 0],
   ])('are not skipped in silence without it: "%s"', async (name, code) => {
-    expect(await nodesIn('-f', join(folder, name))).toMatchObject({ code, stderr: expect.stringContaining('add -R') });
+    expect(await nodesIn('-f', join(folder, name))).toMatchObject({
+      code,
+      stderr: expect.stringContaining('add -R'),
+    });
   });
 
   it('may hold other data, as those of must-gather do', async () => {
-    const others = Object.fromEntries(Array.from({ length: 12 }, (_, index) => [`etcd/${index}.json`, index % 2 ? '[1]' : '{"a":1}']));
+    const others = Object.fromEntries(
+      Array.from({ length: 12 }, (_, index) => [
+        `etcd/${index}.json`,
+        index % 2 ? '[1]' : '{"a":1}',
+      ]),
+    );
     const result = await nodesIn('-R', '-f', folderWith({ ...others, 'nodes/a.yaml': node('a') }));
-    expect(result).toMatchObject({ code: 0, stdout: 'node/a\n', stderr: expect.stringMatching(/^(warning: .*\n){10}warning: and 2 more/) });
+    expect(result).toMatchObject({
+      code: 0,
+      stdout: 'node/a\n',
+      stderr: expect.stringMatching(/^(warning: .*\n){10}warning: and 2 more/),
+    });
   });
 });
 
@@ -82,24 +117,38 @@ describe('a comma in -f', () => {
   const folder = folderWith({ 'a.yaml': node('a'), 'b.yaml': node('b'), 'c,d.yaml': node('c') });
 
   it('separates files, unless a file has that name', async () => {
-    const { stdout } = await nodesIn('-f', `${folder}/a.yaml,${folder}/b.yaml`, '-f', `${folder}/c,d.yaml`);
+    const { stdout } = await nodesIn(
+      '-f',
+      `${folder}/a.yaml,${folder}/b.yaml`,
+      '-f',
+      `${folder}/c,d.yaml`,
+    );
     expect(stdout).toBe('node/a\nnode/b\nnode/c\n');
   });
 
   it('leads to the name of the missing file', async () => {
-    expect((await nodesIn('-f', `${folder}/a.yaml,gone.yaml`)).stderr).toContain('where: gone.yaml\n');
+    expect((await nodesIn('-f', `${folder}/a.yaml,gone.yaml`)).stderr).toContain(
+      'where: gone.yaml\n',
+    );
   });
 });
 
 it('an object that is in two files counts once', async () => {
-  const result = await nodesIn('-f', folderWith({ 'all.yaml': `${node('a')}---\n${node('b')}`, 'some.yaml': node('b') }));
+  const result = await nodesIn(
+    '-f',
+    folderWith({ 'all.yaml': `${node('a')}---\n${node('b')}`, 'some.yaml': node('b') }),
+  );
   expect(result.stdout).toBe('node/a\nnode/b\n');
-  expect(result.stderr).toMatch(/^note: skipping 1 object listed twice, such as node\/b at .*some\.yaml:1;/);
+  expect(result.stderr).toMatch(
+    /^note: skipping 1 object listed twice, such as node\/b at .*some\.yaml:1;/,
+  );
 });
 
 describe('two different copies', () => {
-  const example = (name: string): string => readFileSync(new URL(`../../../../examples/quickstart/${name}.yaml`, import.meta.url), 'utf8');
-  const changed = (text: string): string => text.replace(/^metadata:\n/m, 'metadata:\n  uid: other\n');
+  const example = (name: string): string =>
+    readFileSync(new URL(`../../../../examples/quickstart/${name}.yaml`, import.meta.url), 'utf8');
+  const changed = (text: string): string =>
+    text.replace(/^metadata:\n/m, 'metadata:\n  uid: other\n');
   const [shoot, profile] = [example('shoot'), example('cloudprofile')];
   const folder = folderWith({ s1: shoot, s2: changed(shoot), p1: profile, p2: changed(profile) });
 
@@ -109,15 +158,20 @@ describe('two different copies', () => {
     ['next -f s1,p1,p2', 0, /warning: .*p2:\d+: ignoring a second CloudProfile/],
     ['next -f s1,s2,p1', 1, /differs from its copy at .*s1:/],
   ])('are not passed over in silence: %s', async (words, code, message) => {
-    const result = await runCommand(words.split(' ').map((word) => word.replaceAll(/\b[sp]\d/g, (name) => join(folder, name))));
+    const result = await runCommand(
+      words.split(' ').map((word) => word.replaceAll(/\b[sp]\d/g, (name) => join(folder, name))),
+    );
     expect(result).toMatchObject({ code, stderr: expect.stringMatching(message) });
   });
 });
 
 describe('drain-check without a finding', () => {
-  const pod = 'apiVersion: v1\nkind: Pod\nmetadata: {name: p}\nspec: {nodeName: a, containers: []}\nstatus: {phase: Succeeded}\n';
+  const pod =
+    'apiVersion: v1\nkind: Pod\nmetadata: {name: p}\nspec: {nodeName: a, containers: []}\nstatus: {phase: Succeeded}\n';
   const budget = 'apiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata: {name: b}\n';
-  const tolerations = JSON.stringify(Array.from({ length: 2000 }, (_, index) => ({ key: `key-${index}` })));
+  const tolerations = JSON.stringify(
+    Array.from({ length: 2000 }, (_, index) => ({ key: `key-${index}` })),
+  );
   const largePod = `apiVersion: v1\nkind: Pod\nmetadata: {name: large}\nspec: {nodeName: b, containers: [], tolerations: ${tolerations}}\n`;
 
   it.each<[Record<string, string>, string]>([
@@ -125,10 +179,17 @@ describe('drain-check without a finding', () => {
     [{ 'pdb.yaml': emptyList }, 'incomplete: the files contain no PodDisruptionBudget.'],
     [{ 'pdb.yaml': budget, 'team/pods.yaml': pod }, 'incomplete: subfolders were skipped.'],
     [{ 'pdb.yaml': budget, 'pv.yaml': '' }, 'incomplete: a file is empty.'],
-    [{ 'pdb.yaml': `${budget}---\nerror: timeout\n` }, 'incomplete: parts of the files were skipped.'],
+    [
+      { 'pdb.yaml': `${budget}---\nerror: timeout\n` },
+      'incomplete: parts of the files were skipped.',
+    ],
     [{ 'pdb.yaml': budget, 'large.yaml': largePod }, 'incomplete: some pods were not checked.'],
   ])('says in its verdict what it has not seen (%#)', async (files, end) => {
-    const result = await runCommand(['drain-check', '-f', folderWith({ 'nodes.yaml': node('a'), 'pods.yaml': pod, ...files })]);
+    const result = await runCommand([
+      'drain-check',
+      '-f',
+      folderWith({ 'nodes.yaml': node('a'), 'pods.yaml': pod, ...files }),
+    ]);
     expect(result).toMatchObject({ code: 0, stdout: expect.stringContaining(end) });
   });
 
@@ -136,7 +197,11 @@ describe('drain-check without a finding', () => {
     ['Deployment', ['note: skipping every Deployment; only Pods are checked, not their templates']],
     ['Service', []],
   ])('says if it skips a workload: %s', async (kind, notes) => {
-    const folder = folderWith({ 'nodes.yaml': node('a'), 'pods.yaml': pod, 'web.yaml': `kind: ${kind}\nmetadata: {name: web}\n` });
+    const folder = folderWith({
+      'nodes.yaml': node('a'),
+      'pods.yaml': pod,
+      'web.yaml': `kind: ${kind}\nmetadata: {name: web}\n`,
+    });
     const { stderr } = await runCommand(['drain-check', '-f', folder]);
     expect(stderr.split('\n').filter((line) => line.includes('skipping'))).toEqual(notes);
   });

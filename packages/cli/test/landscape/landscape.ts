@@ -32,7 +32,10 @@ export async function startLandscape(pools: readonly PoolFixture[]): Promise<Lan
   }
   const node = (name: string): Node => cluster.store.get(resources.nodes, { name }) as Node;
   const inplaceWith: Landscape['inplaceWith'] = (given, command = '', ...words) =>
-    runCommand([command, '-n', namespace, ...words], { ...given, env: { KUBECONFIG: kubeconfig, ...given.env } });
+    runCommand([command, '-n', namespace, ...words], {
+      ...given,
+      env: { KUBECONFIG: kubeconfig, ...given.env },
+    });
   return {
     cluster,
     kubeconfig,

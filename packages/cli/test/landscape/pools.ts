@@ -1,4 +1,10 @@
-import { type Machine, type MachineDeployment, type MachineSet, marks, type Node } from '@gardener-inplace/api';
+import {
+  type Machine,
+  type MachineDeployment,
+  type MachineSet,
+  marks,
+  type Node,
+} from '@gardener-inplace/api';
 import { templateHashOf } from '@gardener-inplace/rollout/machines';
 
 const apiVersion = 'machine.sapcloud.io/v1alpha1' as const;
@@ -13,7 +19,11 @@ export interface PoolFixture {
 }
 
 /** A pool whose deployment asks for the class `metal-v2` while its machines were made for `metal-v1`. */
-export function poolFixture(pool: string, orchestrationType: 'Auto' | 'Manual', size: number): PoolFixture {
+export function poolFixture(
+  pool: string,
+  orchestrationType: 'Auto' | 'Manual',
+  size: number,
+): PoolFixture {
   const deployment = deploymentOf(pool, orchestrationType, size, 'metal-v2');
   const names = Array.from({ length: size }, (_, index) => `${pool}-${index + 1}`);
   return {
@@ -24,15 +34,32 @@ export function poolFixture(pool: string, orchestrationType: 'Auto' | 'Manual', 
   };
 }
 
-const deploymentOf = (pool: string, orchestrationType: 'Auto' | 'Manual', replicas: number, className: string): MachineDeployment => ({
+const deploymentOf = (
+  pool: string,
+  orchestrationType: 'Auto' | 'Manual',
+  replicas: number,
+  className: string,
+): MachineDeployment => ({
   apiVersion,
   kind: 'MachineDeployment',
-  metadata: { name: `${pool}-z1`, namespace, uid: `uid-${pool}`, generation: 2, labels: { [marks.pool]: pool } },
+  metadata: {
+    name: `${pool}-z1`,
+    namespace,
+    uid: `uid-${pool}`,
+    generation: 2,
+    labels: { [marks.pool]: pool },
+  },
   spec: {
     replicas,
     selector: { matchLabels: { name: pool } },
-    strategy: { type: 'InPlaceUpdate', inPlaceUpdate: { maxUnavailable: 1, maxSurge: 0, orchestrationType } },
-    template: { metadata: { labels: { name: pool } }, spec: { class: { kind: 'MachineClass', name: className } } },
+    strategy: {
+      type: 'InPlaceUpdate',
+      inPlaceUpdate: { maxUnavailable: 1, maxSurge: 0, orchestrationType },
+    },
+    template: {
+      metadata: { labels: { name: pool } },
+      spec: { class: { kind: 'MachineClass', name: className } },
+    },
   },
 });
 
@@ -48,7 +75,15 @@ function setOf(pool: string, orchestrationType: 'Auto' | 'Manual', replicas: num
       uid: `uid-${pool}-old`,
       creationTimestamp: '2026-01-01T00:00:00Z',
       labels,
-      ownerReferences: [{ apiVersion, kind: 'MachineDeployment', name: `${pool}-z1`, uid: `uid-${pool}`, controller: true }],
+      ownerReferences: [
+        {
+          apiVersion,
+          kind: 'MachineDeployment',
+          name: `${pool}-z1`,
+          uid: `uid-${pool}`,
+          controller: true,
+        },
+      ],
     },
     spec: { replicas, selector: { matchLabels: labels }, template: old.spec.template },
   };
@@ -62,7 +97,15 @@ const machineOf = (pool: string, name: string): Machine => ({
     namespace,
     uid: `uid-machine-${name}`,
     labels: { name: pool, [marks.machineNode]: name },
-    ownerReferences: [{ apiVersion, kind: 'MachineSet', name: `${pool}-z1-old`, uid: `uid-${pool}-old`, controller: true }],
+    ownerReferences: [
+      {
+        apiVersion,
+        kind: 'MachineSet',
+        name: `${pool}-z1-old`,
+        uid: `uid-${pool}-old`,
+        controller: true,
+      },
+    ],
   },
   spec: { class: { kind: 'MachineClass', name: 'metal-v1' } },
   status: { currentStatus: { phase: 'Running' } },
@@ -71,7 +114,11 @@ const machineOf = (pool: string, name: string): Machine => ({
 const nodeOf = (name: string): Node => ({
   apiVersion: 'v1',
   kind: 'Node',
-  metadata: { name, uid: `uid-${name}`, labels: { [marks.zone]: 'zone-1', [marks.candidate]: 'true' } },
+  metadata: {
+    name,
+    uid: `uid-${name}`,
+    labels: { [marks.zone]: 'zone-1', [marks.candidate]: 'true' },
+  },
   spec: {},
   status: { conditions: [{ type: 'Ready', status: 'True' }] },
 });

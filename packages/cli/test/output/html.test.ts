@@ -5,7 +5,15 @@ import { withFixtures } from '../fixtures.js';
 
 describe('-o html', () => {
   it('is one page that loads nothing, with the wide tables', async () => {
-    const { code, stdout } = await withFixtures(['impact', '--old', 'shoot.yaml', '--new', 'shoot-skipping.yaml', '-o', 'html']);
+    const { code, stdout } = await withFixtures([
+      'impact',
+      '--old',
+      'shoot.yaml',
+      '--new',
+      'shoot-skipping.yaml',
+      '-o',
+      'html',
+    ]);
     expect(code).toBe(1);
     expect(stdout).toMatch(/^<!doctype html>\n<html lang="en">\n/);
     expect(stdout).toContain('<h1>kubectl inplace impact</h1>');
@@ -15,15 +23,21 @@ describe('-o html', () => {
   });
 
   it('lets no name become markup', () => {
-    const page = htmlOf('a <b>', [table(['NAME'], [['<script>alert("1")</script>']]), ["it's & that"]]);
+    const page = htmlOf('a <b>', [
+      table(['NAME'], [['<script>alert("1")</script>']]),
+      ["it's & that"],
+    ]);
     expect(page).toContain('<title>a &lt;b&gt;</title>');
     expect(page).toContain('<td>&lt;script&gt;alert(&quot;1&quot;)&lt;/script&gt;</td>');
     expect(page).toContain('<pre>it&#39;s &amp; that\n</pre>');
   });
 
-  it.each(['=1+1', '+A1', '-A1', '@SUM(1)'])('keeps %s from becoming a formula in a spreadsheet', (text) => {
-    expect(htmlOf('t', [table(['NAME'], [[text]])])).toContain(`<td>&NoBreak;${text}</td>`);
-  });
+  it.each(['=1+1', '+A1', '-A1', '@SUM(1)'])(
+    'keeps %s from becoming a formula in a spreadsheet',
+    (text) => {
+      expect(htmlOf('t', [table(['NAME'], [[text]])])).toContain(`<td>&NoBreak;${text}</td>`);
+    },
+  );
 
   it('has a row for each line of a table, and says what is empty', () => {
     expect(

@@ -6,13 +6,16 @@ describe('progress', () => {
     [true, 999, []],
     [true, 1300, ['1000', '1200']],
     [false, 1300, []],
-  ])('on a terminal (%s), a read of %d ms shows %j and leaves nothing behind', async (isTTY, duration, shown) => {
-    let [text, time] = ['', 0];
-    const read = async (report: (line: () => string) => void): Promise<void> => {
-      for (; time < duration; time += 1) report(() => `after ${time}`);
-    };
-    await withProgress({ isTTY, write: (part) => (text += part) }, read, () => time);
-    expect([...text.matchAll(/after (\d+)/g)].map(([, count]) => count)).toEqual(shown);
-    expect(text.split('\u001B[J').at(-1)).not.toContain('after');
-  });
+  ])(
+    'on a terminal (%s), a read of %d ms shows %j and leaves nothing behind',
+    async (isTTY, duration, shown) => {
+      let [text, time] = ['', 0];
+      const read = async (report: (line: () => string) => void): Promise<void> => {
+        for (; time < duration; time += 1) report(() => `after ${time}`);
+      };
+      await withProgress({ isTTY, write: (part) => (text += part) }, read, () => time);
+      expect([...text.matchAll(/after (\d+)/g)].map(([, count]) => count)).toEqual(shown);
+      expect(text.split('\u001B[J').at(-1)).not.toContain('after');
+    },
+  );
 });

@@ -26,7 +26,9 @@ describe('what a node or a file says', () => {
   ])('%s cannot act on a terminal', (_, text, line) => expect(sanitize(text)).toBe(line));
 
   it('is shown in tables and lines', () => {
-    expect(textOf([table(['A'], [[hostile]]), [`  ${hostile}`]])).toBe(`A\n${shown}\n\n  ${shown}\n`);
+    expect(textOf([table(['A'], [[hostile]]), [`  ${hostile}`]])).toBe(
+      `A\n${shown}\n\n  ${shown}\n`,
+    );
   });
 
   it('is shown in pages', () => {
@@ -37,9 +39,9 @@ describe('what a node or a file says', () => {
   });
 
   it('is shown in problems', () => {
-    expect(describeProblem(new Problem('X', { where: hostile, detail: hostile, help: hostile }))).toBe(
-      `error: ${shown} (X)\n  where: ${shown}\n  help: ${shown}\n`,
-    );
+    expect(
+      describeProblem(new Problem('X', { where: hostile, detail: hostile, help: hostile })),
+    ).toBe(`error: ${shown} (X)\n  where: ${shown}\n  help: ${shown}\n`);
   });
 
   it('keeps its value in JSON and YAML, written with escapes', () => {
@@ -52,10 +54,15 @@ describe('what a node or a file says', () => {
     }
   });
 
-  it.each(['table', 'html', 'name', 'yaml', 'json'])('never leaves a command raw (-o %s)', async (format) => {
-    const node = { apiVersion: 'v1', kind: 'Node', metadata: { name: hostile } };
-    const { stdout } = await runCommand(['features', '-f', '-', '-o', format], { stdin: JSON.stringify(node) });
-    expect(stdout).toMatch(/\\(x1b|u001b|e)/);
-    expect(stdout.replaceAll('\n', '')).not.toMatch(/[\p{Cc}\u202A-\u202E\u2066-\u2069]/u);
-  });
+  it.each(['table', 'html', 'name', 'yaml', 'json'])(
+    'never leaves a command raw (-o %s)',
+    async (format) => {
+      const node = { apiVersion: 'v1', kind: 'Node', metadata: { name: hostile } };
+      const { stdout } = await runCommand(['features', '-f', '-', '-o', format], {
+        stdin: JSON.stringify(node),
+      });
+      expect(stdout).toMatch(/\\(x1b|u001b|e)/);
+      expect(stdout.replaceAll('\n', '')).not.toMatch(/[\p{Cc}\u202A-\u202E\u2066-\u2069]/u);
+    },
+  );
 });

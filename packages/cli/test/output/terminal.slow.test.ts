@@ -12,7 +12,9 @@ const { after, change, inPlace, marked, putPod, recording, shoot } = given;
 
 const widths = [40, 60, 100];
 const message = 'the mirror is down, '.repeat(8).trim();
-const verbose = change('os-1', (node) => marked(node, {}, { [marks.updateFailureMessage]: message }));
+const verbose = change('os-1', (node) =>
+  marked(node, {}, { [marks.updateFailureMessage]: message }),
+);
 const failed = after(inPlace({}, 1), verbose, putPod('os-2'));
 const crashing = after(inPlace(), recording(given.failedWorkload));
 const profile = '--cloudprofile cloudprofile.yaml';
@@ -66,13 +68,22 @@ const forPrograms: readonly Case[] = [
 ];
 
 /** Both streams in their order, or only stdout. Without `columns` they are pipes. */
-async function printed([typed, situation]: Case, columns?: number, hasStderr = true): Promise<string> {
+async function printed(
+  [typed, situation]: Case,
+  columns?: number,
+  hasStderr = true,
+): Promise<string> {
   const landscape = await situation?.();
   let text = '';
   const stdout = { write: (part: string) => (text += part), isTTY: columns !== undefined, columns };
   const stdin = Object.assign(textInput('n\n'), { isTTY: true });
   const env = { KUBECONFIG: landscape?.kubeconfig };
-  await withFixtures(typed.split(' '), { stdout, ...(hasStderr && { stderr: stdout }), stdin, env });
+  await withFixtures(typed.split(' '), {
+    stdout,
+    ...(hasStderr && { stderr: stdout }),
+    stdin,
+    env,
+  });
   await landscape?.stop();
   // Enter ends the line of a question. A slow read shows its progress, and erases it.
   return text
@@ -82,55 +93,80 @@ async function printed([typed, situation]: Case, columns?: number, hasStderr = t
 }
 
 const wordsOf = (text: string): string => text.replaceAll(' \\\n', ' ').replaceAll(/\s+/g, ' ');
-const commandsIn = (text: string): readonly string[] => text.match(/\b(?:kubectl|journalctl) .*?(?=[,;:.)`"](?: |$)| \\$|$)/gm) ?? [];
+const commandsIn = (text: string): readonly string[] =>
+  text.match(/\b(?:kubectl|journalctl) .*?(?=[,;:.)`"](?: |$)| \\$|$)/gm) ?? [];
 
 const isOneWord = (line: string): boolean => /^ *(\S+: )?\S+$/.test(line);
 const isRow = (line: string): boolean => /\S {3}/.test(line);
-const isOneCommand = (line: string): boolean => /^ *(\S+: )?[(`"]?(kubectl|journalctl) (?!.*[,;] )/.test(line);
+const isOneCommand = (line: string): boolean =>
+  /^ *(\S+: )?[(`"]?(kubectl|journalctl) (?!.*[,;] )/.test(line);
 const mayBeLong = (line: string): boolean => isOneWord(line) || isRow(line) || isOneCommand(line);
 
-it.each(forPeople.map((each) => [each[0], each] as const))('%s fits a terminal, and keeps its commands whole', async (_, each) => {
-  const piped = await printed(each);
-  for (const columns of widths) {
-    const shown = await printed(each, columns);
-    if (columns === widths[0]) expect(shown).not.toBe(piped);
-    expect(shown.split('\n').filter((line) => line.length > columns && !mayBeLong(line))).toEqual([]);
-    expect(wordsOf(shown)).toBe(wordsOf(piped));
-    expect(commandsIn(shown)).toEqual(commandsIn(piped));
-  }
-});
+it.each(forPeople.map((each) => [each[0], each] as const))(
+  '%s fits a terminal, and keeps its commands whole',
+  async (_, each) => {
+    const piped = await printed(each);
+    for (const columns of widths) {
+      const shown = await printed(each, columns);
+      if (columns === widths[0]) expect(shown).not.toBe(piped);
+      expect(shown.split('\n').filter((line) => line.length > columns && !mayBeLong(line))).toEqual(
+        [],
+      );
+      expect(wordsOf(shown)).toBe(wordsOf(piped));
+      expect(commandsIn(shown)).toEqual(commandsIn(piped));
+    }
+  },
+);
 
-it.each(forPrograms.map((each) => [each[0], each] as const))('%s is the same in a terminal as in a pipe', async (_, each) => {
-  const piped = await printed(each, undefined, false);
-  expect(piped).not.toBe('');
-  expect(await printed(each, 20, false)).toBe(piped);
-});
+it.each(forPrograms.map((each) => [each[0], each] as const))(
+  '%s is the same in a terminal as in a pipe',
+  async (_, each) => {
+    const piped = await printed(each, undefined, false);
+    expect(piped).not.toBe('');
+    expect(await printed(each, 20, false)).toBe(piped);
+  },
+);
 
 describe.each(commands)('the help of $name', ({ name, example }) => {
   it.each(widths)('fits %d columns, and has examples that can be pasted', async (columns) => {
-    const [summary = '', examples = '', ...rest] = (await printed([`${name} --help`], columns)).split('\n\n');
+    const [summary = '', examples = '', ...rest] = (
+      await printed([`${name} --help`], columns)
+    ).split('\n\n');
     const pasted = examples.replaceAll(/ \\\n +/g, ' ').split('\n  ');
     expect(pasted).toEqual(['examples:', ...example.split('\n')]);
     const lines = [summary, ...rest].flatMap((paragraph) => paragraph.split('\n'));
     const isFlag = (line: string): boolean => /^ +(-\w, )?--\S+( \S+)?$/.test(line);
-    expect(lines.filter((line) => line.length > columns && !isOneWord(line) && !isFlag(line) && !isOneCommand(line))).toEqual([]);
+    expect(
+      lines.filter(
+        (line) => line.length > columns && !isOneWord(line) && !isFlag(line) && !isOneCommand(line),
+      ),
+    ).toEqual([]);
   });
 });
 
 it('has a case for every command', () => {
-  expect(new Set(forPeople.map(([typed]) => typed.split(' ')[0]))).toEqual(new Set(commands.map(({ name }) => name)));
+  expect(new Set(forPeople.map(([typed]) => typed.split(' ')[0]))).toEqual(
+    new Set(commands.map(({ name }) => name)),
+  );
 });
 
 it('finds no message in the source that bypasses the wrapping', () => {
   const source = join(import.meta.dirname, '../../src');
-  const files = readdirSync(source, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.ts'));
-  const writing = (stream: string) => files.filter((file) => readFileSync(join(source, file), 'utf8').includes(`${stream}.write(`)).sort();
+  const files = readdirSync(source, { recursive: true, encoding: 'utf8' }).filter((file) =>
+    file.endsWith('.ts'),
+  );
+  const writing = (stream: string) =>
+    files
+      .filter((file) => readFileSync(join(source, file), 'utf8').includes(`${stream}.write(`))
+      .sort();
   // A question does not end its line.
   expect(writing('stderr')).toEqual(['steering/confirm.ts']);
   // These print help, or data for programs.
   expect(writing('stdout')).toEqual([
     'command-groups/setup.ts',
-    ...['completion', 'config-secret', 'diagram', 'help', 'manifests', 'status'].map((name) => `commands/${name}.ts`),
+    ...['completion', 'config-secret', 'diagram', 'help', 'manifests', 'status'].map(
+      (name) => `commands/${name}.ts`,
+    ),
     'output/print.ts',
     'run.ts',
   ]);

@@ -12,10 +12,16 @@ const selected = { ...candidate, [marks.selected]: 'true' };
 const running = (node: Node, kubelet: string, os: string): Node => ({
   ...node,
   kind: 'Node',
-  status: { ...node.status, nodeInfo: { kubeletVersion: `v${kubelet}`, osImage: `Garden Linux ${os}` } },
+  status: {
+    ...node.status,
+    nodeInfo: { kubeletVersion: `v${kubelet}`, osImage: `Garden Linux ${os}` },
+  },
 });
-const old = (name: string, labels: Record<string, string> = candidate, reason = 'CandidateForUpdate'): Node =>
-  running(gpuNode(name, labels, reason), '1.35.4', '1592.1');
+const old = (
+  name: string,
+  labels: Record<string, string> = candidate,
+  reason = 'CandidateForUpdate',
+): Node => running(gpuNode(name, labels, reason), '1.35.4', '1592.1');
 const done = running(gpuNode('gpu-1', {}, 'UpdateSuccessful'), '1.36.2', '1592.4');
 const both = 'kubelet 1.35.4 -> 1.36.2; OS Garden Linux 1592.1 -> 1592.4';
 
@@ -53,19 +59,30 @@ describe('status', () => {
   });
 
   it('shows them for each node in the wide table', async () => {
-    expect(await shown('status -o wide', [done, old('gpu-2')])).toMatch(/^gpu-2 .* 1\.35\.4 +Garden Linux 1592\.1 +Candidate/m);
+    expect(await shown('status -o wide', [done, old('gpu-2')])).toMatch(
+      /^gpu-2 .* 1\.35\.4 +Garden Linux 1592\.1 +Candidate/m,
+    );
   });
 
   it('shows them in the summary of a large cluster', async () => {
     let text = '';
     const nodes = Array.from({ length: 101 }, (_, index) => old(`old-${index}`));
-    await shown('status', [done, ...nodes], { stdout: { isTTY: true, write: (part) => (text += part) } });
+    await shown('status', [done, ...nodes], {
+      stdout: { isTTY: true, write: (part) => (text += part) },
+    });
     expect(belowHeadlines(text).split('\n')[1]).toBe(`  ${both}`);
   });
 
   it("shows a conductor's limit beside the machines", async () => {
     const { deployment, oldSet, machines } = poolFixture('gpu', 'Manual', 2);
-    const record = { version: 1, startedAt: '2026-11-30T11:00:00Z', maxUnavailable: 2, slots: [], finished: [], finishedCount: 0 };
+    const record = {
+      version: 1,
+      startedAt: '2026-11-30T11:00:00Z',
+      maxUnavailable: 2,
+      slots: [],
+      finished: [],
+      finishedCount: 0,
+    };
     const annotations = { 'inplace.gardener.cloud/conductor-record': JSON.stringify(record) };
     const lease = { kind: 'Lease', metadata: { ...conductorLease('gpu'), annotations } };
     const row = await poolRow([deployment, oldSet, ...machines, old('gpu-1'), old('gpu-2'), lease]);
@@ -74,12 +91,23 @@ describe('status', () => {
 });
 
 describe("before the first node is updated, the agents' Secret", () => {
-  const config = (os: string): string => `spec:\n  inPlaceUpdates: {kubelet: 1.36.2, operatingSystemVersion: ${os}}\n`;
+  const config = (os: string): string =>
+    `spec:\n  inPlaceUpdates: {kubelet: 1.36.2, operatingSystemVersion: ${os}}\n`;
   const open = ['1.35.4 -> <unknown>', 'Garden Linux 1592.1 -> <unknown>'];
 
   it.each([
-    ['gives the target', 'new', config('1592.4.0'), ['1.35.4 -> 1.36.2', 'Garden Linux 1592.1 -> 1592.4.0']],
-    ['may keep the operating system', 'new', config('1592.1.0'), ['1.35.4 -> 1.36.2', 'Garden Linux 1592.1']],
+    [
+      'gives the target',
+      'new',
+      config('1592.4.0'),
+      ['1.35.4 -> 1.36.2', 'Garden Linux 1592.1 -> 1592.4.0'],
+    ],
+    [
+      'may keep the operating system',
+      'new',
+      config('1592.1.0'),
+      ['1.35.4 -> 1.36.2', 'Garden Linux 1592.1'],
+    ],
     ['says nothing while the nodes have applied it', 'old', config('1592.4.0'), open],
     ['may be damaged', 'new', 'spec: [', open],
     ['may hold something else', 'new', 'spec: {inPlaceUpdates: 5}', open],
@@ -87,9 +115,17 @@ describe("before the first node is updated, the agents' Secret", () => {
   ])('%s', async (_, checksum, text, cells) => {
     const shoot = await startLandscape([]);
     const node = old('gpu-1', { ...candidate, [marks.nodeAgentSecretName]: 'agents' });
-    shoot.cluster.store.put(resources.nodes, { ...node, metadata: { ...node.metadata, annotations: { [marks.appliedChecksum]: 'old' } } });
-    const metadata = { namespace: 'kube-system', name: 'agents', annotations: { [marks.secretChecksum]: checksum } };
-    if (text !== undefined) shoot.cluster.store.put(resources.secrets, { metadata, data: { 'osc.yaml': btoa(text) } });
+    shoot.cluster.store.put(resources.nodes, {
+      ...node,
+      metadata: { ...node.metadata, annotations: { [marks.appliedChecksum]: 'old' } },
+    });
+    const metadata = {
+      namespace: 'kube-system',
+      name: 'agents',
+      annotations: { [marks.secretChecksum]: checksum },
+    };
+    if (text !== undefined)
+      shoot.cluster.store.put(resources.secrets, { metadata, data: { 'osc.yaml': btoa(text) } });
     const { stdout, stderr } = await shoot.inplace('status');
     await shoot.stop();
     expect([/: kubelet (.*); OS (.*)/.exec(stdout)?.slice(1), stderr]).toEqual([cells, '']);
@@ -98,7 +134,12 @@ describe("before the first node is updated, the agents' Secret", () => {
 
 it('explain leads with the failure, and keeps transitions for -o wide', async () => {
   const { deployment, oldSet, machines } = poolFixture('gpu', 'Manual', 1);
-  const items = [deployment, oldSet, ...machines, old('gpu-1', { ...selected, [marks.updateResult]: 'failed' }, 'UpdateFailed')];
+  const items = [
+    deployment,
+    oldSet,
+    ...machines,
+    old('gpu-1', { ...selected, [marks.updateResult]: 'failed' }, 'UpdateFailed'),
+  ];
   expect(await shown('explain gpu-1', items)).toBe(
     lines(
       'node/gpu-1 of pool gpu: Failed',
@@ -124,7 +165,10 @@ describe('the timeline', () => {
   });
 
   it('has canary and soak in its legend, and the zone beside each time', async () => {
-    const page = await shown('simulate -o html --soak 1h --time-zone Asia/Tokyo', [old('gpu-1'), old('gpu-2')]);
+    const page = await shown('simulate -o html --soak 1h --time-zone Asia/Tokyo', [
+      old('gpu-1'),
+      old('gpu-2'),
+    ]);
     expect(/<ul class="legend">.*<\/ul>/.exec(page)?.[0]).toMatch(/Canary.*Soak/);
     expect(page).toContain('Soak: Nov 30, 21:10:00 to Nov 30, 22:10:00 (Asia/Tokyo)');
   });

@@ -6,14 +6,21 @@ import { wrapLines } from '../../src/output/wrap.js';
 import { lines } from '../run-command.js';
 
 it('indents further lines more than the first', () => {
-  expect(wrapLines(['one two three four', '    five six seven'], 13)).toEqual(['one two three', '  four', '    five six', '      seven']);
+  expect(wrapLines(['one two three four', '    five six seven'], 13)).toEqual([
+    'one two three',
+    '  four',
+    '    five six',
+    '      seven',
+  ]);
 });
 
 it.each([
   'kubectl get nodes,pods,pdb,pv -A -o json',
   'journalctl -u gardener-inplace-node-agent',
   commandsFor({ flags: { context: "Ann's lab; rack 1, left. Old" } }).retry(['a']),
-  commandsFor({ flags: { filename: ['a.json,b.json', 'odd,', '.'], policy: 'p.yaml' } }).explain('a'),
+  commandsFor({ flags: { filename: ['a.json,b.json', 'odd,', '.'], policy: 'p.yaml' } }).explain(
+    'a',
+  ),
 ])('never breaks %s, and wraps what follows it', (command) => {
   expect(wrapLines([`first run ${command}, then wait a little longer`], 20)).toEqual([
     'first run',

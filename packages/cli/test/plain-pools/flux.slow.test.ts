@@ -15,11 +15,14 @@ const run = (line: string) => landscape.inplace(...line.split(' '));
 /** What people can set in a pool, by the path of each field. */
 const fieldsOf = ({ metadata, spec }: InPlacePool): ReadonlyMap<string, unknown> =>
   new Map([
-    ...Object.entries(metadata?.annotations ?? {}).map(([key, value]) => [`metadata annotations ${key}`, value] as const),
+    ...Object.entries(metadata?.annotations ?? {}).map(
+      ([key, value]) => [`metadata annotations ${key}`, value] as const,
+    ),
     ...Object.entries(spec).map(([key, value]) => [`spec ${key}`, value] as const),
   ]);
 
-const removalOf = (path: string): unknown => path.split(' ').reduceRight((value: unknown, key) => ({ [key]: value }), null);
+const removalOf = (path: string): unknown =>
+  path.split(' ').reduceRight((value: unknown, key) => ({ [key]: value }), null);
 
 /** kustomize-controller's list. `matchFieldManager` in fluxcd/pkg, ssa/patch.go, compares only the start of a name. */
 const takenOver = ['kubectl', 'before-first-apply', 'kustomize-controller'];
@@ -29,7 +32,11 @@ const takenOver = ['kubectl', 'before-first-apply', 'kustomize-controller'];
  * the manifest by force, which removes those of them that the manifest lacks.
  */
 async function underFlux(inGit: InPlacePool): Promise<() => void> {
-  landscape = await startPlainCluster([inGit, plainNode('w1', workers, 'outdated'), failedNode('w2', workers)]);
+  landscape = await startPlainCluster([
+    inGit,
+    plainNode('w1', workers, 'outdated'),
+    failedNode('w2', workers),
+  ]);
   const { cluster } = landscape;
   const stored = () => cluster.store.get(resources.inPlacePools, name) as unknown as InPlacePool;
   // The test cluster keeps no managedFields. A write owns what it changes, and by default goes by the start of its user agent.
@@ -41,7 +48,9 @@ async function underFlux(inGit: InPlacePool): Promise<() => void> {
       if (!sameContent(value, earlier.get(path))) managers.set(path, fieldManager);
   });
   return () => {
-    const lost = [...managers].filter(([, manager]) => takenOver.some((start) => manager.startsWith(start)));
+    const lost = [...managers].filter(([, manager]) =>
+      takenOver.some((start) => manager.startsWith(start)),
+    );
     const patches = [...lost.map(([path]) => removalOf(path)), { spec: inGit.spec }];
     cluster.store.put(resources.inPlacePools, patches.reduce(mergePatch, stored()) as InPlacePool);
   };

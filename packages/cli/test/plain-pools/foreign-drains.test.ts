@@ -21,27 +21,37 @@ async function printed(words: string): Promise<readonly Printed[]> {
 
 it.each([
   { words: 'controller --in-place-pools', tolerated: [cordon, controlPlane], drain: 'skip' },
-  { words: 'controller --in-place-pools --host-network', tolerated: [cordon, controlPlane], drain: 'skip' },
+  {
+    words: 'controller --in-place-pools --host-network',
+    tolerated: [cordon, controlPlane],
+    drain: 'skip',
+  },
   { words: `${webhook} --in-place-pools`, tolerated: [controlPlane], drain: undefined },
   { words: `${webhook} --in-place-pools --ca-file -`, tolerated: [controlPlane], drain: undefined },
   { words: 'controller --pools gpu', tolerated: [], drain: undefined },
   { words: `${webhook} --ca-file -`, tolerated: [], drain: undefined },
   { words: 'conductor --pools gpu', tolerated: [], drain: undefined },
-])('the pods of $words either stay off a cordoned node, or Cluster API skips them', async ({ words, tolerated, drain }) => {
-  const workloads = (await printed(words)).filter(({ spec }) => spec?.template !== undefined);
-  const pods = workloads.map(({ spec }) => ({
-    tolerated: spec?.template?.spec?.tolerations?.map(({ key }) => key) ?? [],
-    drain: spec?.template?.metadata?.labels?.['cluster.x-k8s.io/drain'],
-  }));
-  expect(pods).toEqual([{ tolerated, drain }]);
-});
+])(
+  'the pods of $words either stay off a cordoned node, or Cluster API skips them',
+  async ({ words, tolerated, drain }) => {
+    const workloads = (await printed(words)).filter(({ spec }) => spec?.template !== undefined);
+    const pods = workloads.map(({ spec }) => ({
+      tolerated: spec?.template?.spec?.tolerations?.map(({ key }) => key) ?? [],
+      drain: spec?.template?.metadata?.labels?.['cluster.x-k8s.io/drain'],
+    }));
+    expect(pods).toEqual([{ tolerated, drain }]);
+  },
+);
 
 it.each([
   ['controller', 'gardener-inplace-controller'],
   [webhook, 'gardener-inplace-admission'],
-])('%s for InPlacePools keeps its immutable selector, and has no budget that would block the only node', async (words, name) => {
-  const objects = await printed(`${words} --in-place-pools`);
-  const deployment = objects.find(({ kind }) => kind === 'Deployment');
-  expect(deployment?.spec?.selector).toEqual({ matchLabels: { 'app.kubernetes.io/name': name } });
-  expect(objects.map(({ kind }) => kind)).not.toContain('PodDisruptionBudget');
-});
+])(
+  '%s for InPlacePools keeps its immutable selector, and has no budget that would block the only node',
+  async (words, name) => {
+    const objects = await printed(`${words} --in-place-pools`);
+    const deployment = objects.find(({ kind }) => kind === 'Deployment');
+    expect(deployment?.spec?.selector).toEqual({ matchLabels: { 'app.kubernetes.io/name': name } });
+    expect(objects.map(({ kind }) => kind)).not.toContain('PodDisruptionBudget');
+  },
+);

@@ -24,16 +24,26 @@ const phaseOf = (name: string): string => decodeNode(landscape.node(name)).phase
 
 /** Runs the pool's program until the condition holds. */
 const roll = (isFinal: (plan: NodesPlan) => boolean, options: Partial<NodeRolloutOptions> = {}) =>
-  runNodeRollout({ client, labels: { pool: 'metal' }, lease, target: 'v2', isFinal, ...options }, new AbortController().signal);
+  runNodeRollout(
+    { client, labels: { pool: 'metal' }, lease, target: 'v2', isFinal, ...options },
+    new AbortController().signal,
+  );
 
 async function send(name: string, event: NodeEvent): Promise<void> {
-  const next = transitionNode(landscape.node(name), event, { now: new Date(), message: 'the disk is full' });
+  const next = transitionNode(landscape.node(name), event, {
+    now: new Date(),
+    message: 'the disk is full',
+  });
   expect(next.ok && (await sendWrites(next.patches, client)).applied).toBe(true);
 }
 
 function changeLease(annotations: object, labels?: Record<string, string>): void {
   const { metadata } = landscape.cluster.store.get(resources.leases, lease) as Node;
-  const changed = { ...metadata, annotations: { ...metadata?.annotations, ...annotations }, ...(labels && { labels }) };
+  const changed = {
+    ...metadata,
+    annotations: { ...metadata?.annotations, ...annotations },
+    ...(labels && { labels }),
+  };
   landscape.cluster.store.put(resources.leases, { metadata: changed });
 }
 
@@ -49,7 +59,8 @@ afterEach(async () => {
 });
 
 describe('a pool under runNodeRollout with a failed node', () => {
-  const untilReady = (options = {}) => roll(({ decisions }) => decisions.length === 0 && phaseOf('m1') === 'Ready', options);
+  const untilReady = (options = {}) =>
+    roll(({ decisions }) => decisions.length === 0 && phaseOf('m1') === 'Ready', options);
   beforeEach(async () => {
     await untilReady();
     await send('m1', 'attempt-started');
@@ -84,7 +95,11 @@ describe('a pool under runNodeRollout with a failed node', () => {
     ] as const;
     for (const [line, code, text] of cases) {
       const { stdout, stderr, ...outcome } = await run(line);
-      expect([line, outcome.code, stdout + stderr]).toEqual([line, code, expect.stringContaining(text)]);
+      expect([line, outcome.code, stdout + stderr]).toEqual([
+        line,
+        code,
+        expect.stringContaining(text),
+      ]);
     }
     await untilReady();
   });
@@ -93,10 +108,21 @@ describe('a pool under runNodeRollout with a failed node', () => {
     ['as its commands are printed', {}],
     ['and the failure is removed too', { [marks.updateResult]: null }],
   ])("is updated again after a retry by Gardener's manual, %s", async (_, labels) => {
-    const value = { type: 'InPlaceUpdate', status: 'True', reason: 'ReadyForUpdate', message: 'Retrying failed in-place update' };
+    const value = {
+      type: 'InPlaceUpdate',
+      status: 'True',
+      reason: 'ReadyForUpdate',
+      message: 'Retrying failed in-place update',
+    };
     const body = [{ op: 'add', path: '/status/conditions/-', value }];
-    await client.patch(resources.nodes, { name: 'm1' }, { type: 'merge', body: { metadata: { labels } } });
-    await client.patch(resources.nodes, { name: 'm1' }, { type: 'json', body } as never, { subresource: 'status' });
+    await client.patch(
+      resources.nodes,
+      { name: 'm1' },
+      { type: 'merge', body: { metadata: { labels } } },
+    );
+    await client.patch(resources.nodes, { name: 'm1' }, { type: 'json', body } as never, {
+      subresource: 'status',
+    });
     await roll(({ decisions }) => decisions.length === 0);
     expect([phaseOf('m1'), landscape.node('m1').status?.conditions?.length]).toEqual(['Ready', 2]);
     // The request is used up, so a second failure stays.
@@ -110,21 +136,62 @@ describe('a pool under runNodeRollout with a failed node', () => {
 describe('a pool that its program finds up to date', () => {
   beforeEach(() => roll(({ isComplete }) => isComplete, { isUpdated: () => true }), 60_000);
 
-  const description = (more: object) => ({ [marks.nodesPool]: JSON.stringify({ labels: { pool: 'metal' }, target: 'v2', ...more }) });
+  const description = (more: object) => ({
+    [marks.nodesPool]: JSON.stringify({ labels: { pool: 'metal' }, target: 'v2', ...more }),
+  });
   const addNode = (node: Node): unknown => landscape.cluster.store.put(resources.nodes, node);
   const refuseAllNamespaces = (): unknown =>
-    landscape.cluster.faults.add({ match: { resource: 'leases', verb: 'list' }, times: 1, effect: { type: 'error', code: 403 } });
+    landscape.cluster.faults.add({
+      match: { resource: 'leases', verb: 'list' },
+      times: 1,
+      effect: { type: 'error', code: 403 },
+    });
 
   it.each<[string, () => unknown, number, string]>([
     ['nothing changes', () => undefined, 0, 'Complete'],
     ["only the Lease's namespace may be listed", refuseAllNamespaces, 0, 'Complete'],
-    ['no Lease may be listed', () => refuse(landscape, 'leases', 403), 1, 'there is no pool to wait for'],
-    ['an earlier release wrote the Lease', () => changeLease({}, {}), 1, 'there is no pool to wait for'],
-    ['its description is damaged', () => changeLease({ [marks.nodesPool]: '{' }), 1, 'there is no pool to wait for'],
-    ['its policy is of a later release', () => changeLease(description({ policy: { later: 1 } })), 1, 'policy cannot be read'],
-    ['its record is damaged', () => changeLease({ 'inplace.gardener.cloud/nodes-record': '{' }), 1, "nodes-record of the pool's Lease"],
-    ['a node joins that the program has not seen', () => addNode(metal('m3')), 1, 'has not seen the last change of nodes'],
-    ["a node of Gardener's has its labels", () => addNode(metal('g1', { [marks.pool]: 'gpu' })), 1, 'Gardener updates g1'],
+    [
+      'no Lease may be listed',
+      () => refuse(landscape, 'leases', 403),
+      1,
+      'there is no pool to wait for',
+    ],
+    [
+      'an earlier release wrote the Lease',
+      () => changeLease({}, {}),
+      1,
+      'there is no pool to wait for',
+    ],
+    [
+      'its description is damaged',
+      () => changeLease({ [marks.nodesPool]: '{' }),
+      1,
+      'there is no pool to wait for',
+    ],
+    [
+      'its policy is of a later release',
+      () => changeLease(description({ policy: { later: 1 } })),
+      1,
+      'policy cannot be read',
+    ],
+    [
+      'its record is damaged',
+      () => changeLease({ 'inplace.gardener.cloud/nodes-record': '{' }),
+      1,
+      "nodes-record of the pool's Lease",
+    ],
+    [
+      'a node joins that the program has not seen',
+      () => addNode(metal('m3')),
+      1,
+      'has not seen the last change of nodes',
+    ],
+    [
+      "a node of Gardener's has its labels",
+      () => addNode(metal('g1', { [marks.pool]: 'gpu' })),
+      1,
+      'Gardener updates g1',
+    ],
   ])('status --wait if %s', async (_, change, code, text) => {
     change();
     const { stdout, stderr, ...outcome } = await run('status --wait --timeout 1ms');
@@ -138,7 +205,9 @@ describe('a pool that its program finds up to date', () => {
   });
 
   it('is read from files, and offered by completion', async () => {
-    const { stdout, stderr } = await runCommand(['status', '-o', 'name', '-f', '-'], { stdin: landscape.cluster.save() });
+    const { stdout, stderr } = await runCommand(['status', '-o', 'name', '-f', '-'], {
+      stdin: landscape.cluster.save(),
+    });
     expect([stdout, stderr]).toEqual([
       landscape.cluster.store
         .list(resources.nodes)
@@ -146,7 +215,16 @@ describe('a pool that its program finds up to date', () => {
         .join(''),
       expect.not.stringContaining('MachineDeployment'),
     ]);
-    const words = ['__complete', 'status', '--kubeconfig', landscape.kubeconfig, '--request-timeout', '1m', '--wait', ''];
+    const words = [
+      '__complete',
+      'status',
+      '--kubeconfig',
+      landscape.kubeconfig,
+      '--request-timeout',
+      '1m',
+      '--wait',
+      '',
+    ];
     expect((await runCommand(words)).stdout).toBe('metal\n:4\n');
   });
 });

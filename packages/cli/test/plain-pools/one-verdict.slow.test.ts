@@ -37,9 +37,17 @@ async function inplace(pool: InPlacePool, ...words: readonly string[]) {
 }
 
 async function askPlugin(pool: InPlacePool, old?: InPlacePool) {
-  const { stdout, stderr } = await inplace(pool, 'validate', '-o', 'json', ...(old ? ['--old', fileWith('old.json', old)] : []));
+  const { stdout, stderr } = await inplace(
+    pool,
+    'validate',
+    '-o',
+    'json',
+    ...(old ? ['--old', fileWith('old.json', old)] : []),
+  );
   const errors: readonly FieldError[] = JSON.parse(stdout).objects[0].errors;
-  const warnings = [...stderr.matchAll(/^warning: .*? inplacepool\/workers: (.*)/gm)].map(([, text]) => text);
+  const warnings = [...stderr.matchAll(/^warning: .*? inplacepool\/workers: (.*)/gm)].map(
+    ([, text]) => text,
+  );
   return { fields: errors.map(({ field }) => field), warnings };
 }
 
@@ -52,8 +60,12 @@ const requestFor = (object: InPlacePool, oldObject?: InPlacePool): AdmissionRequ
 });
 
 async function askWebhook(pool: InPlacePool, old?: InPlacePool) {
-  const verdict = await inPlacePoolHandler(() => ({ nodes: [node], pools: [] }))(requestFor(pool, old));
-  const causes = verdict.allowed ? [] : (verdict.status.details as { causes: readonly { field: string }[] }).causes;
+  const verdict = await inPlacePoolHandler(() => ({ nodes: [node], pools: [] }))(
+    requestFor(pool, old),
+  );
+  const causes = verdict.allowed
+    ? []
+    : (verdict.status.details as { causes: readonly { field: string }[] }).causes;
   return { fields: causes.map(({ field }) => field), warnings: verdict.warnings ?? [] };
 }
 
@@ -64,20 +76,33 @@ async function askController(pool: InPlacePool) {
   cluster.store.put(resources.nodes, node);
   cluster.store.put(resources.inPlacePools, pool);
   const events: Occurrence[] = [];
-  const recorder = { record: (event: Occurrence) => void events.push(event), flush: async () => undefined, stop: async () => undefined };
+  const recorder = {
+    record: (event: Occurrence) => void events.push(event),
+    flush: async () => undefined,
+    stop: async () => undefined,
+  };
   const stopping = new AbortController();
-  const running = runInPlacePools({ client, namespace: 'ops', log: silentLogger, recorder }, stopping.signal);
+  const running = runInPlacePools(
+    { client, namespace: 'ops', log: silentLogger, recorder },
+    stopping.signal,
+  );
   let blocked;
   while (blocked === undefined) {
     await setTimeout(20);
-    blocked = findCondition(await client.get<InPlacePool>(resources.inPlacePools, { name: 'workers' }), 'Blocked');
+    blocked = findCondition(
+      await client.get<InPlacePool>(resources.inPlacePools, { name: 'workers' }),
+      'Blocked',
+    );
   }
   stopping.abort();
   await running;
   await client.close();
   await cluster.stop();
   const fields = blocked.reason === 'PoolInvalid' ? blocked.message?.split(': ', 1) : [];
-  return { fields, warnings: events.filter(({ reason }) => reason === 'PoolWarning').map(({ note }) => note) };
+  return {
+    fields,
+    warnings: events.filter(({ reason }) => reason === 'PoolWarning').map(({ note }) => note),
+  };
 }
 
 async function commonVerdict(spec: Spec) {
@@ -112,47 +137,117 @@ it.each<[Spec, string]>([
   [{ policy: { drainPodSelector: 'etcd' } }, 'a label named etcd'],
   [{ policy: { replaceUnhealthy: true } }, 'has no effect'],
   [{ policy: { manualMaximumParallel: 2 } }, 'has no effect'],
-  [{ orchestrationType: 'Manual', policy: { canary: 2, manualMaximumParallel: 2 } }, 'canary has no effect'],
+  [
+    { orchestrationType: 'Manual', policy: { canary: 2, manualMaximumParallel: 2 } },
+    'canary has no effect',
+  ],
   [{ policy: { hooks: [{ name: 'a', url: `${url}?token=1` }] } }, 'every node can read this token'],
-  [{ nodeSelector: { matchLabels: { 'node-role.kubernetes.io/gpu': '' } } }, 'selects none of the nodes'],
+  [
+    { nodeSelector: { matchLabels: { 'node-role.kubernetes.io/gpu': '' } } },
+    'selects none of the nodes',
+  ],
   [{ after: ['first'] }, 'until a pool first exists'],
   [{ apply: ['apt-get update'] }, 'no shell reads this'],
   [{ upToDate: ['test', '-e', '/run/reboot-required'] }, 'must exit with 0'],
 ])('all three warn once about %j', async (spec, text) => {
-  expect(await commonVerdict(spec)).toEqual({ fields: [], warnings: [expect.stringContaining(text)] });
+  expect(await commonVerdict(spec)).toEqual({
+    fields: [],
+    warnings: [expect.stringContaining(text)],
+  });
 });
 
-it.each(['status', 'explain workers', 'plan', 'simulate'])('%s says once that a bare drainTimeout deletes pods', async (command) => {
-  const { stdout, stderr } = await inplace(poolWith({ policy: { drainTimeout: '2h' } }), ...command.split(' '));
-  expect(`${stdout}${stderr}`.match(/delete protected pods/g)).toHaveLength(1);
-});
+it.each(['status', 'explain workers', 'plan', 'simulate'])(
+  '%s says once that a bare drainTimeout deletes pods',
+  async (command) => {
+    const { stdout, stderr } = await inplace(
+      poolWith({ policy: { drainTimeout: '2h' } }),
+      ...command.split(' '),
+    );
+    expect(`${stdout}${stderr}`.match(/delete protected pods/g)).toHaveLength(1);
+  },
+);
 
 it("validate says that it does not know the controller's namespace", async () => {
-  const { stderr } = await inplace(poolWith({ policy: { hooks: [{ name: 'a', secret: 'ops/chat' }] } }), 'validate');
+  const { stderr } = await inplace(
+    poolWith({ policy: { hooks: [{ name: 'a', secret: 'ops/chat' }] } }),
+    'validate',
+  );
   expect(stderr).toContain('not checked: whether its Secrets');
 });
 
-const perRack = (limit: number): Spec => ({ policy: { maxUnavailablePer: { 'example.com/rack': limit } } });
+const perRack = (limit: number): Spec => ({
+  policy: { maxUnavailablePer: { 'example.com/rack': limit } },
+});
 
 it.each<[string, Spec, Spec, readonly string[]]>([
   ['a pause', { policy: { timeZone } }, { policy: { timeZone }, paused: true }, []],
   ['another target', { reboot: 'Never' }, { reboot: 'Never', target: 'v3' }, []],
-  ['an edit beside a refused version', { kubernetesVersion: '1.35.0' }, { kubernetesVersion: '1.35.0', target: 'v3' }, []],
-  ['mending one of two errors', { policy: { timeZone, soak: 'long' } }, { policy: { timeZone } }, []],
-  ['mending an error that hid another', { interval: 'often', reboot: 'Never' }, { reboot: 'Never' }, []],
-  ['a bad entry that moves', { policy: { checks: [{ name: 'a', url }, slow] } }, { policy: { checks: [slow] } }, []],
+  [
+    'an edit beside a refused version',
+    { kubernetesVersion: '1.35.0' },
+    { kubernetesVersion: '1.35.0', target: 'v3' },
+    [],
+  ],
+  [
+    'mending one of two errors',
+    { policy: { timeZone, soak: 'long' } },
+    { policy: { timeZone } },
+    [],
+  ],
+  [
+    'mending an error that hid another',
+    { interval: 'often', reboot: 'Never' },
+    { reboot: 'Never' },
+    [],
+  ],
+  [
+    'a bad entry that moves',
+    { policy: { checks: [{ name: 'a', url }, slow] } },
+    { policy: { checks: [slow] } },
+    [],
+  ],
   [
     'a second bad entry',
     { policy: { checks: [slow] } },
     { policy: { checks: [slow, { ...slow, name: 'b' }] } },
     ['spec.policy.checks[1].timeout'],
   ],
-  ['mending one error and making another', { interval: 'often' }, { reboot: 'Never' }, ['spec.apply']],
-  ['a second error', { reboot: 'Never' }, { reboot: 'Never', policy: { timeZone } }, ['spec.policy.timeZone']],
-  ['an error in an unchanged field', { policy: { soak: '1h' } }, { policy: { soak: '1h', canary: 0 } }, ['spec.policy.soak']],
-  ['another bad value', { policy: { canary: 101 } }, { policy: { canary: 102 } }, ['spec.policy.canary']],
-  ['another bad value under a key with dots', perRack(0), perRack(-1), ['spec.policy.maxUnavailablePer.example.com/rack']],
-  ['another refused version', { kubernetesVersion: '1.35.0' }, { kubernetesVersion: '1.35.1' }, ['spec.kubernetesVersion']],
+  [
+    'mending one error and making another',
+    { interval: 'often' },
+    { reboot: 'Never' },
+    ['spec.apply'],
+  ],
+  [
+    'a second error',
+    { reboot: 'Never' },
+    { reboot: 'Never', policy: { timeZone } },
+    ['spec.policy.timeZone'],
+  ],
+  [
+    'an error in an unchanged field',
+    { policy: { soak: '1h' } },
+    { policy: { soak: '1h', canary: 0 } },
+    ['spec.policy.soak'],
+  ],
+  [
+    'another bad value',
+    { policy: { canary: 101 } },
+    { policy: { canary: 102 } },
+    ['spec.policy.canary'],
+  ],
+  [
+    'another bad value under a key with dots',
+    perRack(0),
+    perRack(-1),
+    ['spec.policy.maxUnavailablePer.example.com/rack'],
+  ],
+  [
+    'another refused version',
+    { kubernetesVersion: '1.35.0' },
+    { kubernetesVersion: '1.35.1' },
+    ['spec.kubernetesVersion'],
+  ],
 ])('the plugin and the webhook refuse only what is new in %s', async (_, old, spec, fields) => {
   const verdict = await askWebhook(poolWith(spec), poolWith(old));
   expect(await askPlugin(poolWith(spec), poolWith(old))).toEqual(verdict);
@@ -161,13 +256,22 @@ it.each<[string, Spec, Spec, readonly string[]]>([
 });
 
 const invalid = poolWith({ reboot: 'Never', policy: { timeZone } });
-const withMetadata = (more: object): InPlacePool => ({ ...invalid, metadata: { ...invalid.metadata, ...more } });
+const withMetadata = (more: object): InPlacePool => ({
+  ...invalid,
+  metadata: { ...invalid.metadata, ...more },
+});
 const deletionTimestamp = '2026-11-30T12:00:00Z';
 
 it.each<[string, AdmissionRequest]>([
   ['a pause', requestFor({ ...invalid, spec: { ...invalid.spec, paused: true } }, invalid)],
   ['an annotation', requestFor(withMetadata({ annotations: { note: 'broken' } }), invalid)],
-  ['the removal of a finalizer', requestFor(withMetadata({ deletionTimestamp }), withMetadata({ deletionTimestamp, finalizers: ['a/b'] }))],
+  [
+    'the removal of a finalizer',
+    requestFor(
+      withMetadata({ deletionTimestamp }),
+      withMetadata({ deletionTimestamp, finalizers: ['a/b'] }),
+    ),
+  ],
   ['a status', { ...requestFor(invalid, invalid), subResource: 'status' }],
   ['its deletion', { ...requestFor(invalid, invalid), operation: 'DELETE', object: null }],
 ])('an invalid pool takes %s, also while the cluster cannot be read', async (_, request) => {

@@ -1,4 +1,10 @@
-import { type InPlacePool, type InPlacePoolSpec, marks, type Node, resources } from '@gardener-inplace/api';
+import {
+  type InPlacePool,
+  type InPlacePoolSpec,
+  marks,
+  type Node,
+  resources,
+} from '@gardener-inplace/api';
 import { assignmentOf, type HostReport } from '@gardener-inplace/node-state/agent';
 import { type Landscape, startLandscape } from '../landscape/landscape.js';
 import type { PoolFixture } from '../landscape/pools.js';
@@ -21,20 +27,39 @@ export const plainPool = (name: string, spec: Partial<InPlacePoolSpec> = {}): In
 type Marks = Readonly<Record<string, string>>;
 
 const revisionOf = (pool: InPlacePool): string =>
-  assignmentOf({ metadata: { labels: pool.spec.nodeSelector.matchLabels ?? {} } }, [pool]).revision!;
+  assignmentOf({ metadata: { labels: pool.spec.nodeSelector.matchLabels ?? {} } }, [pool])
+    .revision!;
 
 /** A Ready node of the pool. It is a candidate if its agent reports `outdated`. */
-export function plainNode(name: string, pool: InPlacePool, state?: HostReport['state'], labels: Marks = {}, annotations: Marks = {}): Node {
-  const report = { revision: revisionOf(pool), state, at: '2026-11-30T11:00:00Z', ...(state === 'error' && { detail: 'exit code 127' }) };
+export function plainNode(
+  name: string,
+  pool: InPlacePool,
+  state?: HostReport['state'],
+  labels: Marks = {},
+  annotations: Marks = {},
+): Node {
+  const report = {
+    revision: revisionOf(pool),
+    state,
+    at: '2026-11-30T11:00:00Z',
+    ...(state === 'error' && { detail: 'exit code 127' }),
+  };
   return {
     apiVersion: 'v1',
     kind: 'Node',
     metadata: {
       name,
-      labels: { ...pool.spec.nodeSelector.matchLabels, ...(state === 'outdated' && { [marks.candidate]: 'true' }), ...labels },
+      labels: {
+        ...pool.spec.nodeSelector.matchLabels,
+        ...(state === 'outdated' && { [marks.candidate]: 'true' }),
+        ...labels,
+      },
       annotations: { ...(state && { [marks.hostReport]: JSON.stringify(report) }), ...annotations },
     },
-    status: { conditions: [{ type: 'Ready', status: 'True' }], nodeInfo: { kubeletVersion: 'v1.33.4', osImage: 'Debian 12' } },
+    status: {
+      conditions: [{ type: 'Ready', status: 'True' }],
+      nodeInfo: { kubeletVersion: 'v1.33.4', osImage: 'Debian 12' },
+    },
   };
 }
 
@@ -58,7 +83,12 @@ export const failedNode = (name: string, pool: InPlacePool): Node => ({
 export const refuse = ({ cluster }: Landscape, resource: string, code: 403 | 404): void =>
   void cluster.faults.add({
     match: { resource },
-    effect: { type: 'error', code, reason: code === 403 ? 'Forbidden' : 'NotFound', message: `no ${resource}` },
+    effect: {
+      type: 'error',
+      code,
+      reason: code === 403 ? 'Forbidden' : 'NotFound',
+      message: `no ${resource}`,
+    },
   });
 
 /** A cluster with these objects. Without `gardenerPools` it has none of Gardener's CRDs. */
@@ -67,8 +97,13 @@ export async function startPlainCluster(
   gardenerPools?: readonly PoolFixture[],
 ): Promise<Landscape> {
   const landscape = await startLandscape(gardenerPools ?? []);
-  for (const object of objects) landscape.cluster.store.put(object.kind === 'Node' ? resources.nodes : resources.inPlacePools, object);
+  for (const object of objects)
+    landscape.cluster.store.put(
+      object.kind === 'Node' ? resources.nodes : resources.inPlacePools,
+      object,
+    );
   if (gardenerPools === undefined)
-    for (const resource of ['machinedeployments', 'machinesets', 'machines']) refuse(landscape, resource, 404);
+    for (const resource of ['machinedeployments', 'machinesets', 'machines'])
+      refuse(landscape, resource, 404);
   return landscape;
 }

@@ -10,7 +10,9 @@ const read = (path: string): string => readFileSync(join(root, path), 'utf8');
 
 /** Reads the template's text, because CI has no Helm. `npm run e2e -- chart` compares the rendered chart with the plugin's manifests. */
 function chartPort(template: string, key: string): number {
-  const port = new RegExp(`"${key}" (\\d+)`).exec(read(`charts/gardener-inplace/templates/${template}.yaml`))?.[1];
+  const port = new RegExp(`"${key}" (\\d+)`).exec(
+    read(`charts/gardener-inplace/templates/${template}.yaml`),
+  )?.[1];
   if (port === undefined) throw new Error(`the chart's ${template}.yaml sets no ${key}`);
   return Number(port);
 }
@@ -32,7 +34,9 @@ it.each([
 ])('the pods of "manifests %s" have the ports %j', async (words, ports) => {
   const command = ['manifests', ...words.split(' '), '--image', 'own:1', '-n', 'ops'];
   const { stdout } = await runCommand(command, { stdin: rootCertificates[0] ?? '' });
-  expect([...stdout.matchAll(/containerPort: (\d+)/g)].map(([, port]) => Number(port))).toEqual(ports);
+  expect([...stdout.matchAll(/containerPort: (\d+)/g)].map(([, port]) => Number(port))).toEqual(
+    ports,
+  );
 });
 
 /** Every passage that names a port of ours. */
@@ -42,7 +46,9 @@ const passages: Readonly<Record<string, readonly string[]>> = {
     `port ${chart.controllerProbes} of the controller's pods and port ${chart.webhookProbes} of the webhook's pods`,
     `Terraform's EKS module opens ${defaults.webhook} for webhooks, but not ${chart.webhook}`,
   ],
-  'docs/reference/chart-values.md': [`on the ports ${chart.controllerProbes}, ${chart.webhookProbes} and ${chart.webhook}`],
+  'docs/reference/chart-values.md': [
+    `on the ports ${chart.controllerProbes}, ${chart.webhookProbes} and ${chart.webhook}`,
+  ],
   'docs/reference/configuration.md': [
     `Default: ${defaults.probes}. The chart sets ${chart.controllerProbes}. | | \`leaderElection\``,
     `Port of the webhook. Default: ${defaults.webhook}. The chart sets ${chart.webhook}.`,
@@ -61,7 +67,8 @@ const otherNumbers: Readonly<Record<string, readonly string[]>> = {
 function pagesIn(folder: string): readonly string[] {
   return readdirSync(join(root, folder), { withFileTypes: true }).flatMap((entry) => {
     const path = `${folder}/${entry.name}`;
-    if (entry.isDirectory()) return /^(\.|node_modules$|dist$)/.test(entry.name) ? [] : pagesIn(path);
+    if (entry.isDirectory())
+      return /^(\.|node_modules$|dist$)/.test(entry.name) ? [] : pagesIn(path);
     return entry.name.endsWith('.md') ? [path] : [];
   });
 }
@@ -77,7 +84,10 @@ function portsIn(paragraph: string): readonly string[] {
   const numbers = paragraph.match(/(?<![\w.,-])\d{4,5}(?![\w-]|[.,]\d)/g) ?? [];
   if (/\b(ports?|probePort|containerPort|targetPort)\b/i.test(paragraph)) return numbers;
   const ours = [...Object.values(chart), ...Object.values(defaults)].map(String);
-  return numbers.filter((number) => ours.includes(number) || new RegExp(`gardener-inplace[\\w.-]*:${number}`).test(paragraph));
+  return numbers.filter(
+    (number) =>
+      ours.includes(number) || new RegExp(`gardener-inplace[\\w.-]*:${number}`).test(paragraph),
+  );
 }
 
 it.each(Object.entries(passages))('%s names the ports of the chart', (page, expected) => {
@@ -86,14 +96,23 @@ it.each(Object.entries(passages))('%s names the ports of the chart', (page, expe
 });
 
 it('no page names a port outside the passages that are checked above', () => {
-  const pages = ['README.md', 'CONTRIBUTING.md', ...['docs', 'charts', 'examples', 'packages'].flatMap(pagesIn)];
-  expect(pages).toEqual(expect.arrayContaining([...Object.keys(passages), 'charts/gardener-inplace/README.md']));
+  const pages = [
+    'README.md',
+    'CONTRIBUTING.md',
+    ...['docs', 'charts', 'examples', 'packages'].flatMap(pagesIn),
+  ];
+  expect(pages).toEqual(
+    expect.arrayContaining([...Object.keys(passages), 'charts/gardener-inplace/README.md']),
+  );
 
   const unchecked: string[] = [];
   for (const page of pages) {
     for (const paragraph of paragraphsIn(page)) {
       // The replacement keeps the paragraph one about ports.
-      const rest = (passages[page] ?? []).reduce((text, passage) => text.replace(passage, 'port'), paragraph);
+      const rest = (passages[page] ?? []).reduce(
+        (text, passage) => text.replace(passage, 'port'),
+        paragraph,
+      );
       const ports = portsIn(rest).filter((port) => !otherNumbers[page]?.includes(port));
       unchecked.push(...ports.map((port) => `${page}: ${port}`));
     }

@@ -19,7 +19,12 @@ const objects = [
   // Its agent obeys only one pool.
   plainNode('both', hand, 'up-to-date', workers.spec.nodeSelector.matchLabels),
 ];
-const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'bare', namespace: 'shop' }, spec: { nodeName: 'w2', containers: [] } };
+const pod = {
+  apiVersion: 'v1',
+  kind: 'Pod',
+  metadata: { name: 'bare', namespace: 'shop' },
+  spec: { nodeName: 'w2', containers: [] },
+};
 
 let landscape: Landscape | undefined;
 afterEach(async () => {
@@ -28,7 +33,9 @@ afterEach(async () => {
 });
 
 const fromFiles = (line: string, items: readonly object[] = [...objects, pod]): Promise<Outcome> =>
-  runCommand([...line.split(' '), '-f', '-'], { stdin: JSON.stringify({ apiVersion: 'v1', kind: 'List', items }) });
+  runCommand([...line.split(' '), '-f', '-'], {
+    stdin: JSON.stringify({ apiVersion: 'v1', kind: 'List', items }),
+  });
 
 async function fromCluster(line: string): Promise<Outcome> {
   landscape = await startPlainCluster(objects);
@@ -41,13 +48,25 @@ describe.each([
   ['files', fromFiles],
 ])('InPlacePools from %s', (_, run) => {
   it.each([
-    ['status', /workers +Auto +6 +1 +1 +1 +2 +Failed\n.*\npool workers: target v2; kubelet 1.33.4; OS Debian 12\n/s],
+    [
+      'status',
+      /workers +Auto +6 +1 +1 +1 +2 +Failed\n.*\npool workers: target v2; kubelet 1.33.4; OS Debian 12\n/s,
+    ],
     ['status', /MANUAL: h1\n +waiting to be selected; run kubectl inplace select h1\n/],
-    ['status workers -o wide', /w5 +workers +<none> +1.33.4 +Debian 12 +error +Idle +false +HOST_ERROR/],
+    [
+      'status workers -o wide',
+      /w5 +workers +<none> +1.33.4 +Debian 12 +error +Idle +false +HOST_ERROR/,
+    ],
     ['status hand -o name', /^node\/both\nnode\/h1\n$/],
     ['status workers -o yaml', /inPlacePool:\n +target: v2\n/],
-    ['status workers -o html', /The pool has the target v2\. 1 of 6 up to date\.[^]*w3<\/a>: disk full/],
-    ['explain workers', /^pool workers \(Auto\): 1 of 6 nodes updated, 1 failed\n {2}versions: target v2;/],
+    [
+      'status workers -o html',
+      /The pool has the target v2\. 1 of 6 up to date\.[^]*w3<\/a>: disk full/,
+    ],
+    [
+      'explain workers',
+      /^pool workers \(Auto\): 1 of 6 nodes updated, 1 failed\n {2}versions: target v2;/,
+    ],
     ['explain w5', /agent: reported error at 2026-11-30T11:00:00Z: exit code 127\n/],
     ['explain w4', /has not said whether the node is up to date[^]*agent: no report\n/],
     ['explain both', /POOL_OVERLAP: the pools hand, workers all select both/],
@@ -61,7 +80,9 @@ describe.each([
   ])('%s shows %s, and speaks of nothing that only Gardener has', async (line, expected) => {
     const { code, stdout, stderr } = await run(line);
     expect({ code, stdout }).toEqual({ code: 0, stdout: expect.stringMatching(expected) });
-    expect((line.endsWith('yaml') ? '' : stdout) + stderr).not.toMatch(/seed|shoot|machine|conductor/i);
+    expect((line.endsWith('yaml') ? '' : stdout) + stderr).not.toMatch(
+      /seed|shoot|machine|conductor/i,
+    );
   });
 });
 
@@ -69,7 +90,10 @@ it.each([
   [undefined, 'no controller has seen this pool'],
   [{ observedGeneration: 1 }, 'no controller has seen the last change of this pool'],
 ])('says so if the status is %j', async (status, text) => {
-  const items = [{ ...workers, metadata: { name: 'workers', generation: 2 }, status }, plainNode('w2', workers, 'outdated')];
+  const items = [
+    { ...workers, metadata: { name: 'workers', generation: 2 }, status },
+    plainNode('w2', workers, 'outdated'),
+  ];
   for (const line of ['status', 'explain w2', 'plan', 'simulate']) {
     const { stdout, stderr } = await fromFiles(line, items);
     expect(stdout + stderr).toContain(text);
@@ -78,10 +102,23 @@ it.each([
 
 it('shows an error in the policy that only the controller can see', async () => {
   const message = 'spec.policy.checks[0]: the Secret is elsewhere; correct the pool';
-  const conditions = [{ type: 'Blocked', status: 'True', reason: 'PoolInvalid', message, lastTransitionTime: '2026-11-30T11:00:00Z' }];
+  const conditions = [
+    {
+      type: 'Blocked',
+      status: 'True',
+      reason: 'PoolInvalid',
+      message,
+      lastTransitionTime: '2026-11-30T11:00:00Z',
+    },
+  ];
   const spec = { ...workers.spec, policy: { checks: [{ name: 'ceph', secret: 'ops/ceph' }] } };
-  const items = [{ ...workers, spec, status: { observedGeneration: 1, conditions } }, plainNode('w2', workers, 'outdated')];
-  expect((await fromFiles('explain w2', items)).stdout).toContain(`POOL_INVALID: status: the controller reports "${message}"`);
+  const items = [
+    { ...workers, spec, status: { observedGeneration: 1, conditions } },
+    plainNode('w2', workers, 'outdated'),
+  ];
+  expect((await fromFiles('explain w2', items)).stdout).toContain(
+    `POOL_INVALID: status: the controller reports "${message}"`,
+  );
 });
 
 it.each([
@@ -94,7 +131,11 @@ it.each([
 
 it('forecasts a pool after the control plane that it waits for', async () => {
   const first = plainPool('control-plane', { kubernetesVersion: '1.34.3' });
-  const late = plainPool('late', { kubernetesVersion: '1.34.3', after: ['control-plane'], policy: { canary: 1, soak: '30m' } });
+  const late = plainPool('late', {
+    kubernetesVersion: '1.34.3',
+    after: ['control-plane'],
+    policy: { canary: 1, soak: '30m' },
+  });
   const nodes = [
     plainNode('c1', first, 'outdated'),
     plainNode('c2', first, 'outdated'),
@@ -102,19 +143,30 @@ it('forecasts a pool after the control plane that it waits for', async () => {
     plainNode('l2', late),
   ];
   const { stdout, stderr } = await fromFiles('simulate late', [first, late, ...nodes]);
-  expect(stdout).toContain(lines('late   1      20m     1       l1', 'late   2      60m     1       l2'));
+  expect(stdout).toContain(
+    lines('late   1      20m     1       l1', 'late   2      60m     1       l2'),
+  );
   expect(stderr).toContain('assumes that nodes whose agent has not reported need the update');
   const held = plainNode('c3', first, 'error');
-  expect((await fromFiles('simulate late', [first, late, ...nodes, held])).stdout).toContain('No node would be updated.');
+  expect((await fromFiles('simulate late', [first, late, ...nodes, held])).stdout).toContain(
+    'No node would be updated.',
+  );
 });
 
 it('status --watch follows the reports', async () => {
   landscape = await startPlainCluster([workers, plainNode('w1', workers)]);
   const [interrupt, frames] = [new AbortController(), [] as string[]];
-  const report = (node: Node): Node => ({ ...node, metadata: { ...node.metadata, ...plainNode('w1', workers, 'up-to-date').metadata } });
-  const write = (text: string): void => (frames.push(text) === 1 ? landscape?.changeNode('w1', report) : interrupt.abort());
+  const report = (node: Node): Node => ({
+    ...node,
+    metadata: { ...node.metadata, ...plainNode('w1', workers, 'up-to-date').metadata },
+  });
+  const write = (text: string): void =>
+    frames.push(text) === 1 ? landscape?.changeNode('w1', report) : interrupt.abort();
   await landscape.inplaceWith({ stdout: { write }, signal: interrupt.signal }, 'status', '--watch');
-  expect(frames).toEqual([expect.stringContaining('has not said whether'), expect.stringContaining('Complete')]);
+  expect(frames).toEqual([
+    expect.stringContaining('has not said whether'),
+    expect.stringContaining('Complete'),
+  ]);
 });
 
 describe("beside Gardener's pools", () => {
@@ -122,21 +174,38 @@ describe("beside Gardener's pools", () => {
 
   it('shows and completes both kinds', async () => {
     landscape = await startPlainCluster(objects, gardenerPools);
-    expect((await landscape.inplace('status')).stdout).toMatch(/^NAME .*\nauto .*\nhand .*\nworkers /m);
-    const { stdout } = await runCommand(['__complete', 'pause', '--kubeconfig', landscape.kubeconfig, '--request-timeout', '1m', '-A', '']);
+    expect((await landscape.inplace('status')).stdout).toMatch(
+      /^NAME .*\nauto .*\nhand .*\nworkers /m,
+    );
+    const { stdout } = await runCommand([
+      '__complete',
+      'pause',
+      '--kubeconfig',
+      landscape.kubeconfig,
+      '--request-timeout',
+      '1m',
+      '-A',
+      '',
+    ]);
     expect(stdout).toBe(lines('auto', 'hand', 'workers', ':4'));
   });
 
-  it.each([403, 404] as const)('shows those of Gardener as before if InPlacePools answer %d', async (code) => {
-    landscape = await startPlainCluster(objects, gardenerPools);
-    const before = await landscape.inplace('status', 'auto', '-o', 'wide');
-    refuse(landscape, 'inplacepools', code);
-    const note = lines('note: no InPlacePools are visible, so their nodes are not shown');
-    expect(await landscape.inplace('status', '-o', 'wide')).toEqual({ ...before, stderr: note });
-  });
+  it.each([403, 404] as const)(
+    'shows those of Gardener as before if InPlacePools answer %d',
+    async (code) => {
+      landscape = await startPlainCluster(objects, gardenerPools);
+      const before = await landscape.inplace('status', 'auto', '-o', 'wide');
+      refuse(landscape, 'inplacepools', code);
+      const note = lines('note: no InPlacePools are visible, so their nodes are not shown');
+      expect(await landscape.inplace('status', '-o', 'wide')).toEqual({ ...before, stderr: note });
+    },
+  );
 
   it("asks for the seed only for a pool of Gardener's", async () => {
-    landscape = await startPlainCluster([...objects, { kind: 'Node', metadata: { name: 'g1', labels: { [marks.pool]: 'gpu' } } }]);
+    landscape = await startPlainCluster([
+      ...objects,
+      { kind: 'Node', metadata: { name: 'g1', labels: { [marks.pool]: 'gpu' } } },
+    ]);
     expect((await landscape.inplace('plan', 'gpu')).stderr).toContain('(NO_MACHINES)');
   });
 });
@@ -144,11 +213,18 @@ describe("beside Gardener's pools", () => {
 it.each(['status', 'plan'])('%s names the missing right to InPlacePools', async (command) => {
   landscape = await startPlainCluster(objects);
   refuse(landscape, 'inplacepools', 403);
-  expect(await landscape.inplace(command)).toMatchObject({ code: 1, stderr: expect.stringContaining('no inplacepools (Forbidden)') });
+  expect(await landscape.inplace(command)).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining('no inplacepools (Forbidden)'),
+  });
 });
 
 it('drain-check says that it has left out the pods that stay', async () => {
   const pool = plainPool('workers', { policy: { drainPodSelector: 'none' } });
-  const { stdout } = await fromFiles('drain-check workers', [pool, plainNode('w2', pool, 'outdated'), pod]);
+  const { stdout } = await fromFiles('drain-check workers', [
+    pool,
+    plainNode('w2', pool, 'outdated'),
+    pod,
+  ]);
   expect(stdout).toMatch(/^Checked 1 node\. No problems found[^]*leaves 1 of 1 pod in place/m);
 });

@@ -9,7 +9,9 @@ const hand = plainPool('hand', { orchestrationType: 'Manual' });
 
 let landscape: Landscape;
 const run = (line: string) => landscape.inplace(...line.split(' '));
-const isPaused = (name: string) => (landscape.cluster.store.get(resources.inPlacePools, { name }) as unknown as InPlacePool).spec.paused;
+const isPaused = (name: string) =>
+  (landscape.cluster.store.get(resources.inPlacePools, { name }) as unknown as InPlacePool).spec
+    .paused;
 
 beforeEach(async () => {
   const shared = plainNode('both', hand, 'up-to-date', workers.spec.nodeSelector.matchLabels);
@@ -31,9 +33,19 @@ it.each([
   ['hold w1', 'node/w1 held until it is released', 'w1', 'HELD: '],
   ['release w1', 'node/w1 unchanged', 'w1', ': Candidate'],
   ['set-aside w2 --because repair', 'node/w2 set aside as repair', 'w2', 'SET_ASIDE: '],
-  ['set-aside both --because repair --pool hand', 'node/both set aside as repair', 'h1', ': Candidate'],
+  [
+    'set-aside both --because repair --pool hand',
+    'node/both set aside as repair',
+    'h1',
+    ': Candidate',
+  ],
   ['pause workers', 'inplacepool/workers paused', 'w1', 'PAUSED: '],
-  ['pause workers --dry-run=server', 'inplacepool/workers paused (server dry run)', 'w1', 'NO_FREE_SLOT: '],
+  [
+    'pause workers --dry-run=server',
+    'inplacepool/workers paused (server dry run)',
+    'w1',
+    'NO_FREE_SLOT: ',
+  ],
 ])('%s prints "%s"', async (line, result, subject, explained) => {
   expect(await run(line)).toEqual({ code: 0, stdout: `${result}\n`, stderr: '' });
   expect((await run(`explain ${subject}`)).stdout).toContain(explained);
@@ -57,7 +69,10 @@ it('resumes a pool, and takes a decision back', async () => {
   await run('set-aside w2 --because repair');
   expect((await run('resume workers')).stdout).toBe('inplacepool/workers resumed\n');
   expect((await run('set-aside w2 --undo')).stdout).toBe('node/w2 counts again\n');
-  expect([isPaused('workers'), (await run('resume workers --exit-code')).code]).toEqual([undefined, 3]);
+  expect([isPaused('workers'), (await run('resume workers --exit-code')).code]).toEqual([
+    undefined,
+    3,
+  ]);
 });
 
 it("takes a name that pools of both kinds have for Gardener's", async () => {
@@ -70,14 +85,31 @@ it("takes a name that pools of both kinds have for Gardener's", async () => {
 });
 
 it('releases a failed node only once no pool selects it', async () => {
-  expect(await run('release w2 --failed')).toMatchObject({ code: 1, stderr: expect.stringContaining('the InPlacePool workers selects') });
+  expect(await run('release w2 --failed')).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining('the InPlacePool workers selects'),
+  });
   landscape.cluster.store.remove(resources.inPlacePools, { name: 'workers' });
   for (const line of ['status', 'explain w2', 'retry w2 --yes'])
-    expect((await run(line)).stderr).toMatch(/its update has failed \(disk full\), and its InPlacePool is gone.*release w2 --failed/s);
-  expect((await run('release w2 --failed --dry-run=server')).stdout).toBe('node/w2 released (server dry run)\n');
+    expect((await run(line)).stderr).toMatch(
+      /its update has failed \(disk full\), and its InPlacePool is gone.*release w2 --failed/s,
+    );
+  expect((await run('release w2 --failed --dry-run=server')).stdout).toBe(
+    'node/w2 released (server dry run)\n',
+  );
   expect(landscape.node('w2').metadata?.annotations?.[marks.target]).toBeDefined();
-  expect(await run('release w2 --failed')).toEqual({ code: 0, stdout: 'node/w2 released\n', stderr: '' });
+  expect(await run('release w2 --failed')).toEqual({
+    code: 0,
+    stdout: 'node/w2 released\n',
+    stderr: '',
+  });
   const { metadata, spec } = landscape.node('w2');
-  expect([metadata?.annotations?.[marks.target], spec?.unschedulable ?? false]).toEqual([undefined, false]);
-  expect(await run('release w2 --failed --exit-code')).toMatchObject({ code: 3, stdout: 'node/w2 unchanged\n' });
+  expect([metadata?.annotations?.[marks.target], spec?.unschedulable ?? false]).toEqual([
+    undefined,
+    false,
+  ]);
+  expect(await run('release w2 --failed --exit-code')).toMatchObject({
+    code: 3,
+    stdout: 'node/w2 unchanged\n',
+  });
 });

@@ -23,8 +23,16 @@ const shop = {
   stands: true,
   unattendedSince: seenAt,
 };
-const progress = { running: [], lastWave: [], durations: [], canaries: [], workloads: [], failedWorkloads: [shop] };
-const nodesRecord = (target: string): string => JSON.stringify({ version: 1, templateHash: target, selected: {}, progress });
+const progress = {
+  running: [],
+  lastWave: [],
+  durations: [],
+  canaries: [],
+  workloads: [],
+  failedWorkloads: [shop],
+};
+const nodesRecord = (target: string): string =>
+  JSON.stringify({ version: 1, templateHash: target, selected: {}, progress });
 
 const candidate = (labels: Readonly<Record<string, string>>): Node => ({
   kind: 'Node',
@@ -34,15 +42,37 @@ const candidate = (labels: Readonly<Record<string, string>>): Node => ({
 
 function startWithMachines(): Promise<Landscape> {
   const { deployment, ...pool } = poolFixture('gpu', 'Auto', 1);
-  const annotations = { [marks.poolRecord]: JSON.stringify({ templateHash: templateHashOf(deployment), selected: {}, progress }) };
-  return startLandscape([{ ...pool, deployment: { ...deployment, metadata: { ...deployment.metadata, annotations } } }]);
+  const annotations = {
+    [marks.poolRecord]: JSON.stringify({
+      templateHash: templateHashOf(deployment),
+      selected: {},
+      progress,
+    }),
+  };
+  return startLandscape([
+    { ...pool, deployment: { ...deployment, metadata: { ...deployment.metadata, annotations } } },
+  ]);
 }
 
 async function startWithConductor(): Promise<Landscape> {
   const started = await startPlainCluster([candidate({ [marks.pool]: 'gpu' })]);
-  const record = { version: 1, startedAt: seenAt, maxUnavailable: 1, slots: [], finished: [], finishedCount: 0 };
-  const annotations = { 'inplace.gardener.cloud/conductor-record': JSON.stringify({ ...record, progress: JSON.stringify(progress) }) };
-  started.cluster.store.put(resources.leases, { metadata: { ...conductorLease('gpu'), annotations } });
+  const record = {
+    version: 1,
+    startedAt: seenAt,
+    maxUnavailable: 1,
+    slots: [],
+    finished: [],
+    finishedCount: 0,
+  };
+  const annotations = {
+    'inplace.gardener.cloud/conductor-record': JSON.stringify({
+      ...record,
+      progress: JSON.stringify(progress),
+    }),
+  };
+  started.cluster.store.put(resources.leases, {
+    metadata: { ...conductorLease('gpu'), annotations },
+  });
   return started;
 }
 
@@ -57,16 +87,33 @@ async function startWithNodeRollout(): Promise<Landscape> {
   const labels = { pool: 'gpu' };
   const node = candidate(labels);
   const started = await startPlainCluster([node]);
-  const pool = { labels, nodes: [node], target: 'v2', policy: {}, options: {}, steering: {}, refusals: new Map() };
+  const pool = {
+    labels,
+    nodes: [node],
+    target: 'v2',
+    policy: {},
+    options: {},
+    steering: {},
+    refusals: new Map(),
+  };
   const described = describeNodesLease(undefined, pool);
-  const annotations = { ...described?.annotations, 'inplace.gardener.cloud/nodes-record': nodesRecord('v2') };
-  started.cluster.store.put(resources.leases, { metadata: { namespace, name: 'gpu', ...described, annotations } });
+  const annotations = {
+    ...described?.annotations,
+    'inplace.gardener.cloud/nodes-record': nodesRecord('v2'),
+  };
+  started.cluster.store.put(resources.leases, {
+    metadata: { namespace, name: 'gpu', ...described, annotations },
+  });
   return started;
 }
 
 const verdict = `Deployment apps/shop failed at ${seenAt}`;
 const accept = 'set-aside apps/shop --because accepted';
-const printed = (line: string): Outcome => ({ code: 0, stdout: `workload apps/shop ${line}\n`, stderr: '' });
+const printed = (line: string): Outcome => ({
+  code: 0,
+  stdout: `workload apps/shop ${line}\n`,
+  stderr: '',
+});
 
 let landscape: Landscape;
 
@@ -122,7 +169,11 @@ describe.each([
     const stored = landscape.cluster.save();
     for (const [line, code, text] of cases) {
       const { stdout, stderr, ...outcome } = await run(line);
-      expect([line, outcome.code, stdout + stderr]).toEqual([line, code, expect.stringContaining(text)]);
+      expect([line, outcome.code, stdout + stderr]).toEqual([
+        line,
+        code,
+        expect.stringContaining(text),
+      ]);
     }
     expect(landscape.cluster.save()).toBe(stored);
     expect(await explain()).toContain(verdict);

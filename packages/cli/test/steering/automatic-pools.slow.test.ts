@@ -6,7 +6,8 @@ import { type Landscape, startLandscape } from '../landscape/landscape.js';
 import { namespace } from '../landscape/pools.js';
 import { textInput } from '../run-command.js';
 
-const { after, change, draining, inPlace, leased, marked, putLease, renewed, shoot, withMachines } = given;
+const { after, change, draining, inPlace, leased, marked, putLease, renewed, shoot, withMachines } =
+  given;
 
 let landscape: Landscape;
 afterEach(() => landscape.stop());
@@ -16,13 +17,15 @@ async function run(start: given.Situation, line: string) {
   return landscape.inplace(...line.split(' '));
 }
 
-const linesWith = (text: string, part: string): readonly string[] => text.split('\n').filter((line) => line.includes(part));
+const linesWith = (text: string, part: string): readonly string[] =>
+  text.split('\n').filter((line) => line.includes(part));
 
 const refuse = (resource: string, code: number) => (each: Landscape) =>
   each.cluster.faults.add({ match: { resource, verb: 'list' }, effect: { type: 'error', code } });
 const addNode = (node: Node) => (each: Landscape) => each.cluster.store.put(resources.nodes, node);
 const candidates = ['gpu-1', 'gpu-2'].map((name) => addNode(gpuNode(name, candidate)));
-const machinesAnswer = (code: number) => after(() => startLandscape([]), ...candidates, refuse('machinedeployments', code));
+const machinesAnswer = (code: number) =>
+  after(() => startLandscape([]), ...candidates, refuse('machinedeployments', code));
 const otherPool = addNode(gpuNode('cpu-1', { ...candidate, [marks.pool]: 'cpu' }));
 const selected = (node: Node): Node => marked(node, { [marks.selected]: 'true' });
 const labelled = (node: Node): Node => marked(node, { [marks.pool]: 'gpu' });
@@ -32,8 +35,21 @@ const weLead = putLease(namespace, 'gardener-inplace-controller', renewed('11:59
 
 const startedAt = '2026-11-30T11:59:00Z';
 function rollRecord(more: object = {}) {
-  const record = { version: 1, startedAt, maxUnavailable: 1, slots: [], finished: [], finishedCount: 0, ...more };
-  return putLease('kube-system', 'inplace-conductor-gpu', {}, { 'inplace.gardener.cloud/conductor-record': JSON.stringify(record) });
+  const record = {
+    version: 1,
+    startedAt,
+    maxUnavailable: 1,
+    slots: [],
+    finished: [],
+    finishedCount: 0,
+    ...more,
+  };
+  return putLease(
+    'kube-system',
+    'inplace-conductor-gpu',
+    {},
+    { 'inplace.gardener.cloud/conductor-record': JSON.stringify(record) },
+  );
 }
 
 const steps =
@@ -53,11 +69,21 @@ const unknownPools: Case[] = [
     'roll has seen something else select a node',
     after(shoot(3), rollRecord({ finished: [{ node: 'gpu-3', startedAt, foreignRound: 1 }] })),
   ],
-  ['a node was selected after roll was interrupted', after(shoot(3), rollRecord(), change('gpu-3', selected))],
+  [
+    'a node was selected after roll was interrupted',
+    after(shoot(3), rollRecord(), change('gpu-3', selected)),
+  ],
 ];
 
 const obedientPools: Case[] = [
-  ['roll selects the nodes', after(shoot(3), rollRecord({ slots: [{ node: 'gpu-3', startedAt }] }), change('gpu-3', selected))],
+  [
+    'roll selects the nodes',
+    after(
+      shoot(3),
+      rollRecord({ slots: [{ node: 'gpu-3', startedAt }] }),
+      change('gpu-3', selected),
+    ),
+  ],
   ['a node has the claim of our controller', after(shoot(3), change('gpu-3', draining))],
   ['our controller leads an automatic pool', after(withMachines('Auto'), weLead)],
   ['the pool is visibly manual', after(withMachines('Manual'), managerLeads)],
@@ -73,7 +99,9 @@ describe('hold', () => {
     'hold gpu-3',
   ])('%s warns once if the strategy is unknown', async (line) => {
     const { code, stdout, stderr } = await run(after(shoot(3), 'hold gpu-3'), line);
-    expect([code, linesWith(stdout + stderr, 'automatic'), linesWith(stdout, 'automatic')]).toEqual([0, [holdWarning], []]);
+    expect([code, linesWith(stdout + stderr, 'automatic'), linesWith(stdout, 'automatic')]).toEqual(
+      [0, [holdWarning], []],
+    );
   });
 
   it.each<Case>([
@@ -90,29 +118,47 @@ describe('hold', () => {
 
   it('names several pools in one warning', async () => {
     const { stderr } = await run(after(shoot(), otherPool), 'hold gpu-1 cpu-1 gpu-2');
-    expect(stderr).toBe(`warning: ${doubt('ignores the hold and keeps updating the pool', 'gpu or cpu')}\n`);
+    expect(stderr).toBe(
+      `warning: ${doubt('ignores the hold and keeps updating the pool', 'gpu or cpu')}\n`,
+    );
   });
 
   it('says what can stop the pool when it refuses to cancel a drain of Gardener', async () => {
-    const { code, stderr } = await run(after(shoot(), change('gpu-1', selected)), 'hold gpu-1 --cancel-drain');
+    const { code, stderr } = await run(
+      after(shoot(), change('gpu-1', selected)),
+      'hold gpu-1 --cancel-drain',
+    );
     expect([code, linesWith(stderr, 'automatic')]).toEqual([1, [holdWarning]]);
   });
 
   it.each<[...Case, string]>([
     ['leads', after(withMachines('Auto'), managerLeads), ''],
     ['may lead', withMachines('Auto'), "if Gardener's components are in charge, "],
-  ])('advises a pause where machine-controller-manager %s an automatic pool', async (_, start, condition) => {
-    const fact = 'machine-controller-manager ignores the hold and keeps updating the automatic pool gpu';
-    expect(await run(start, 'hold gpu-1 gpu-2')).toMatchObject({
-      code: 0,
-      stderr: `warning: ${condition}${fact}. To stop that, run kubectl inplace pause gpu -n ${namespace}\n`,
-    });
-  });
+  ])(
+    'advises a pause where machine-controller-manager %s an automatic pool',
+    async (_, start, condition) => {
+      const fact =
+        'machine-controller-manager ignores the hold and keeps updating the automatic pool gpu';
+      expect(await run(start, 'hold gpu-1 gpu-2')).toMatchObject({
+        code: 0,
+        stderr: `warning: ${condition}${fact}. To stop that, run kubectl inplace pause gpu -n ${namespace}\n`,
+      });
+    },
+  );
 
   it('advises no pause of roll, which a pause does not stop', async () => {
-    const annotations = { [marks.cordonOwner]: 'inplace-conductor-gpu', [marks.drain]: JSON.stringify({ since: startedAt }) };
-    const drainedByRoll = change('gpu-1', (node) => ({ ...marked(node, {}, annotations), spec: { unschedulable: true } }));
-    const { stderr } = await run(after(shoot(), rollRecord(), drainedByRoll), 'hold gpu-1 --cancel-drain');
+    const annotations = {
+      [marks.cordonOwner]: 'inplace-conductor-gpu',
+      [marks.drain]: JSON.stringify({ since: startedAt }),
+    };
+    const drainedByRoll = change('gpu-1', (node) => ({
+      ...marked(node, {}, annotations),
+      spec: { unschedulable: true },
+    }));
+    const { stderr } = await run(
+      after(shoot(), rollRecord(), drainedByRoll),
+      'hold gpu-1 --cancel-drain',
+    );
     expect(stderr).toBe(
       'note: node/gpu-1 is uncordoned once roll has seen the hold; the next node is then drained, unless you stop roll\n',
     );
@@ -122,19 +168,28 @@ describe('hold', () => {
 describe('set-aside', () => {
   const line = 'set-aside gpu-1 --because repair';
 
-  it.each<Case>([...unknownPools, ['it has already made the Lease', after(shoot(), line)]])('warns once if %s', async (_, start) => {
-    const { code, stderr } = await run(start, line);
-    expect([code, linesWith(stderr, 'automatic')]).toEqual([0, [`warning: ${doubt('ignores this decision and keeps updating the pool')}`]]);
-  });
+  it.each<Case>([...unknownPools, ['it has already made the Lease', after(shoot(), line)]])(
+    'warns once if %s',
+    async (_, start) => {
+      const { code, stderr } = await run(start, line);
+      expect([code, linesWith(stderr, 'automatic')]).toEqual([
+        0,
+        [`warning: ${doubt('ignores this decision and keeps updating the pool')}`],
+      ]);
+    },
+  );
 
   it('warns that machine-controller-manager ignores it', async () => {
     const { stderr } = await run(after(withMachines('Auto'), managerLeads), line);
-    expect(stderr).toMatch(/^warning: machine-controller-manager ignores this decision .* pause gpu -n \S+\n$/);
+    expect(stderr).toMatch(
+      /^warning: machine-controller-manager ignores this decision .* pause gpu -n \S+\n$/,
+    );
   });
 });
 
 describe('status and explain', () => {
-  const note = 'note: Gardener updates held nodes too if their pool is automatic, which the nodes do not show\n';
+  const note =
+    'note: Gardener updates held nodes too if their pool is automatic, which the nodes do not show\n';
 
   it.each([
     ['status', note],
@@ -152,13 +207,19 @@ describe('pause', () => {
   it.each([
     [404, 'NO_MACHINES'],
     [403, 'Forbidden'],
-  ])('says what stops a pool of either strategy if the machines answer %d', async (status, problem) => {
-    const { code, stderr } = await run(machinesAnswer(status), 'pause gpu');
-    expect([code, stderr]).toEqual([1, expect.stringContaining(`Gardener keeps updating an automatic pool (${problem})`)]);
-    expect(stderr).toContain('to stop a manual pool, press Ctrl-C where roll runs');
-    expect(stderr).toContain(`to stop an automatic pool, ${steps}`);
-    expect(stderr).not.toMatch(/\bhold\b/);
-  });
+  ])(
+    'says what stops a pool of either strategy if the machines answer %d',
+    async (status, problem) => {
+      const { code, stderr } = await run(machinesAnswer(status), 'pause gpu');
+      expect([code, stderr]).toEqual([
+        1,
+        expect.stringContaining(`Gardener keeps updating an automatic pool (${problem})`),
+      ]);
+      expect(stderr).toContain('to stop a manual pool, press Ctrl-C where roll runs');
+      expect(stderr).toContain(`to stop an automatic pool, ${steps}`);
+      expect(stderr).not.toMatch(/\bhold\b/);
+    },
+  );
 
   it.each([
     ['resume gpu', 404, 'start roll again'],
@@ -172,23 +233,37 @@ describe('pause', () => {
   });
 
   it('warns that it does not stop roll', async () => {
-    const { code, stderr } = await run(after(withMachines('Manual'), managerLeads, rollRecord()), 'pause gpu');
-    expect([code, stderr]).toEqual([0, expect.stringMatching(/^warning: a pause does not stop roll, .* Ctrl-C .*\n$/)]);
+    const { code, stderr } = await run(
+      after(withMachines('Manual'), managerLeads, rollRecord()),
+      'pause gpu',
+    );
+    expect([code, stderr]).toEqual([
+      0,
+      expect.stringMatching(/^warning: a pause does not stop roll, .* Ctrl-C .*\n$/),
+    ]);
   });
 
   it('says that Gardener may undo the pause of an automatic pool', async () => {
     const { code, stderr } = await run(after(withMachines('Auto'), managerLeads), 'pause gpu');
-    expect([code, stderr]).toEqual([0, expect.stringMatching(/^note: Gardener may undo the pause of pool gpu .*ManualInPlaceUpdate.*\n$/)]);
+    expect([code, stderr]).toEqual([
+      0,
+      expect.stringMatching(
+        /^note: Gardener may undo the pause of pool gpu .*ManualInPlaceUpdate.*\n$/,
+      ),
+    ]);
   });
 });
 
 describe('roll', () => {
   const note = `note: ${doubt('updates it regardless of roll, even after roll has stopped')}`;
 
-  it.each(['roll gpu --dry-run=client', 'roll gpu --dry-run=server', 'roll gpu --yes'])('%s has the note once', async (line) => {
-    const { stderr } = await run(after(shoot(), 'hold gpu-1 gpu-2'), line);
-    expect(linesWith(stderr, 'automatic')).toEqual([note]);
-  });
+  it.each(['roll gpu --dry-run=client', 'roll gpu --dry-run=server', 'roll gpu --yes'])(
+    '%s has the note once',
+    async (line) => {
+      const { stderr } = await run(after(shoot(), 'hold gpu-1 gpu-2'), line);
+      expect(linesWith(stderr, 'automatic')).toEqual([note]);
+    },
+  );
 
   it('has the note before it asks', async () => {
     landscape = await shoot()();
@@ -206,7 +281,10 @@ describe('roll', () => {
   });
 
   it('has no note for a pool that is visibly manual', async () => {
-    const { code, stderr } = await run(after(withMachines('Manual'), change('gpu-1', labelled)), 'roll gpu --dry-run=client');
+    const { code, stderr } = await run(
+      after(withMachines('Manual'), change('gpu-1', labelled)),
+      'roll gpu --dry-run=client',
+    );
     expect([code, linesWith(stderr, 'automatic')]).toEqual([0, []]);
   });
 });
@@ -218,7 +296,13 @@ function withoutNodes({ cluster }: Landscape): void {
 describe('where the plugin knows better', () => {
   it.each(obedientPools)('no command doubts a hold if %s', async (_, start) => {
     landscape = await start();
-    for (const line of ['hold gpu-1', 'hold gpu-1 --cancel-drain', 'status', 'explain gpu-1', 'set-aside gpu-2 --because repair']) {
+    for (const line of [
+      'hold gpu-1',
+      'hold gpu-1 --cancel-drain',
+      'status',
+      'explain gpu-1',
+      'set-aside gpu-2 --because repair',
+    ]) {
       const { code, stderr } = await landscape.inplace(...line.split(' '));
       expect([line, code, linesWith(stderr, 'automatic')]).toEqual([line, 0, []]);
     }

@@ -12,19 +12,36 @@ const deployment = (name: string, resourceVersion: string): MachineDeployment =>
 describe('pausing', () => {
   it('begins with the deployment that holds the record, each under the version that was read', async () => {
     const written: unknown[] = [];
-    const patch = (_: unknown, { name }: { name: string }, { body }: { body: unknown }): Promise<unknown> => {
+    const patch = (
+      _: unknown,
+      { name }: { name: string },
+      { body }: { body: unknown },
+    ): Promise<unknown> => {
       written.push([name, body]);
       return Promise.resolve({});
     };
     const cluster = { control: { patch }, options: {} } as unknown as Cluster;
-    const call = { command: 'pause', positionals: [], flags: {}, env: {}, stdout: { write: () => true }, stderr: { write: () => true } };
+    const call = {
+      command: 'pause',
+      positionals: [],
+      flags: {},
+      env: {},
+      stdout: { write: () => true },
+      stderr: { write: () => true },
+    };
     const deployments = [deployment('pool-z2', '7'), deployment('pool-z1', '9')];
     const snapshot = { deployments, machineSets: [], machines: [], nodes: [] };
     const pool = machinePool({ namespace: 'shoot', name: 'pool', snapshot }, snapshot);
     expect(await setPaused(call, cluster, pool.pause!(), true)).toBe(true);
     expect(written).toEqual([
-      ['pool-z1', { metadata: { uid: 'uid-pool-z1', resourceVersion: '9' }, spec: { paused: true } }],
-      ['pool-z2', { metadata: { uid: 'uid-pool-z2', resourceVersion: '7' }, spec: { paused: true } }],
+      [
+        'pool-z1',
+        { metadata: { uid: 'uid-pool-z1', resourceVersion: '9' }, spec: { paused: true } },
+      ],
+      [
+        'pool-z2',
+        { metadata: { uid: 'uid-pool-z2', resourceVersion: '7' }, spec: { paused: true } },
+      ],
     ]);
   });
 });

@@ -19,7 +19,16 @@ const clusterThatAllowsNodes = () => {
     return { ...review, status: { allowed: resource === 'nodes' && subresource === '' } };
   };
   const client = { create } as unknown as KubeClient;
-  return { asked, cluster: { control: client, target: client, namespace: 'ns', options: {}, now: () => '2026-11-30T12:00:00Z' } };
+  return {
+    asked,
+    cluster: {
+      control: client,
+      target: client,
+      namespace: 'ns',
+      options: {},
+      now: () => '2026-11-30T12:00:00Z',
+    },
+  };
 };
 
 const told = (work: Promise<void>): Promise<string> =>
@@ -56,8 +65,12 @@ describe('§10.7 before a command writes', () => {
 
   it('a pause needs the deployments of the pool, in their namespace', async () => {
     const { asked, cluster } = clusterThatAllowsNodes();
-    const deployments = ['z1', 'z2'].map((name) => ({ metadata: { name, namespace: 'shoot' } }) as MachineDeployment);
-    const pools = [{ store: 'control', resource: resources.machineDeployments, objects: deployments }] as const;
+    const deployments = ['z1', 'z2'].map(
+      (name) => ({ metadata: { name, namespace: 'shoot' } }) as MachineDeployment,
+    );
+    const pools = [
+      { store: 'control', resource: resources.machineDeployments, objects: deployments },
+    ] as const;
     expect(await told(requirePauseRights(cluster, pools))).toContain(
       'may not patch machinedeployments of machine.sapcloud.io in namespace shoot (ACCESS_MISSING)',
     );

@@ -11,8 +11,12 @@ let landscape: Landscape;
 
 beforeEach(async () => {
   const { deployment, ...pool } = poolFixture('gpu', 'Manual', 1);
-  landscape = await startLandscape([{ ...pool, deployment: { ...deployment, metadata: { ...deployment.metadata, annotations } } }]);
-  landscape.cluster.store.put(resources.leases, { metadata: { ...conductorLease('gpu'), annotations } });
+  landscape = await startLandscape([
+    { ...pool, deployment: { ...deployment, metadata: { ...deployment.metadata, annotations } } },
+  ]);
+  landscape.cluster.store.put(resources.leases, {
+    metadata: { ...conductorLease('gpu'), annotations },
+  });
 });
 afterEach(() => landscape.stop());
 
@@ -20,15 +24,20 @@ it.each([
   ['--because gone', 'set aside as gone', '"gone"'],
   ['--undo', 'counts again', '{}'],
   ['--undo --dry-run=server', 'counts again (server dry run)', '"repair"'],
-])('set-aside %s reaches both the conductor and the controller of a manual pool', async (flags, result, stored) => {
-  expect(await landscape.inplace('set-aside', 'gpu-1', ...flags.split(' '))).toEqual({
-    code: 0,
-    stdout: `node/gpu-1 ${result}\n`,
-    stderr: '',
-  });
-  const holders = [resources.leases, resources.machineDeployments].flatMap((resource) => landscape.cluster.store.list(resource));
-  expect(holders.map(({ metadata }) => metadata?.annotations?.[key])).toEqual([
-    expect.stringContaining(stored),
-    expect.stringContaining(stored),
-  ]);
-});
+])(
+  'set-aside %s reaches both the conductor and the controller of a manual pool',
+  async (flags, result, stored) => {
+    expect(await landscape.inplace('set-aside', 'gpu-1', ...flags.split(' '))).toEqual({
+      code: 0,
+      stdout: `node/gpu-1 ${result}\n`,
+      stderr: '',
+    });
+    const holders = [resources.leases, resources.machineDeployments].flatMap((resource) =>
+      landscape.cluster.store.list(resource),
+    );
+    expect(holders.map(({ metadata }) => metadata?.annotations?.[key])).toEqual([
+      expect.stringContaining(stored),
+      expect.stringContaining(stored),
+    ]);
+  },
+);

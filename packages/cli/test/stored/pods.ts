@@ -6,7 +6,9 @@ export const webPod = (name: string, nodeName: string, time: string): Pod => ({
     namespace: 'default',
     name,
     creationTimestamp: `2026-11-30T${time}:00Z`,
-    ownerReferences: [{ apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'web', uid: 'web', controller: true }],
+    ownerReferences: [
+      { apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'web', uid: 'web', controller: true },
+    ],
   },
   spec: { nodeName },
   status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] },
@@ -20,5 +22,12 @@ export function crashing(pod: Pod): Pod {
     state: { waiting: { reason: 'CrashLoopBackOff' } },
     lastState: { terminated: { exitCode: 1 } },
   };
-  return { ...pod, status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'False' }], containerStatuses: [container] } };
+  return {
+    ...pod,
+    status: {
+      phase: 'Running',
+      conditions: [{ type: 'Ready', status: 'False' }],
+      containerStatuses: [container],
+    },
+  };
 }

@@ -15,7 +15,8 @@ await mkdir(directory, { recursive: true });
 Object.assign(globalThis, { require: createRequire(import.meta.url) });
 
 let shoot = await startShootCluster(['a', 'b', 'c', 'd']);
-const save = (name: string): Promise<void> => writeFile(join(directory, `${name}.golden.yaml`), shoot.cluster.save());
+const save = (name: string): Promise<void> =>
+  writeFile(join(directory, `${name}.golden.yaml`), shoot.cluster.save());
 async function roll(time: string, until: string, flags = ''): Promise<void> {
   const { code, stderr } = await shoot.run(`roll gpu --yes${flags}`, {
     ...interruptAt(until),
@@ -33,10 +34,17 @@ await roll('12:10', 'lasts until');
 await save('soaking');
 
 await roll('13:10', 'node/c selected');
-shoot.put('c', { ...candidate, [marks.selected]: 'true', [marks.updateResult]: 'failed' }, 'UpdateFailed');
+shoot.put(
+  'c',
+  { ...candidate, [marks.selected]: 'true', [marks.updateResult]: 'failed' },
+  'UpdateFailed',
+);
 const stored = new AbortController();
 shoot.cluster.onWrite(({ resource }) => resource.kind === 'Lease' && stored.abort());
-await shoot.run('roll gpu --yes', { signal: stored.signal, now: () => new Date('2026-11-30T13:15:00Z') });
+await shoot.run('roll gpu --yes', {
+  signal: stored.signal,
+  now: () => new Date('2026-11-30T13:15:00Z'),
+});
 await save('failed');
 await shoot.stop();
 

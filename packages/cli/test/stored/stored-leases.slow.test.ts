@@ -17,14 +17,23 @@ interface StoredRecord {
   readonly moreProgress?: object;
 }
 
-async function open(release: string, name: string, change?: (policy: object) => object): Promise<void> {
+async function open(
+  release: string,
+  name: string,
+  change?: (policy: object) => object,
+): Promise<void> {
   shoot = await startShootCluster([]);
-  shoot.cluster.load(readFileSync(join(import.meta.dirname, `${release}/${name}.golden.yaml`), 'utf8'));
+  shoot.cluster.load(
+    readFileSync(join(import.meta.dirname, `${release}/${name}.golden.yaml`), 'utf8'),
+  );
   if (change === undefined) return;
   const { metadata } = lease()!;
   const record = JSON.parse(metadata.annotations?.[recordKey] ?? '') as { policy: object };
   const annotations = { [recordKey]: JSON.stringify({ ...record, policy: change(record.policy) }) };
-  shoot.cluster.store.put(resources.leases, { ...lease()!, metadata: { ...metadata, annotations } });
+  shoot.cluster.store.put(resources.leases, {
+    ...lease()!,
+    metadata: { ...metadata, annotations },
+  });
 }
 
 const at = (time: string) => ({ now: () => new Date(`2026-11-30T${time}:00Z`) });
@@ -35,99 +44,145 @@ function expectWholeRecord(): void {
   const { progress, moreProgress, ...rest } = stored;
   const read = readConductorRecord(lease());
   expect(read).toMatchObject({ ok: true, value: rest });
-  expect(read.ok && JSON.parse(read.value?.progress ?? '')).toEqual({ ...JSON.parse(progress), ...moreProgress });
+  expect(read.ok && JSON.parse(read.value?.progress ?? '')).toEqual({
+    ...JSON.parse(progress),
+    ...moreProgress,
+  });
 }
 
 // No call repeats the flags: canary, soak and limit come from the Lease. f2acea1 stores these three as 91cee8a does.
-describe.each(['1330c7a', '417bbd0', '0d44562', '91cee8a'])('a rollout that the conductor of %s left half way', (release) => {
-  it.each(['canary-away', 'soaking', 'failed'])('%s: the record opens whole', async (name) => {
-    await open(release, name);
-    expectWholeRecord();
-  });
+describe.each(['1330c7a', '417bbd0', '0d44562', '91cee8a'])(
+  'a rollout that the conductor of %s left half way',
+  (release) => {
+    it.each(['canary-away', 'soaking', 'failed'])('%s: the record opens whole', async (name) => {
+      await open(release, name);
+      expectWholeRecord();
+    });
 
-  const expectTheEnd = async (selections: readonly string[]): Promise<void> => {
-    expect([(await shoot.run('roll gpu --yes', at('13:20'))).code, shoot.selections]).toEqual([0, selections]);
-    const startedAt = expect.stringMatching(/^2026-11-30T12:00:00(\.000)?Z$/);
-    const record = { startedAt, maxUnavailable: 2, slots: [], finishedCount: 4, endedAt: expect.any(String) };
-    expect(readConductorRecord(lease())).toMatchObject({ value: record });
-  };
-
-  it.each(['canary-away', 'soaking'])('%s: the canary soaks for its hour, then the others follow', async (name) => {
-    await open(release, name);
-    if (name === 'canary-away') shoot.finish('a');
-    await shoot.run('roll gpu --yes', { ...interruptAt('pool gpu:'), ...at('12:10') });
-    await shoot.run('roll gpu --yes', { ...interruptAt('pool gpu:'), ...at('13:09') });
-    expect(shoot.selections).toEqual([]);
-    await expectTheEnd(['b', 'c', 'd']);
-  });
-
-  it('failed: the running and the failed update keep their slots until they end', async () => {
-    await open(release, 'failed');
-    await shoot.run('roll gpu --yes', { ...interruptAt('pool gpu:'), ...at('13:16') });
-    expect(shoot.selections).toEqual([]);
-    for (const name of ['b', 'c']) shoot.finish(name);
-    await expectTheEnd(['d']);
-  });
-});
-
-describe.each(['f2acea1'])('a rollout that the conductor of %s left with a canceled drain', (release) => {
-  it('uncordons the held node, keeps its pod, and updates it only after its release', async () => {
-    await open(release, 'canceled-drain');
-    expectWholeRecord();
-    expect(shoot.node('a').spec?.unschedulable).toBe(true);
-
-    expect([(await shoot.run('roll gpu --yes', at('12:05'))).code, shoot.selections]).toEqual([3, ['b']]);
-    expect(shoot.node('a').spec?.unschedulable).toBeUndefined();
-    expect(shoot.cluster.store.list(resources.pods)).toHaveLength(1);
-
-    await shoot.run('release a');
-    expect([(await shoot.run('roll gpu --yes', at('12:10'))).code, shoot.selections]).toEqual([0, ['b', 'a']]);
-  });
-});
-
-describe.each(['f2acea1'])('a rollout that the conductor of %s left stopped by one of two pods on its canary', (release) => {
-  /** Runs `roll` until it says what it waits for, and returns that line. */
-  async function rollOnce(time: string): Promise<string | undefined> {
-    const interrupt = new AbortController();
-    let waiting: string | undefined;
-    const write = (line: string): void => {
-      if (!/(waiting|stopped):/.test(line)) return;
-      waiting = line;
-      interrupt.abort();
+    const expectTheEnd = async (selections: readonly string[]): Promise<void> => {
+      expect([(await shoot.run('roll gpu --yes', at('13:20'))).code, shoot.selections]).toEqual([
+        0,
+        selections,
+      ]);
+      const startedAt = expect.stringMatching(/^2026-11-30T12:00:00(\.000)?Z$/);
+      const record = {
+        startedAt,
+        maxUnavailable: 2,
+        slots: [],
+        finishedCount: 4,
+        endedAt: expect.any(String),
+      };
+      expect(readConductorRecord(lease())).toMatchObject({ value: record });
     };
-    await shoot.run('roll gpu --yes', { signal: interrupt.signal, stdout: { write }, ...at(time) });
-    return waiting;
-  }
 
-  it('opens the record whole, with the failed pod', async () => {
-    await open(release, 'failed-pods');
-    expectWholeRecord();
-    expect(readConductorRecord(lease())).toMatchObject({ value: { progress: expect.stringContaining('"failedPods":["') } });
-  });
+    it.each(['canary-away', 'soaking'])(
+      '%s: the canary soaks for its hour, then the others follow',
+      async (name) => {
+        await open(release, name);
+        if (name === 'canary-away') shoot.finish('a');
+        await shoot.run('roll gpu --yes', { ...interruptAt('pool gpu:'), ...at('12:10') });
+        await shoot.run('roll gpu --yes', { ...interruptAt('pool gpu:'), ...at('13:09') });
+        expect(shoot.selections).toEqual([]);
+        await expectTheEnd(['b', 'c', 'd']);
+      },
+    );
 
-  it('stays stopped although the other pod is ready, and finishes once a new pod runs on the canary', async () => {
-    await open(release, 'failed-pods');
-    for (const time of ['12:20', '12:40', '14:00']) expect(await rollOnce(time)).toMatch(/stopped: .*default\/web has failed/);
-    expect(shoot.selections).toEqual([]);
+    it('failed: the running and the failed update keep their slots until they end', async () => {
+      await open(release, 'failed');
+      await shoot.run('roll gpu --yes', { ...interruptAt('pool gpu:'), ...at('13:16') });
+      expect(shoot.selections).toEqual([]);
+      for (const name of ['b', 'c']) shoot.finish(name);
+      await expectTheEnd(['d']);
+    });
+  },
+);
 
-    shoot.cluster.store.put(resources.pods, webPod('web-new', 'a', '14:05'));
-    await rollOnce('14:10');
-    await rollOnce('14:30');
-    expect([(await shoot.run('roll gpu --yes', at('16:00'))).code, shoot.selections]).toEqual([0, ['b']]);
-  });
-});
+describe.each(['f2acea1'])(
+  'a rollout that the conductor of %s left with a canceled drain',
+  (release) => {
+    it('uncordons the held node, keeps its pod, and updates it only after its release', async () => {
+      await open(release, 'canceled-drain');
+      expectWholeRecord();
+      expect(shoot.node('a').spec?.unschedulable).toBe(true);
+
+      expect([(await shoot.run('roll gpu --yes', at('12:05'))).code, shoot.selections]).toEqual([
+        3,
+        ['b'],
+      ]);
+      expect(shoot.node('a').spec?.unschedulable).toBeUndefined();
+      expect(shoot.cluster.store.list(resources.pods)).toHaveLength(1);
+
+      await shoot.run('release a');
+      expect([(await shoot.run('roll gpu --yes', at('12:10'))).code, shoot.selections]).toEqual([
+        0,
+        ['b', 'a'],
+      ]);
+    });
+  },
+);
+
+describe.each(['f2acea1'])(
+  'a rollout that the conductor of %s left stopped by one of two pods on its canary',
+  (release) => {
+    /** Runs `roll` until it says what it waits for, and returns that line. */
+    async function rollOnce(time: string): Promise<string | undefined> {
+      const interrupt = new AbortController();
+      let waiting: string | undefined;
+      const write = (line: string): void => {
+        if (!/(waiting|stopped):/.test(line)) return;
+        waiting = line;
+        interrupt.abort();
+      };
+      await shoot.run('roll gpu --yes', {
+        signal: interrupt.signal,
+        stdout: { write },
+        ...at(time),
+      });
+      return waiting;
+    }
+
+    it('opens the record whole, with the failed pod', async () => {
+      await open(release, 'failed-pods');
+      expectWholeRecord();
+      expect(readConductorRecord(lease())).toMatchObject({
+        value: { progress: expect.stringContaining('"failedPods":["') },
+      });
+    });
+
+    it('stays stopped although the other pod is ready, and finishes once a new pod runs on the canary', async () => {
+      await open(release, 'failed-pods');
+      for (const time of ['12:20', '12:40', '14:00'])
+        expect(await rollOnce(time)).toMatch(/stopped: .*default\/web has failed/);
+      expect(shoot.selections).toEqual([]);
+
+      shoot.cluster.store.put(resources.pods, webPod('web-new', 'a', '14:05'));
+      await rollOnce('14:10');
+      await rollOnce('14:30');
+      expect([(await shoot.run('roll gpu --yes', at('16:00'))).code, shoot.selections]).toEqual([
+        0,
+        ['b'],
+      ]);
+    });
+  },
+);
 
 describe('a rollout of 1330c7a with the time zone BST, which it took for Dhaka', () => {
   // At 13:20 this window is open in Dhaka, and closed in London.
   const window = { start: '18:00', end: '22:00' };
-  const openWithZone = () => open('1330c7a', 'soaking', (policy) => ({ ...policy, window, timeZone: 'BST' }));
+  const openWithZone = () =>
+    open('1330c7a', 'soaking', (policy) => ({ ...policy, window, timeZone: 'BST' }));
 
   it('the record opens whole, and status and simulate say why nothing starts', async () => {
     await openWithZone();
-    expect(readConductorRecord(lease())).toMatchObject({ value: { policy: { window, timeZone: 'BST', soak: '1h' } } });
+    expect(readConductorRecord(lease())).toMatchObject({
+      value: { policy: { window, timeZone: 'BST', soak: '1h' } },
+    });
     for (const command of ['status gpu', 'simulate gpu', 'simulate gpu -o html']) {
       const { code, stdout, stderr } = await shoot.run(command, at('13:20'));
-      expect([code, stdout + stderr]).toEqual([0, expect.stringMatching(/BST is ambiguous.*Europe\/London/s)]);
+      expect([code, stdout + stderr]).toEqual([
+        0,
+        expect.stringMatching(/BST is ambiguous.*Europe\/London/s),
+      ]);
     }
     expect((await shoot.run('status gpu -o html', at('13:20'))).code).toBe(0);
   });
@@ -138,9 +193,16 @@ describe('a rollout of 1330c7a with the time zone BST, which it took for Dhaka',
       code: 1,
       stderr: expect.stringMatching(/Europe\/London[^]*--time-zone/),
     });
-    const waits = interruptAt('the next node can start at 2026-11-30T18:00:00+01:00 (Europe/Berlin)');
-    const { code } = await shoot.run('roll gpu --yes --time-zone Europe/Berlin', { ...waits, ...at('13:20') });
+    const waits = interruptAt(
+      'the next node can start at 2026-11-30T18:00:00+01:00 (Europe/Berlin)',
+    );
+    const { code } = await shoot.run('roll gpu --yes --time-zone Europe/Berlin', {
+      ...waits,
+      ...at('13:20'),
+    });
     expect([code, shoot.selections]).toEqual([130, []]);
-    expect(readConductorRecord(lease())).toMatchObject({ value: { policy: { window, timeZone: 'Europe/Berlin', soak: '1h' } } });
+    expect(readConductorRecord(lease())).toMatchObject({
+      value: { policy: { window, timeZone: 'Europe/Berlin', soak: '1h' } },
+    });
   });
 });

@@ -14,7 +14,11 @@ const markdown = /&(?=#?\w+;)|\](?=[(:])/g;
  * behind an address, and not all of them decode `&lt;`, so the brackets are replaced with similar characters.
  */
 export const chatText = (text: string): string =>
-  text.replaceAll('<', '‹').replaceAll('>', '›').replace(mention, `$&${zeroWidthSpace}`).replace(markdown, `$&${zeroWidthSpace}`);
+  text
+    .replaceAll('<', '‹')
+    .replaceAll('>', '›')
+    .replace(mention, `$&${zeroWidthSpace}`)
+    .replace(markdown, `$&${zeroWidthSpace}`);
 
 const chatKeys = ['text', 'blocks', 'attachments', 'cards', 'cardsV2', 'embeds'];
 

@@ -28,7 +28,8 @@ export async function runCommand(command: Command, signal: AbortSignal): Promise
   if (running.add(child).size === 1) process.on('exit', killAll);
   try {
     const [code, killedBy] = await endOf(child);
-    if (code !== 0) throw new CallFailure(code === null ? `was ended by ${killedBy}` : `exited with ${code}`);
+    if (code !== 0)
+      throw new CallFailure(code === null ? `was ended by ${killedBy}` : `exited with ${code}`);
   } finally {
     signal.removeEventListener('abort', kill);
     running.delete(child);
@@ -36,13 +37,19 @@ export async function runCommand(command: Command, signal: AbortSignal): Promise
   }
 }
 
-const notStarted = (error: unknown): CallFailure => new CallFailure(`could not be started${codeOf(error)}`);
+const notStarted = (error: unknown): CallFailure =>
+  new CallFailure(`could not be started${codeOf(error)}`);
 
 function start({ words: [program = '', ...args], env, onOutput }: Command): ChildProcess {
   try {
-    const child = spawn(program, args, { env: { ...process.env, ...env }, stdio: ['ignore', 'pipe', 'pipe'], detached: hasGroups });
+    const child = spawn(program, args, {
+      env: { ...process.env, ...env },
+      stdio: ['ignore', 'pipe', 'pipe'],
+      detached: hasGroups,
+    });
     // The streams are missing if the process has run out of file descriptors.
-    for (const stream of [child.stdout, child.stderr]) stream?.setEncoding('utf8').on('data', onOutput);
+    for (const stream of [child.stdout, child.stderr])
+      stream?.setEncoding('utf8').on('data', onOutput);
     return child;
   } catch (error) {
     throw notStarted(error);
@@ -52,7 +59,8 @@ function start({ words: [program = '', ...args], env, onOutput }: Command): Chil
 const endOf = (child: ChildProcess): Promise<readonly [number | null, string | null]> =>
   new Promise((resolve, reject) => {
     let timer: NodeJS.Timeout | undefined;
-    const closePipes = (): void => [child.stdout, child.stderr].forEach((stream) => stream?.destroy());
+    const closePipes = (): void =>
+      [child.stdout, child.stderr].forEach((stream) => stream?.destroy());
     child.on('error', (error) => reject(notStarted(error)));
     child.on('exit', () => {
       killGroup(child);

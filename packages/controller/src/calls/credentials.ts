@@ -9,7 +9,11 @@ import { CallFailure, codeOf } from './failure.js';
 export interface Credentials {
   readonly url?: string | undefined;
   readonly authorization?: string | undefined;
-  readonly tls?: { readonly ca?: string | undefined; readonly cert?: string | undefined; readonly key?: string | undefined };
+  readonly tls?: {
+    readonly ca?: string | undefined;
+    readonly cert?: string | undefined;
+    readonly key?: string | undefined;
+  };
 }
 
 const keys = ['token', 'username', 'password', 'ca.crt', 'tls.crt', 'tls.key', 'url'] as const;
@@ -24,32 +28,52 @@ export async function readCredentials(
   target: Pick<KubeClient, 'get'>,
   signal: AbortSignal,
 ): Promise<Credentials> {
-  if (secret !== undefined) return credentialsOf(await readSecret(secret, target, signal), 'Secret');
-  return secretDirectory === undefined ? {} : credentialsOf(await readDirectory(secretDirectory, signal), 'secretDirectory');
+  if (secret !== undefined)
+    return credentialsOf(await readSecret(secret, target, signal), 'Secret');
+  return secretDirectory === undefined
+    ? {}
+    : credentialsOf(await readDirectory(secretDirectory, signal), 'secretDirectory');
 }
 
-async function readSecret(reference: string, target: Pick<KubeClient, 'get'>, signal: AbortSignal): Promise<Values> {
+async function readSecret(
+  reference: string,
+  target: Pick<KubeClient, 'get'>,
+  signal: AbortSignal,
+): Promise<Values> {
   const [namespace = '', name = ''] = reference.split('/');
-  const { data = {} } = await target.get<Secret>(resources.secrets, { namespace, name }, { signal }).catch((error: unknown) => {
-    throw new CallFailure(`could not read its Secret${isKubeError(error) && error.code > 0 ? ` (${error.code})` : ''}`);
-  });
-  return Object.fromEntries(keys.flatMap((key) => (data[key] === undefined ? [] : [[key, Buffer.from(data[key], 'base64').toString()]])));
+  const { data = {} } = await target
+    .get<Secret>(resources.secrets, { namespace, name }, { signal })
+    .catch((error: unknown) => {
+      throw new CallFailure(
+        `could not read its Secret${isKubeError(error) && error.code > 0 ? ` (${error.code})` : ''}`,
+      );
+    });
+  return Object.fromEntries(
+    keys.flatMap((key) =>
+      data[key] === undefined ? [] : [[key, Buffer.from(data[key], 'base64').toString()]],
+    ),
+  );
 }
 
 async function readDirectory(directory: string, signal: AbortSignal): Promise<Values> {
   async function read(key: string): Promise<readonly (readonly [string, string])[]> {
     const path = join(directory, key);
-    const file = await stat(path).catch((error: NodeJS.ErrnoException) => (error.code === 'ENOENT' ? undefined : Promise.reject(error)));
+    const file = await stat(path).catch((error: NodeJS.ErrnoException) =>
+      error.code === 'ENOENT' ? undefined : Promise.reject(error),
+    );
     if (file === undefined) return [];
     // Reading a pipe would block a thread for ever.
-    if (!file.isFile() || file.size > largestFileBytes) throw new CallFailure(`needs a file of at most 1 MiB for ${key}`);
+    if (!file.isFile() || file.size > largestFileBytes)
+      throw new CallFailure(`needs a file of at most 1 MiB for ${key}`);
     return [[key, await readFile(path, { encoding: 'utf8', signal })]];
   }
   try {
     await stat(directory);
     return Object.fromEntries((await Promise.all(keys.map(read))).flat());
   } catch (error) {
-    throw error instanceof CallFailure ? error : new CallFailure(`could not read its secretDirectory${codeOf(error)}`);
+    throw error instanceof CallFailure
+      ? error
+      : new CallFailure(`could not read its secretDirectory${codeOf(error)}`);
   }
 }
 
@@ -68,10 +92,16 @@ function credentialsOf(values: Values, source: string): Credentials {
     values.password?.replace(/\r?\n$/, ''),
     values.url?.trim(),
   ];
-  if ((username === undefined) !== (password === undefined)) throw found('only one of username and password');
+  if ((username === undefined) !== (password === undefined))
+    throw found('only one of username and password');
   if ((cert === undefined) !== (key === undefined)) throw found('only one of tls.crt and tls.key');
   if (token !== undefined && username !== undefined) throw found('both a token and a username');
-  if (token !== undefined && !/^[!-~]+$/.test(token)) throw found('a token with white space or other than ASCII');
+  if (token !== undefined && !/^[!-~]+$/.test(token))
+    throw found('a token with white space or other than ASCII');
   const basic = username && `Basic ${Buffer.from(`${username}:${password}`).toString('base64')}`;
-  return { url, authorization: token === undefined ? basic : `Bearer ${token}`, tls: { ca, cert, key } };
+  return {
+    url,
+    authorization: token === undefined ? basic : `Bearer ${token}`,
+    tls: { ca, cert, key },
+  };
 }

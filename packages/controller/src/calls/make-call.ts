@@ -29,26 +29,46 @@ const keptOutputCharacters = 2000;
 const slackMilliseconds = 2000;
 
 /** Makes one call. It never rejects, and ends at the call's timeout or when the signal aborts. */
-export async function makeCall(call: PoolCall, caller: Caller, signal: AbortSignal): Promise<CallResult> {
+export async function makeCall(
+  call: PoolCall,
+  caller: Caller,
+  signal: AbortSignal,
+): Promise<CallResult> {
   const limit = new AbortController();
   const abort = (): void => limit.abort();
   // A file system that hangs, or a process that may not be killed, ignores the signal.
-  const aborted = new Promise<never>((_, reject) => limit.signal.addEventListener('abort', () => reject(limit.signal.reason)));
+  const aborted = new Promise<never>((_, reject) =>
+    limit.signal.addEventListener('abort', () => reject(limit.signal.reason)),
+  );
   // Servers and processes take real time, whatever the loop's clock is.
-  const [began, timer] = [systemClock.now(), systemClock.startTimer(call.timeoutMilliseconds, abort)];
+  const [began, timer] = [
+    systemClock.now(),
+    systemClock.startTimer(call.timeoutMilliseconds, abort),
+  ];
   signal.addEventListener('abort', abort);
   if (signal.aborted) abort();
   let output = '';
-  const onOutput = (text: string): void => void (output = (output + text).slice(-keptOutputCharacters));
+  const onOutput = (text: string): void =>
+    void (output = (output + text).slice(-keptOutputCharacters));
   try {
     const detail = await Promise.race([aborted, perform(call, caller, onOutput, limit.signal)]);
     // Timers stand still while a laptop sleeps, and the answer may be from before that.
-    if (call.kind === 'check' && systemClock.now() - began > call.timeoutMilliseconds + slackMilliseconds) abort();
+    if (
+      call.kind === 'check' &&
+      systemClock.now() - began > call.timeoutMilliseconds + slackMilliseconds
+    )
+      abort();
     limit.signal.throwIfAborted();
     return { isOk: true, detail };
   } catch (error) {
-    const stopped = signal.aborted ? 'was cancelled' : `timed out after ${durationText(call.timeoutMilliseconds)}`;
-    const detail = limit.signal.aborted ? stopped : error instanceof CallFailure ? error.message : `could not be made${codeOf(error)}`;
+    const stopped = signal.aborted
+      ? 'was cancelled'
+      : `timed out after ${durationText(call.timeoutMilliseconds)}`;
+    const detail = limit.signal.aborted
+      ? stopped
+      : error instanceof CallFailure
+        ? error.message
+        : `could not be made${codeOf(error)}`;
     const { retryAfterMilliseconds } = error instanceof CallFailure ? error : {};
     return {
       isOk: false,
@@ -63,34 +83,67 @@ export async function makeCall(call: PoolCall, caller: Caller, signal: AbortSign
 }
 
 /** Finding the target takes a request, which most checks do not need. */
-async function withTarget(call: PoolCall, { describeTarget }: Caller, address?: string): Promise<PoolCall> {
+async function withTarget(
+  call: PoolCall,
+  { describeTarget }: Caller,
+  address?: string,
+): Promise<PoolCall> {
   const { kind, action, target } = call;
-  const mayUseIt = kind === 'hook' || action.command !== undefined || /TARGET|_VERSION/.test(JSON.stringify([action, address]));
+  const mayUseIt =
+    kind === 'hook' ||
+    action.command !== undefined ||
+    /TARGET|_VERSION/.test(JSON.stringify([action, address]));
   return { ...call, target: target ?? (mayUseIt ? await describeTarget?.() : undefined) };
 }
 
 /** Resolves with the detail of a call that has passed. */
-async function perform(given: PoolCall, caller: Caller, onOutput: (text: string) => void, signal: AbortSignal): Promise<string> {
+async function perform(
+  given: PoolCall,
+  caller: Caller,
+  onOutput: (text: string) => void,
+  signal: AbortSignal,
+): Promise<string> {
   const { command, query } = given.action;
   const [[field, misspelt] = []] = unreplacedVariables(given.action);
   if (misspelt !== undefined) throw new CallFailure(`its ${field} ${misspelt}`);
   if (command !== undefined) {
-    if (caller.allowCommands !== true) throw new CallFailure('is a command, which this program does not run');
+    if (caller.allowCommands !== true)
+      throw new CallFailure('is a command, which this program does not run');
     const call = await withTarget(given, caller);
     await runCommand({ words: wordsOf(command, call), env: environmentOf(call), onOutput }, signal);
     return 'exited with 0';
   }
-  const { url: secretUrl, ...credentials } = await readCredentials(given.action, caller.target, signal);
+  const { url: secretUrl, ...credentials } = await readCredentials(
+    given.action,
+    caller.target,
+    signal,
+  );
   const address = given.action.url ?? secretUrl;
-  const [[, inSecret] = []] = unreplacedVariables({ url: address, notification: given.action.notification });
+  const [[, inSecret] = []] = unreplacedVariables({
+    url: address,
+    notification: given.action.notification,
+  });
   // What looks like an unknown variable may be part of a token.
   if (inSecret !== undefined)
-    throw new CallFailure(`the url of its credentials ${inSecret.replace(/(?<=^has ).*(?=, which is unknown)/, 'a variable')}`);
+    throw new CallFailure(
+      `the url of its credentials ${inSecret.replace(/(?<=^has ).*(?=, which is unknown)/, 'a variable')}`,
+    );
   const call = await withTarget(given, caller, address);
-  const request = { ...credentials, url: parseAddress(address && expand(address, call, 'url')), headers: headersOf(call) };
+  const request = {
+    ...credentials,
+    url: parseAddress(address && expand(address, call, 'url')),
+    headers: headersOf(call),
+  };
   signal.throwIfAborted();
   if (query === undefined)
     return `answered ${(await send({ ...request, ...(call.kind === 'hook' && { json: bodyOf(call) }) }, signal)).status}`;
-  requireNoSeries((await send({ ...request, url: queryAddress(request.url, expand(query, call, 'query')) }, signal)).body);
+  requireNoSeries(
+    (
+      await send(
+        { ...request, url: queryAddress(request.url, expand(query, call, 'query')) },
+        signal,
+      )
+    ).body,
+  );
   return 'returned no series';
 }

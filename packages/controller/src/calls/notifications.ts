@@ -43,9 +43,13 @@ interface Chat {
 }
 
 const unsent: CallResult = { isOk: false, detail: 'was not sent before the program ended' };
-const crowdedOut: CallResult = { isOk: false, detail: `was not sent, because ${mostWaiting} newer messages wait for the same chat` };
+const crowdedOut: CallResult = {
+  isOk: false,
+  detail: `was not sent, because ${mostWaiting} newer messages wait for the same chat`,
+};
 
-const counted = (count: number): string => (count === 1 ? '1 notification' : `${count} notifications`);
+const counted = (count: number): string =>
+  count === 1 ? '1 notification' : `${count} notifications`;
 
 /**
  * Sends the messages of each chat one after the other, in their order. A chat that is slow or down delays no other.
@@ -67,7 +71,8 @@ export function createNotifier(clock: Clock, ending?: Ending, realClock: Clock =
     if (wait <= 0) return;
     await sleep(clock, wait, stopping.signal);
     const hasTime = ending !== undefined && !ending.interrupted.aborted;
-    if (stopping.signal.aborted && (hasTime || hasLimit)) await sleep(realClock, Math.max(0, readyAt - clock.monotonic()), aborting.signal);
+    if (stopping.signal.aborted && (hasTime || hasLimit))
+      await sleep(realClock, Math.max(0, readyAt - clock.monotonic()), aborting.signal);
   }
 
   async function deliver(chat: Chat, { make }: Message): Promise<CallResult> {
@@ -81,7 +86,9 @@ export function createNotifier(clock: Clock, ending?: Ending, realClock: Clock =
       const asked = result.retryAfterMilliseconds;
       chat.isThrottling = asked !== undefined;
       chat.hasLimit ||= chat.isThrottling;
-      chat.readyAt = clock.monotonic() + Math.max(spacingMilliseconds, Math.min(asked ?? 0, longestRetryAfterMilliseconds));
+      chat.readyAt =
+        clock.monotonic() +
+        Math.max(spacingMilliseconds, Math.min(asked ?? 0, longestRetryAfterMilliseconds));
       if (result.isOk) break;
       if (chat.isThrottling) pause = afterThrottling.shift();
       else pause = stopping.signal.aborted ? undefined : afterFailure.shift();
@@ -104,28 +111,49 @@ export function createNotifier(clock: Clock, ending?: Ending, realClock: Clock =
 
   function isWorthWaiting(stoppedAt: number): boolean {
     const now = realClock.monotonic();
-    if (ending === undefined || ending.interrupted.aborted || now - stoppedAt >= longestEndMinutes * 60_000) return false;
-    const isThrottled = [...chats.values()].some(({ sending, isThrottling }) => sending !== undefined && isThrottling);
-    return now - Math.max(stoppedAt, deliveredAt) < (isThrottled ? throttledEndMilliseconds : graceMilliseconds);
+    if (
+      ending === undefined ||
+      ending.interrupted.aborted ||
+      now - stoppedAt >= longestEndMinutes * 60_000
+    )
+      return false;
+    const isThrottled = [...chats.values()].some(
+      ({ sending, isThrottling }) => sending !== undefined && isThrottling,
+    );
+    return (
+      now - Math.max(stoppedAt, deliveredAt) <
+      (isThrottled ? throttledEndMilliseconds : graceMilliseconds)
+    );
   }
 
   async function stop(): Promise<void> {
     stopping.abort();
     const stoppedAt = realClock.monotonic();
-    const allEnded = Promise.all([...chats.values()].flatMap(({ sending }) => sending ?? [])).then(() => aborting.abort());
+    const allEnded = Promise.all([...chats.values()].flatMap(({ sending }) => sending ?? [])).then(
+      () => aborting.abort(),
+    );
     await sleep(realClock, graceMilliseconds, aborting.signal);
     if (pending > 0 && isWorthWaiting(stoppedAt))
-      ending?.onWarning(`waiting for up to ${longestEndMinutes} minutes to send ${counted(pending)}`);
-    while (pending > 0 && isWorthWaiting(stoppedAt)) await sleep(realClock, spacingMilliseconds, aborting.signal);
+      ending?.onWarning(
+        `waiting for up to ${longestEndMinutes} minutes to send ${counted(pending)}`,
+      );
+    while (pending > 0 && isWorthWaiting(stoppedAt))
+      await sleep(realClock, spacingMilliseconds, aborting.signal);
     aborting.abort();
     await allEnded;
-    if (lostAtEnd > 0) ending?.onWarning(`gave up ${counted(lostAtEnd)} that could not be delivered`);
+    if (lostAtEnd > 0)
+      ending?.onWarning(`gave up ${counted(lostAtEnd)} that could not be delivered`);
   }
 
   return {
     /** Returns at once. `onEnd` is called exactly once, also for a message that is given up. */
     send(destination: string, make: Message['make'], onEnd: Message['onEnd']): void {
-      const chat = chats.get(destination) ?? { waiting: [], readyAt: -Infinity, isThrottling: false, hasLimit: false };
+      const chat = chats.get(destination) ?? {
+        waiting: [],
+        readyAt: -Infinity,
+        isThrottling: false,
+        hasLimit: false,
+      };
       chats.set(destination, chat);
       pending += 1;
       chat.waiting.push({ make, onEnd });

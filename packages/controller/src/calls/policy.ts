@@ -7,23 +7,27 @@ import { policySchema } from '@gardener-inplace/rollout/policy';
 type Actions = Pick<PoolPolicy, 'checks' | 'hooks'>;
 
 /** A program that runs unattended runs no commands: the right to edit its configuration must not be the right to run code as it. */
-export const commandProblems = (policy: Actions): readonly { readonly field: string; readonly detail: string; readonly help: string }[] =>
+export const commandProblems = (
+  policy: Actions,
+): readonly { readonly field: string; readonly detail: string; readonly help: string }[] =>
   (['checks', 'hooks'] as const).flatMap((key) =>
-    (Array.isArray(policy[key]) ? policy[key] : []).flatMap(({ command }: { readonly command?: unknown }, at) =>
-      command === undefined
-        ? []
-        : {
-            field: `${key}[${at}].command`,
-            detail: 'is allowed only for kubectl inplace roll in a terminal or pipeline',
-            help: 'use a url instead',
-          },
+    (Array.isArray(policy[key]) ? policy[key] : []).flatMap(
+      ({ command }: { readonly command?: unknown }, at) =>
+        command === undefined
+          ? []
+          : {
+              field: `${key}[${at}].command`,
+              detail: 'is allowed only for kubectl inplace roll in a terminal or pipeline',
+              help: 'use a url instead',
+            },
     ),
   );
 
 /** @throws TypeError if a check or hook is a command. */
 export function refuseCommands(caller: string, policy: Actions, help?: string): void {
   const [first] = commandProblems(policy);
-  if (first !== undefined) throw new TypeError(`${caller}: policy.${first.field} ${first.detail}; ${help ?? first.help}.`);
+  if (first !== undefined)
+    throw new TypeError(`${caller}: policy.${first.field} ${first.detail}; ${help ?? first.help}.`);
 }
 
 interface KeySchema {
@@ -37,9 +41,12 @@ interface KeySchema {
  * @throws TypeError if a key of the policy, or of one of its checks or hooks, is a near miss.
  */
 export function refuseTypos(caller: string, policy: Actions): void {
-  const typosIn = (object: unknown, { properties = {} }: KeySchema = {}) => nearMisses(object, Object.keys(properties), 'policy key');
+  const typosIn = (object: unknown, { properties = {} }: KeySchema = {}) =>
+    nearMisses(object, Object.keys(properties), 'policy key');
   const nested = (['checks', 'hooks'] as const).flatMap((key) =>
-    [policy[key] ?? []].flat().flatMap((action) => typosIn(action, (policySchema.properties[key] as KeySchema).items)),
+    [policy[key] ?? []]
+      .flat()
+      .flatMap((action) => typosIn(action, (policySchema.properties[key] as KeySchema).items)),
   );
   const [first] = [...typosIn(policy, policySchema), ...nested];
   if (first !== undefined) throw new TypeError(`${caller}: ${first}`);
@@ -54,9 +61,18 @@ export function callSecretAccess({ checks = [], hooks = [] }: PoolPolicy = {}): 
   readonly namespace: string;
   readonly rules: readonly AccessRule[];
 }[] {
-  const references = [...new Set([...checks, ...hooks].flatMap(({ secret }) => secret ?? []))].sort().map((each) => each.split('/'));
+  const references = [...new Set([...checks, ...hooks].flatMap(({ secret }) => secret ?? []))]
+    .sort()
+    .map((each) => each.split('/'));
   return [...groupBy(references, ([namespace = '']) => namespace)].map(([namespace, found]) => ({
     namespace,
-    rules: [{ apiGroups: [''], resources: ['secrets'], resourceNames: found.map(([, name = '']) => name), verbs: ['get'] }],
+    rules: [
+      {
+        apiGroups: [''],
+        resources: ['secrets'],
+        resourceNames: found.map(([, name = '']) => name),
+        verbs: ['get'],
+      },
+    ],
   }));
 }

@@ -23,10 +23,15 @@ export interface PoolCallOptions extends Omit<Caller, 'describeTarget'> {
   /** Called for every answer. */
   readonly count: (pool: string, call: Call, isOk: boolean) => void;
   /** Called for the answers that are logged. */
-  readonly onAnswer?: ((call: Call, answer: CallAnswer, output: string | undefined) => void) | undefined;
+  readonly onAnswer?:
+    | ((call: Call, answer: CallAnswer, output: string | undefined) => void)
+    | undefined;
 }
 
-const messages = { check: ['Check failed', 'Check passes again'], hook: ['Hook failed', 'Hook called'] } as const;
+const messages = {
+  check: ['Check failed', 'Check passes again'],
+  hook: ['Hook failed', 'Hook called'],
+} as const;
 
 /** Hooks of any name and pool share a chat if they have the same address, or take it from the same place. */
 const destinationOf = ({ action: { url, secret, secretDirectory, command } }: Call): string =>
@@ -41,12 +46,16 @@ export function createPoolCalls(options: PoolCallOptions): PoolCalls {
   function createRunner(pool: string): CallRunner {
     const caller = { ...options, describeTarget: () => options.describeTarget(pool) };
     // The key of a pool with Machines begins with its namespace.
-    const make = (call: Call, signal: AbortSignal) => makeCall({ ...call, pool: pool.slice(pool.indexOf('/') + 1) }, caller, signal);
+    const make = (call: Call, signal: AbortSignal) =>
+      makeCall({ ...call, pool: pool.slice(pool.indexOf('/') + 1) }, caller, signal);
     const onAnswer: RunnerOptions['onAnswer'] = (call, answer, { isNews, output }) => {
       const [{ kind, name, when, node }, { isOk, detail }] = [call, answer];
       options.count(pool, call, isOk);
       if (!isNews) return;
-      log[isOk ? 'info' : 'warn']({ pool, [kind]: name, when, node, detail }, messages[kind][isOk ? 1 : 0]);
+      log[isOk ? 'info' : 'warn'](
+        { pool, [kind]: name, when, node, detail },
+        messages[kind][isOk ? 1 : 0],
+      );
       options.onAnswer?.(call, answer, output);
     };
     const notify = (call: Call): void =>
@@ -55,16 +64,27 @@ export function createPoolCalls(options: PoolCallOptions): PoolCalls {
         (signal) => make(call, signal),
         ({ isOk, detail, output }) => {
           if (!isOk) options.onUndelivered(pool, call, detail);
-          onAnswer(call, { isOk, detail, at: new Date(clock.now()).toISOString() }, { isNews: true, output });
+          onAnswer(
+            call,
+            { isOk, detail, at: new Date(clock.now()).toISOString() },
+            { isNews: true, output },
+          );
         },
       );
-    return createCallRunner({ clock, make, notify, onAnswer, enqueue: () => options.enqueue(pool) });
+    return createCallRunner({
+      clock,
+      make,
+      notify,
+      onAnswer,
+      enqueue: () => options.enqueue(pool),
+    });
   }
 
   return {
     answers: (pool) => runners.get(pool)?.answers() ?? {},
     follow(pool, calls, seen) {
-      if (!isStopped && calls.length > 0 && !runners.has(pool)) runners.set(pool, createRunner(pool));
+      if (!isStopped && calls.length > 0 && !runners.has(pool))
+        runners.set(pool, createRunner(pool));
       runners.get(pool)?.follow(calls, seen);
     },
     async stop() {

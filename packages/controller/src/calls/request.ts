@@ -21,19 +21,27 @@ export interface Response {
 const largestBodyBytes = 1024 * 1024;
 
 /** Narrower than the proxy rule's exceptions, so such a request never goes through a proxy. */
-const isLoopback = ({ hostname }: URL): boolean => /^(localhost|127(\.\d+){3}|\[::1\])$/.test(hostname);
+const isLoopback = ({ hostname }: URL): boolean =>
+  /^(localhost|127(\.\d+){3}|\[::1\])$/.test(hostname);
 
 export function parseAddress(text: string | undefined): URL {
-  if (text === undefined) throw new CallFailure('has no url, neither in the policy nor with its credentials');
+  if (text === undefined)
+    throw new CallFailure('has no url, neither in the policy nor with its credentials');
   const url = URL.canParse(text) ? new URL(text) : undefined;
-  if (url?.protocol !== 'http:' && url?.protocol !== 'https:') throw new CallFailure('has a url that is not an http or https address');
-  if (url.username + url.password !== '') throw new CallFailure('has a url with a user or password; use the keys username and password');
+  if (url?.protocol !== 'http:' && url?.protocol !== 'https:')
+    throw new CallFailure('has a url that is not an http or https address');
+  if (url.username + url.password !== '')
+    throw new CallFailure('has a url with a user or password; use the keys username and password');
   return url;
 }
 
 /** Sends one request on a connection of its own. It follows no redirect and unpacks nothing. Only the signal limits its time. */
 export async function send(request: Request, signal: AbortSignal): Promise<Response> {
-  if (request.authorization !== undefined && request.url.protocol === 'http:' && !isLoopback(request.url))
+  if (
+    request.authorization !== undefined &&
+    request.url.protocol === 'http:' &&
+    !isLoopback(request.url)
+  )
     throw new CallFailure('would send credentials over plain http; use https');
   const agent = agentFor(request.url);
   try {
@@ -41,9 +49,11 @@ export async function send(request: Request, signal: AbortSignal): Promise<Respo
       throw new CallFailure(`could not connect${codeOf(error)}`);
     });
     const { statusCode: status = 0, headers } = response;
-    if (status < 200 || status > 299) throw new CallFailure(`answered ${status}`, retryAfterOf(status, headers));
+    if (status < 200 || status > 299)
+      throw new CallFailure(`answered ${status}`, retryAfterOf(status, headers));
     // A cache may ignore `no-cache`, but then it has to state the age of its copy.
-    if (request.json === undefined && Number.parseInt(headers.age ?? '0', 10) > 0) throw new CallFailure('answered from a cache');
+    if (request.json === undefined && Number.parseInt(headers.age ?? '0', 10) > 0)
+      throw new CallFailure('answered from a cache');
     return { status, body: await bodyOf(response) };
   } finally {
     agent.destroy();
@@ -51,7 +61,10 @@ export async function send(request: Request, signal: AbortSignal): Promise<Respo
 }
 
 /** `Retry-After` has seconds or a date. A date is compared with the server's own, because its clock may differ from ours. */
-function retryAfterOf(status: number, { 'retry-after': text = '', date }: http.IncomingHttpHeaders): number | undefined {
+function retryAfterOf(
+  status: number,
+  { 'retry-after': text = '', date }: http.IncomingHttpHeaders,
+): number | undefined {
   if (/^\d+(\.\d+)?$/.test(text)) return Number(text) * 1000;
   const until = timeOf(text);
   if (until !== undefined) return Math.max(0, until - (timeOf(date) ?? systemClock.now()));
@@ -68,7 +81,9 @@ function agentFor(url: URL): http.Agent {
   try {
     return createHttpAgent(url.href);
   } catch {
-    throw new CallFailure(`could not connect (${url.protocol === 'https:' ? 'HTTPS_PROXY' : 'HTTP_PROXY'} is not a valid address)`);
+    throw new CallFailure(
+      `could not connect (${url.protocol === 'https:' ? 'HTTPS_PROXY' : 'HTTP_PROXY'} is not a valid address)`,
+    );
   }
 }
 
@@ -86,7 +101,14 @@ function open(
     ...more,
   };
   // Without `rejectUnauthorized`, an environment variable could turn the check of certificates off.
-  const options = { method: json === undefined ? 'GET' : 'POST', headers, agent, signal, ...tls, rejectUnauthorized: true };
+  const options = {
+    method: json === undefined ? 'GET' : 'POST',
+    headers,
+    agent,
+    signal,
+    ...tls,
+    rejectUnauthorized: true,
+  };
   return new Promise((resolve, reject) => {
     (url.protocol === 'https:' ? https : http)
       .request(url, options, resolve)

@@ -25,7 +25,11 @@ export interface RunnerOptions {
   /** Asks for another plan. */
   readonly enqueue: () => void;
   /** `isNews` is false for a check that answers as before, or passes from the start. */
-  readonly onAnswer: (call: Call, answer: CallAnswer, facts: { readonly isNews: boolean; readonly output: string | undefined }) => void;
+  readonly onAnswer: (
+    call: Call,
+    answer: CallAnswer,
+    facts: { readonly isNews: boolean; readonly output: string | undefined },
+  ) => void;
 }
 
 /** A call that the last plan has listed. */
@@ -49,7 +53,13 @@ const longestBackoffMilliseconds = 5 * 60_000;
 /** Per pool, so that a server that hangs keeps no other pool waiting. */
 const mostChecksAtOnce = 16;
 
-export function createCallRunner({ clock, make, notify, enqueue, onAnswer }: RunnerOptions): CallRunner {
+export function createCallRunner({
+  clock,
+  make,
+  notify,
+  enqueue,
+  onAnswer,
+}: RunnerOptions): CallRunner {
   let entries = new Map<string, Entry>();
   const jobs = new Set<Job>();
   /** Checks that wait for their turn, by request. A check never joins a running request, which may show an earlier state. */
@@ -58,7 +68,8 @@ export function createCallRunner({ clock, make, notify, enqueue, onAnswer }: Run
   let isStopped = false;
 
   const isListed = (entry: Entry): boolean => entries.get(entry.call.id) === entry;
-  const jobsOf = (kind: Call['kind']): readonly Job[] => [...jobs].filter(({ entries: [{ call }] }) => call.kind === kind);
+  const jobsOf = (kind: Call['kind']): readonly Job[] =>
+    [...jobs].filter(({ entries: [{ call }] }) => call.kind === kind);
 
   function start(served: Job['entries']): void {
     const aborting = new AbortController();
@@ -83,7 +94,12 @@ export function createCallRunner({ clock, make, notify, enqueue, onAnswer }: Run
     }
   }
 
-  function answer(entry: Entry, { isOk, detail, output }: CallResult, at: string, now: number): void {
+  function answer(
+    entry: Entry,
+    { isOk, detail, output }: CallResult,
+    at: string,
+    now: number,
+  ): void {
     const { call, answer: last } = entry;
     const isHook = call.kind === 'hook';
     entry.answer = { isOk, detail, at };
@@ -119,7 +135,10 @@ export function createCallRunner({ clock, make, notify, enqueue, onAnswer }: Run
         const key = requestKeyOf(call);
         queued.set(key, [entry, ...(queued.get(key) ?? []).filter(isListed)]);
       } else if (call.action.notification === true) {
-        Object.assign(entry, { dueAt: Infinity, answer: { isOk: true, detail: 'is being sent', at: new Date(clock.now()).toISOString() } });
+        Object.assign(entry, {
+          dueAt: Infinity,
+          answer: { isOk: true, detail: 'is being sent', at: new Date(clock.now()).toISOString() },
+        });
         notify(call);
         enqueue();
       } else if (jobsOf('hook').length === 0) {
@@ -133,7 +152,12 @@ export function createCallRunner({ clock, make, notify, enqueue, onAnswer }: Run
   }
 
   return {
-    answers: () => Object.fromEntries([...entries].flatMap(([id, entry]) => (entry.answer === undefined ? [] : [[id, entry.answer]]))),
+    answers: () =>
+      Object.fromEntries(
+        [...entries].flatMap(([id, entry]) =>
+          entry.answer === undefined ? [] : [[id, entry.answer]],
+        ),
+      ),
     follow,
     async stop() {
       isStopped = true;

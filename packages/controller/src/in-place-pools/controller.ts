@@ -6,7 +6,10 @@ import type { ControllerOptions } from '../machines/controller.js';
 import { createInPlacePoolDriver } from './driver.js';
 
 /** The cluster whose InPlacePools `runInPlacePools` rolls out. The inherited options are those of `runPoolController`. */
-export interface InPlacePoolOptions extends Pick<ControllerOptions, 'log' | 'clock' | 'recorder' | 'metrics' | 'onWatching'> {
+export interface InPlacePoolOptions extends Pick<
+  ControllerOptions,
+  'log' | 'clock' | 'recorder' | 'metrics' | 'onWatching'
+> {
   /** API server that holds InPlacePools, Nodes and Pods. */
   readonly client: KubeClient;
   /** The only namespace whose Secrets the checks and hooks of a pool may name. */
@@ -23,7 +26,11 @@ const settleMilliseconds = 100;
  * @param cancelled abort it when leadership is lost, to cancel running reconciles at once.
  * @example await runInPlacePools({ client, namespace: 'inplace-system', log }, signal);
  */
-export async function runInPlacePools(options: InPlacePoolOptions, signal: AbortSignal, cancelled?: AbortSignal): Promise<void> {
+export async function runInPlacePools(
+  options: InPlacePoolOptions,
+  signal: AbortSignal,
+  cancelled?: AbortSignal,
+): Promise<void> {
   requireOptions('runInPlacePools', options, ['client', 'namespace', 'log']);
   const { client, log, clock = systemClock, metrics, recorder, onWatching } = options;
   // One pool at a time, so that each plan sees the slots that the others have stored.
@@ -31,7 +38,9 @@ export async function runInPlacePools(options: InPlacePoolOptions, signal: Abort
     ...{ target: client, log, clock, metrics, recorder, onWatching, settleMilliseconds },
     readPod: createPlanPodReader(undefined),
   });
-  const pools = createInformer<InPlacePool>(client, resources.inPlacePools, { onFailure: loop.onWatchFailure });
+  const pools = createInformer<InPlacePool>(client, resources.inPlacePools, {
+    onFailure: loop.onWatchFailure,
+  });
   loop.addCache('pools', resources.inPlacePools.plural, pools);
   await loop.run(createInPlacePoolDriver(loop, pools, options.namespace), signal, cancelled);
 }

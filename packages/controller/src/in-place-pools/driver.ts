@@ -1,13 +1,29 @@
 import { type InPlacePoolVerdict, judgeInPlacePool } from '@gardener-inplace/admission-handlers';
 import type { InPlacePool, Node } from '@gardener-inplace/api';
-import { findCondition, isControlPlaneNode, nameOf, selectsNode } from '@gardener-inplace/api/helpers';
+import {
+  findCondition,
+  isControlPlaneNode,
+  nameOf,
+  selectsNode,
+} from '@gardener-inplace/api/helpers';
 import { type Informer, readServerVersion } from '@gardener-inplace/kube-runtime';
 import type { CheckedObject } from '@gardener-inplace/node-state';
 import { checkPolicy, type PoolStatus } from '@gardener-inplace/rollout';
-import { type InPlacePoolSnapshot, planInPlacePool, planOrphanedNodes } from '@gardener-inplace/rollout/nodes';
+import {
+  type InPlacePoolSnapshot,
+  planInPlacePool,
+  planOrphanedNodes,
+} from '@gardener-inplace/rollout/nodes';
 import { nodesInRecord } from '@gardener-inplace/rollout/reading';
 import { follow, isTaken, nodeNameOf, takenNodes, valuesOf } from '../loop/cluster-caches.js';
-import { type LoopDriver, nothingToDo, type Pass, type Plan, poolIsGone, type PoolView } from '../loop/driver.js';
+import {
+  type LoopDriver,
+  nothingToDo,
+  type Pass,
+  type Plan,
+  poolIsGone,
+  type PoolView,
+} from '../loop/driver.js';
 import { workOf } from '../loop/events.js';
 import type { Loop } from '../loop/loop.js';
 import { namespaceWarnings, workloadsAround } from '../loop/workloads.js';
@@ -20,7 +36,8 @@ const orphansMilliseconds = 2000;
 /** A fallback in case the awaited watch event is lost. */
 const behindMilliseconds = 1000;
 
-const isComplete = (pool: InPlacePool): boolean => findCondition(pool, 'Complete')?.status === 'True';
+const isComplete = (pool: InPlacePool): boolean =>
+  findCondition(pool, 'Complete')?.status === 'True';
 
 /** Every event of a node or pod asks, so each version of a pool is parsed once. */
 const recorded = new WeakMap<InPlacePool, ReadonlySet<string>>();
@@ -32,7 +49,11 @@ function concerns(pool: InPlacePool, node: Pick<Node, 'metadata'>): boolean {
   return names.has(nameOf(node));
 }
 
-const referenceTo = ({ metadata = {} }: InPlacePool) => ({ apiVersion: 'inplace.gardener.cloud/v1alpha1', kind: 'InPlacePool', metadata });
+const referenceTo = ({ metadata = {} }: InPlacePool) => ({
+  apiVersion: 'inplace.gardener.cloud/v1alpha1',
+  kind: 'InPlacePool',
+  metadata,
+});
 
 function viewOf(pool: InPlacePool, status: PoolStatus): PoolView {
   const [complete, blocked] = [findCondition(pool, 'Complete'), findCondition(pool, 'Blocked')];
@@ -48,12 +69,19 @@ function viewOf(pool: InPlacePool, status: PoolStatus): PoolView {
 }
 
 /** Drives the InPlacePools of a cluster, with `planInPlacePool`. */
-export function createInPlacePoolDriver(loop: Loop, cache: Informer<InPlacePool>, namespace: string): LoopDriver {
+export function createInPlacePoolDriver(
+  loop: Loop,
+  cache: Informer<InPlacePool>,
+  namespace: string,
+): LoopDriver {
   const { target, caches, clock } = loop;
   const status = createStatusWriter(clock, cache);
-  const rolling = (): readonly string[] => cache.list().flatMap((pool) => (isComplete(pool) ? [] : nameOf(pool)));
+  const rolling = (): readonly string[] =>
+    cache.list().flatMap((pool) => (isComplete(pool) ? [] : nameOf(pool)));
   // Pools depend on each other through `after`, shared nodes and the control plane.
-  follow(cache, loop.enqueue, { poolsOf: (pool) => [nameOf(pool), ...cache.list().map(nameOf), orphansKey] });
+  follow(cache, loop.enqueue, {
+    poolsOf: (pool) => [nameOf(pool), ...cache.list().map(nameOf), orphansKey],
+  });
 
   function unmatchedNamespaces({ spec }: InPlacePool): readonly string[] {
     const policy = checkPolicy(spec.policy ?? {});
@@ -63,14 +91,20 @@ export function createInPlacePoolDriver(loop: Loop, cache: Informer<InPlacePool>
   function planOrphans({ facts }: Pass): Plan {
     const { now, unwritable } = facts();
     const nodes = caches.nodes.list().filter((node) => !Object.hasOwn(unwritable, nameOf(node)));
-    return { begin: () => planOrphanedNodes(nodes, cache.list(), now), end: ({ applied }) => (applied.length > 0 ? 0 : undefined) };
+    return {
+      begin: () => planOrphanedNodes(nodes, cache.list(), now),
+      end: ({ applied }) => (applied.length > 0 ? 0 : undefined),
+    };
   }
 
   async function plan(key: string, pass: Pass): Promise<Plan> {
     const { signal } = pass;
     if (key === orphansKey) return planOrphans(pass);
     // Read first: the caches must not change between the following lines.
-    const serverVersion = cache.get(key)?.spec.kubernetesVersion === undefined ? undefined : await readServerVersion(target, { signal });
+    const serverVersion =
+      cache.get(key)?.spec.kubernetesVersion === undefined
+        ? undefined
+        : await readServerVersion(target, { signal });
     const [pool, pools, { now: _, ...facts }] = [cache.get(key), cache.list(), pass.facts()];
     if (pool === undefined) {
       status.forget(key);
@@ -78,11 +112,21 @@ export function createInPlacePoolDriver(loop: Loop, cache: Informer<InPlacePool>
     }
     if (status.isBehind()) return nothingToDo(behindMilliseconds);
     const nodes = valuesOf(caches.nodes.list());
-    const around = [...nodes.filter((node) => concerns(pool, node) || isControlPlaneNode(node)), ...takenNodes(caches)];
+    const around = [
+      ...nodes.filter((node) => concerns(pool, node) || isControlPlaneNode(node)),
+      ...takenNodes(caches),
+    ];
     const stored = { record: pool.status?.record };
-    const { pods, budgets, volumes, resourceSlices } = workloadsAround(caches, new Set(around.map(nameOf)), stored);
+    const { pods, budgets, volumes, resourceSlices } = workloadsAround(
+      caches,
+      new Set(around.map(nameOf)),
+      stored,
+    );
     const review = judgeInPlacePool(pool, { pools, nodes, namespace, serverVersion });
-    return planOf({ pool, pools, nodes, pods, budgets, volumes, resourceSlices, review, ...facts }, pass);
+    return planOf(
+      { pool, pools, nodes, pods, budgets, volumes, resourceSlices, review, ...facts },
+      pass,
+    );
   }
 
   async function planOf(
@@ -108,11 +152,17 @@ export function createInPlacePoolDriver(loop: Loop, cache: Informer<InPlacePool>
           return planOf({ ...snapshot, nodes: liveNodes, pods: livePods.pods }, pass);
         },
       },
-      view: () => ({ ...viewOf(pool, found.poolStatus), warnings: [...snapshot.review.warnings, ...unmatchedNamespaces(pool)] }),
+      view: () => ({
+        ...viewOf(pool, found.poolStatus),
+        warnings: [...snapshot.review.warnings, ...unmatchedNamespaces(pool)],
+      }),
       calls: () => calls,
       begin: () => [...write.steps, ...decisions],
       // A refused eviction changes no object, but the next plan has to see it.
-      end: ({ applied }) => (applied.some((step) => !write.steps.includes(step)) ? 0 : Math.min(write.delay, requeueAfter ?? Infinity)),
+      end: ({ applied }) =>
+        applied.some((step) => !write.steps.includes(step))
+          ? 0
+          : Math.min(write.delay, requeueAfter ?? Infinity),
     };
   }
 
@@ -134,14 +184,18 @@ export function createInPlacePoolDriver(loop: Loop, cache: Informer<InPlacePool>
     interrupted(key, why) {
       const pool = cache.get(key);
       if (pool === undefined) return undefined;
-      const steps = status.isBehind() ? [] : status.plan(pool, interruptedStatus(pool, why, clock.now())).steps;
+      const steps = status.isBehind()
+        ? []
+        : status.plan(pool, interruptedStatus(pool, why, clock.now())).steps;
       return { regarding: referenceTo(pool), steps };
     },
     poolsOfNode,
     poolsOfPod(pod) {
       const node = caches.nodes.get(nodeNameOf(pod));
       const names = rolling();
-      return node === undefined || names.length === 0 ? [] : poolsOfNode(node).filter((name) => names.includes(name));
+      return node === undefined || names.length === 0
+        ? []
+        : poolsOfNode(node).filter((name) => names.includes(name));
     },
     poolsOfBudget: rolling,
   };

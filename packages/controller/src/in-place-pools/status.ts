@@ -1,5 +1,10 @@
 // When the status of an InPlacePool is written, and what it says while no plan can be made.
-import { type InPlacePool, type InPlacePoolCondition, type InPlacePoolStatus, resources } from '@gardener-inplace/api';
+import {
+  type InPlacePool,
+  type InPlacePoolCondition,
+  type InPlacePoolStatus,
+  resources,
+} from '@gardener-inplace/api';
 import { findCondition, nameOf, sameContent } from '@gardener-inplace/api/helpers';
 import type { Clock, Informer } from '@gardener-inplace/kube-runtime';
 import type { Step } from '../loop/driver.js';
@@ -20,24 +25,46 @@ const urgentPart = (status: InPlacePoolStatus | undefined): string =>
     status?.record,
     status?.observedGeneration,
     status?.pendingKubernetesVersion,
-    ...['Complete', 'Blocked', 'Ready', 'Reconciling', 'Stalled'].map((type) => holds(status, type)),
+    ...['Complete', 'Blocked', 'Ready', 'Reconciling', 'Stalled'].map((type) =>
+      holds(status, type),
+    ),
   ]);
 
 /** The stored status with the cause in its conditions. Only a plan may change the record and the counts. */
-export function interruptedStatus(pool: InPlacePool, { blocker, needsPerson }: Interruption, now: number): InPlacePoolStatus {
+export function interruptedStatus(
+  pool: InPlacePool,
+  { blocker, needsPerson }: Interruption,
+  now: number,
+): InPlacePoolStatus {
   const { status: stored = {} } = pool;
   if (!needsPerson && holds(stored, 'Blocked')) return stored;
   const conditionOf = (type: string, isTrue: boolean): InPlacePoolCondition => {
     const status = isTrue ? 'True' : 'False';
     const before = findCondition(pool, type);
-    const lastTransitionTime = before?.status === status ? before.lastTransitionTime : new Date(now).toISOString().replace(/\.\d+/, '');
+    const lastTransitionTime =
+      before?.status === status
+        ? before.lastTransitionTime
+        : new Date(now).toISOString().replace(/\.\d+/, '');
     const message = `${blocker.cause}; ${blocker.help}`;
-    return { type, status, observedGeneration: pool.metadata?.generation ?? 0, lastTransitionTime, reason: reasonOf(blocker), message };
+    return {
+      type,
+      status,
+      observedGeneration: pool.metadata?.generation ?? 0,
+      lastTransitionTime,
+      reason: reasonOf(blocker),
+      message,
+    };
   };
-  const whileWaiting = holds(stored, 'Ready') ? { Complete: false } : { Complete: false, Ready: false, Reconciling: true };
-  const wanted = needsPerson ? { Complete: false, Blocked: true, Ready: false, Reconciling: false, Stalled: true } : whileWaiting;
+  const whileWaiting = holds(stored, 'Ready')
+    ? { Complete: false }
+    : { Complete: false, Ready: false, Reconciling: true };
+  const wanted = needsPerson
+    ? { Complete: false, Blocked: true, Ready: false, Reconciling: false, Stalled: true }
+    : whileWaiting;
   const changed = Object.entries(wanted).map(([type, isTrue]) => conditionOf(type, isTrue));
-  const byType = new Map([...(stored.conditions ?? []), ...changed].map((each) => [each.type, each]));
+  const byType = new Map(
+    [...(stored.conditions ?? []), ...changed].map((each) => [each.type, each]),
+  );
   return { ...stored, conditions: [...byType.values()] };
 }
 
@@ -50,10 +77,19 @@ export function createStatusWriter(clock: Clock, cache: Informer<InPlacePool>) {
     plan(pool: InPlacePool, status: InPlacePoolStatus) {
       const [name, replaced] = [nameOf(pool), pool.metadata?.resourceVersion];
       const isUrgent = urgentPart(status) !== urgentPart(pool.status);
-      const wait = isUrgent ? 0 : (written.get(name)?.at ?? -Infinity) + paceMilliseconds - clock.monotonic();
+      const wait = isUrgent
+        ? 0
+        : (written.get(name)?.at ?? -Infinity) + paceMilliseconds - clock.monotonic();
       const isSame = sameContent(status, pool.status);
-      const body = { metadata: { resourceVersion: replaced }, status: { pendingKubernetesVersion: null, ...status } };
-      const address = { store: 'target', resource: resources.inPlacePools, object: { name } } as const;
+      const body = {
+        metadata: { resourceVersion: replaced },
+        status: { pendingKubernetesVersion: null, ...status },
+      };
+      const address = {
+        store: 'target',
+        resource: resources.inPlacePools,
+        object: { name },
+      } as const;
       const step: Step = {
         kind: isUrgent ? 'record' : 'status',
         subject: `InPlacePool/${name}`,
@@ -63,14 +99,18 @@ export function createStatusWriter(clock: Clock, cache: Informer<InPlacePool>) {
         isRecord: isUrgent,
         onApplied: () => written.set(name, { at: clock.monotonic(), replaced }),
       };
-      return { steps: isSame || wait > 0 ? [] : [step], delay: isSame || wait <= 0 ? Infinity : wait };
+      return {
+        steps: isSame || wait > 0 ? [] : [step],
+        delay: isSame || wait <= 0 ? Infinity : wait,
+      };
     },
 
     /** Whether the cache has yet to show what was written to any pool. */
     isBehind: (): boolean =>
       [...written].some(
         ([name, { at, replaced }]) =>
-          cache.get(name)?.metadata?.resourceVersion === replaced && clock.monotonic() < at + behindMilliseconds,
+          cache.get(name)?.metadata?.resourceVersion === replaced &&
+          clock.monotonic() < at + behindMilliseconds,
       ),
 
     forget: (name: string): void => void written.delete(name),

@@ -1,5 +1,9 @@
 import type { Node, Pod } from '@gardener-inplace/api';
-import { registryFor, requiredForScheduling, type Requirement } from '@gardener-inplace/declared-features';
+import {
+  registryFor,
+  requiredForScheduling,
+  type Requirement,
+} from '@gardener-inplace/declared-features';
 import type { CheckedObject } from '@gardener-inplace/node-state';
 import { createPodReader, readObject } from '@gardener-inplace/rollout/reading';
 
@@ -14,7 +18,10 @@ const isNeedy = (required: Requirement): boolean => required.ok && required.valu
  * @param schedulerVersion if given, a pod that needs declared features keeps what they are inferred from.
  */
 export const createPlanPodReader = (schedulerVersion: string | undefined): PodReader =>
-  createPodReader({ needsFeatures: (pod) => schedulerVersion !== undefined && isNeedy(requiredForScheduling(pod, schedulerVersion)) });
+  createPodReader({
+    needsFeatures: (pod) =>
+      schedulerVersion !== undefined && isNeedy(requiredForScheduling(pod, schedulerVersion)),
+  });
 
 /**
  * Also keeps what `checkDrain` reads, except to look for room. The scheduler's version may change, so every known feature counts, and
@@ -30,13 +37,16 @@ export function createDrainCheckPodReader(): PodReader {
 }
 
 /** Whether two versions of a cached pod differ in more than their version. */
-export const hasPodChanged = (before: CheckedObject<Pod>, after: CheckedObject<Pod>): boolean => contentOf(before) !== contentOf(after);
+export const hasPodChanged = (before: CheckedObject<Pod>, after: CheckedObject<Pod>): boolean =>
+  contentOf(before) !== contentOf(after);
 
 const contentOf = ({ value, metadata }: CheckedObject<Pod>): string =>
   JSON.stringify({ ...value, metadata: { ...metadata, resourceVersion: '' } });
 
 /** Drops the list of images, which is most of a node. The rest stays, because a custom `order` of the policy may read it. */
 export function readNode(node: Node): CheckedObject<Node> {
-  const { images, ...status } = (node.status ?? {}) as NonNullable<Node['status']> & { readonly images?: unknown };
+  const { images, ...status } = (node.status ?? {}) as NonNullable<Node['status']> & {
+    readonly images?: unknown;
+  };
   return readObject('Node', images === undefined ? node : { ...node, status });
 }

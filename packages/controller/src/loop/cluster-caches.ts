@@ -1,5 +1,16 @@
-import { marks, type Node, type Pod, type PodDisruptionBudget, resources } from '@gardener-inplace/api';
-import { createInformer, type Informer, type KubeClient, type KubeObject } from '@gardener-inplace/kube-runtime';
+import {
+  marks,
+  type Node,
+  type Pod,
+  type PodDisruptionBudget,
+  resources,
+} from '@gardener-inplace/api';
+import {
+  createInformer,
+  type Informer,
+  type KubeClient,
+  type KubeObject,
+} from '@gardener-inplace/kube-runtime';
 import { type CheckedObject, decodeNode, holdsSlot } from '@gardener-inplace/node-state';
 import { hasRelevantChange } from '@gardener-inplace/rollout';
 import { readObject } from '@gardener-inplace/rollout/reading';
@@ -30,14 +41,22 @@ export function isTaken(node: CheckedObject<Node>): boolean {
   const isClosed = node.value?.spec?.taints?.some(({ key }) => key === marks.closed) === true;
   const isCordoned = found.cordoned && found.cordonOwner !== undefined;
   return (
-    holdsSlot(phase) || isDraining || isCordoned || isClosed || found.selected || node.metadata.annotations?.[marks.target] !== undefined
+    holdsSlot(phase) ||
+    isDraining ||
+    isCordoned ||
+    isClosed ||
+    found.selected ||
+    node.metadata.annotations?.[marks.target] !== undefined
   );
 }
 
 export const nodeNameOf = ({ value }: CheckedObject<Pod>): string => value?.spec?.nodeName ?? '';
 
 /** Creates the caches; `start` fills them. An informer has one type for what arrives and what it stores: `transform` gets the raw object. */
-export function createClusterCaches(target: KubeClient, { readPod, clock, onFailure, onRefused }: CacheOptions): ClusterCaches {
+export function createClusterCaches(
+  target: KubeClient,
+  { readPod, clock, onFailure, onRefused }: CacheOptions,
+): ClusterCaches {
   const nodes = createInformer<CheckedObject<Node>>(target, resources.nodes, {
     onFailure,
     transform: readNode,
@@ -50,19 +69,28 @@ export function createClusterCaches(target: KubeClient, { readPod, clock, onFail
       transform: readPod,
       indexers: { node: (pod) => [nodeNameOf(pod)] },
     }),
-    budgets: createInformer<CheckedObject<PodDisruptionBudget>>(target, resources.podDisruptionBudgets, {
-      onFailure,
-      transform: (raw) => readObject('PodDisruptionBudget', raw),
-    }),
+    budgets: createInformer<CheckedObject<PodDisruptionBudget>>(
+      target,
+      resources.podDisruptionBudgets,
+      {
+        onFailure,
+        transform: (raw) => readObject('PodDisruptionBudget', raw),
+      },
+    ),
     ...createOptionalCaches(target, { serving: nodes.synced, clock, onFailure, onRefused }),
   };
 }
 
-export const nodesOfPool = ({ nodes }: ClusterCaches, pool: string): readonly CheckedObject<Node>[] => nodes.byIndex('pool', pool);
+export const nodesOfPool = (
+  { nodes }: ClusterCaches,
+  pool: string,
+): readonly CheckedObject<Node>[] => nodes.byIndex('pool', pool);
 
-export const takenNodes = ({ nodes }: ClusterCaches): readonly CheckedObject<Node>[] => nodes.byIndex('taken', '');
+export const takenNodes = ({ nodes }: ClusterCaches): readonly CheckedObject<Node>[] =>
+  nodes.byIndex('taken', '');
 
-export const podsOn = ({ pods }: ClusterCaches, node: string): readonly CheckedObject<Pod>[] => pods.byIndex('node', node);
+export const podsOn = ({ pods }: ClusterCaches, node: string): readonly CheckedObject<Pod>[] =>
+  pods.byIndex('node', node);
 
 export const valuesOf = <T>(objects: readonly CheckedObject<T>[]): readonly T[] =>
   objects.map(({ value }) => value).filter((value) => value !== undefined);
@@ -82,8 +110,13 @@ interface Following<T> {
 }
 
 /** Enqueues the pools that a changed object belongs to, or has just left. */
-export function follow<T extends KubeObject>(cache: Informer<T>, enqueue: Enqueue, { poolsOf, matters, delayOf }: Following<T>): void {
-  const add = (object: T, pools = poolsOf(object)): void => pools.forEach((pool) => enqueue(pool, delayOf?.(object)));
+export function follow<T extends KubeObject>(
+  cache: Informer<T>,
+  enqueue: Enqueue,
+  { poolsOf, matters, delayOf }: Following<T>,
+): void {
+  const add = (object: T, pools = poolsOf(object)): void =>
+    pools.forEach((pool) => enqueue(pool, delayOf?.(object)));
   cache.onChange({
     added: (object) => add(object),
     deleted: (object) => add(object),
@@ -94,14 +127,33 @@ export function follow<T extends KubeObject>(cache: Informer<T>, enqueue: Enqueu
   });
 }
 
-export function followCluster({ nodes, pods, budgets, slices }: ClusterCaches, driver: LoopDriver, enqueue: Enqueue): void {
-  follow(nodes, enqueue, { poolsOf: (node) => driver.poolsOfNode(node), matters: hasRelevantChange });
+export function followCluster(
+  { nodes, pods, budgets, slices }: ClusterCaches,
+  driver: LoopDriver,
+  enqueue: Enqueue,
+): void {
+  follow(nodes, enqueue, {
+    poolsOf: (node) => driver.poolsOfNode(node),
+    matters: hasRelevantChange,
+  });
   // A drain goes on as soon as a pod has left.
-  const delayOf = (pod: CheckedObject<Pod>): number => (nodes.get(nodeNameOf(pod))?.value?.spec?.unschedulable ? 0 : gatherMilliseconds);
-  follow(pods, enqueue, { poolsOf: (pod) => driver.poolsOfPod(pod), matters: hasPodChanged, delayOf });
-  follow(budgets, enqueue, { poolsOf: (budget) => driver.poolsOfBudget(budget), delayOf: () => gatherMilliseconds });
-  const poolsOn = (node: CheckedObject<Node> | undefined): readonly string[] => (node === undefined ? [] : driver.poolsOfNode(node));
-  follow(slices, enqueue, { poolsOf: ({ spec }) => poolsOn(nodes.get(spec?.nodeName ?? '')), delayOf: () => gatherMilliseconds });
+  const delayOf = (pod: CheckedObject<Pod>): number =>
+    nodes.get(nodeNameOf(pod))?.value?.spec?.unschedulable ? 0 : gatherMilliseconds;
+  follow(pods, enqueue, {
+    poolsOf: (pod) => driver.poolsOfPod(pod),
+    matters: hasPodChanged,
+    delayOf,
+  });
+  follow(budgets, enqueue, {
+    poolsOf: (budget) => driver.poolsOfBudget(budget),
+    delayOf: () => gatherMilliseconds,
+  });
+  const poolsOn = (node: CheckedObject<Node> | undefined): readonly string[] =>
+    node === undefined ? [] : driver.poolsOfNode(node);
+  follow(slices, enqueue, {
+    poolsOf: ({ spec }) => poolsOn(nodes.get(spec?.nodeName ?? '')),
+    delayOf: () => gatherMilliseconds,
+  });
 }
 
 /** A watch that has not failed for this long is open. The first bookmark would show that only after a minute. */
@@ -117,7 +169,10 @@ export function createWatchCheck(informer: Pick<Informer<KubeObject>, 'health'>)
     const { consecutiveFailures, lastFailure, totals } = informer.health();
     const { failures, watches } = totals;
     if (failures !== last.failures) last = { failures, watches, since: Infinity };
-    else if (watches > last.watches) last = { failures, watches, since: Math.min(last.since, performance.now()) };
-    return consecutiveFailures > 1 && performance.now() - last.since < settledMilliseconds ? lastFailure : undefined;
+    else if (watches > last.watches)
+      last = { failures, watches, since: Math.min(last.since, performance.now()) };
+    return consecutiveFailures > 1 && performance.now() - last.since < settledMilliseconds
+      ? lastFailure
+      : undefined;
   };
 }

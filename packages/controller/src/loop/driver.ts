@@ -1,7 +1,13 @@
 import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import type { KubeObject, readReplicas } from '@gardener-inplace/kube-runtime';
 import type { CheckedObject } from '@gardener-inplace/node-state';
-import type { Call, Decision, EvictionAnswer, Heartbeats, PoolStatus } from '@gardener-inplace/rollout';
+import type {
+  Call,
+  Decision,
+  EvictionAnswer,
+  Heartbeats,
+  PoolStatus,
+} from '@gardener-inplace/rollout';
 import type { awaitedWorkloads } from '@gardener-inplace/rollout/reading';
 import type { Answers } from '../calls/runner.js';
 import type { Interruption } from './failing-reads.js';
@@ -19,7 +25,10 @@ export interface LoopDriver {
   /** Plans a pool. A rejection is retried with a backoff. */
   plan(pool: string, pass: Pass): Promise<Plan>;
   /** For a pool that cannot be planned: the object that gets its Events, and the writes that say so. Undefined if the pool is gone. */
-  interrupted(pool: string, why: Interruption): { readonly regarding: KubeObject; readonly steps?: readonly Step[] } | undefined;
+  interrupted(
+    pool: string,
+    why: Interruption,
+  ): { readonly regarding: KubeObject; readonly steps?: readonly Step[] } | undefined;
   /** For the checks and hooks whose call has no target. */
   describeTarget?(pool: string): Promise<string | undefined>;
   /** Called after each step that was sent, unless the driver does without it. */
@@ -34,7 +43,9 @@ export interface Pass {
   /** The first call takes them, and later ones return the same. */
   readonly facts: () => Facts;
   /** Reads the wanted replicas of the workloads that a record waits for. */
-  readonly replicas: (holder: Parameters<typeof awaitedWorkloads>[0]) => ReturnType<typeof readReplicas>;
+  readonly replicas: (
+    holder: Parameters<typeof awaitedWorkloads>[0],
+  ) => ReturnType<typeof readReplicas>;
 }
 
 /** The time, and the fields of every planner's snapshot that no object holds. */
@@ -102,7 +113,14 @@ export interface Step extends Omit<Decision, 'reliesOn'> {
 }
 
 /** A plan without writes. */
-export const nothingToDo = (requeueAfter?: number): Plan => ({ begin: () => [], end: () => requeueAfter });
+export const nothingToDo = (requeueAfter?: number): Plan => ({
+  begin: () => [],
+  end: () => requeueAfter,
+});
 
 /** The plan for a pool that no longer exists. Its calls end and its alerts resolve. */
-export const poolIsGone = (requeueAfter?: number): Plan => ({ ...nothingToDo(requeueAfter), view: 'gone', calls: () => [] });
+export const poolIsGone = (requeueAfter?: number): Plan => ({
+  ...nothingToDo(requeueAfter),
+  view: 'gone',
+  calls: () => [],
+});

@@ -2,7 +2,13 @@
 // so each is also logged, and `explain` does not depend on them.
 import { fnv32a } from '@gardener-inplace/api/helpers';
 import type { EventRecorder, KubeObject, Logger } from '@gardener-inplace/kube-runtime';
-import type { Blocker, Call, DecisionKind, PoolPolicy, PoolStatus } from '@gardener-inplace/rollout';
+import type {
+  Blocker,
+  Call,
+  DecisionKind,
+  PoolPolicy,
+  PoolStatus,
+} from '@gardener-inplace/rollout';
 import { policyWarnings } from '@gardener-inplace/rollout/policy';
 import type { ClusterCaches } from './cluster-caches.js';
 import type { PoolView, Step } from './driver.js';
@@ -17,7 +23,14 @@ interface Reported {
 type Occasion = DecisionKind | keyof typeof headlines;
 
 /** Changes of sizes, records and status would only be noise. */
-const wordings: Partial<Readonly<Record<Occasion, { readonly reason: string; readonly action: string; readonly type?: 'Warning' }>>> = {
+const wordings: Partial<
+  Readonly<
+    Record<
+      Occasion,
+      { readonly reason: string; readonly action: string; readonly type?: 'Warning' }
+    >
+  >
+> = {
   select: { reason: 'NodesSelected', action: 'Selecting' },
   'give-up': { reason: 'DrainGivenUp', action: 'Draining', type: 'Warning' },
   'mark-ready': { reason: 'ReadyForUpdate', action: 'Draining' },
@@ -55,28 +68,39 @@ const withoutOutput = (note: string, node: string | undefined): string =>
   note.replace(/, output: .*/s, () => `; "${commandFor(node)}" shows its output`);
 
 /** The command that says more, and what to do. */
-const commandFor = (node: string | undefined): string => `kubectl inplace ${node === undefined ? 'status' : `explain ${node}`}`;
+const commandFor = (node: string | undefined): string =>
+  `kubectl inplace ${node === undefined ? 'status' : `explain ${node}`}`;
 
 /** Decisions that are logged at level debug. */
 const routine: ReadonlySet<DecisionKind> = new Set(['status', 'size', 'record']);
 
 /** A rollout ends without its held nodes, but not with a pause or while a person selects the nodes. */
 export const isOver = ({ state, blocker }: PoolStatus): boolean =>
-  state === 'done' || (state === 'held' && blocker?.code !== 'PAUSED' && blocker?.code !== 'MANUAL');
+  state === 'done' ||
+  (state === 'held' && blocker?.code !== 'PAUSED' && blocker?.code !== 'MANUAL');
 
-export const workOf = (status: PoolStatus) => ({ nodes: status.nodes.map(({ name }) => name), isRunning: !isOver(status) });
+export const workOf = (status: PoolStatus) => ({
+  nodes: status.nodes.map(({ name }) => name),
+  isRunning: !isOver(status),
+});
 
 const namesOf = ({ nodes }: PoolStatus, ...states: readonly string[]): readonly string[] =>
   nodes.filter(({ state }) => states.includes(state)).map(({ name }) => name);
 
-const hasCandidates = ({ nodes }: PoolStatus): boolean => nodes.some(({ phase }) => phase !== 'Idle');
+const hasCandidates = ({ nodes }: PoolStatus): boolean =>
+  nodes.some(({ phase }) => phase !== 'Idle');
 
 /** An end that happened before this process began is reported by the write that replaces the record, and so only once. */
 function reportedEarlier({ status, stored }: PoolView, steps: readonly Step[]): Reported {
   const { isRunning = hasCandidates(status), away, cause, areFailuresKnown } = stored();
   const failed = areFailuresKnown ? namesOf(status, 'failed') : [];
   if (steps.some(({ isRecord }) => isRecord)) return { isRunning, away, failed, cause };
-  return { isRunning: !isOver(status) && (isRunning || hasCandidates(status)), away: [], failed, cause };
+  return {
+    isRunning: !isOver(status) && (isRunning || hasCandidates(status)),
+    away: [],
+    failed,
+    cause,
+  };
 }
 
 /** A code as the reason of a condition. */
@@ -85,7 +109,9 @@ export const reasonOf = ({ code }: Blocker): string =>
 
 /** These warnings are the same under every driver. */
 export const deletionWarnings = (policy: PoolPolicy): readonly string[] =>
-  policyWarnings(policy, 'machines').flatMap(({ code, detail, help }) => (code === 'DELETES_PROTECTED_PODS' ? `${detail}; ${help}` : []));
+  policyWarnings(policy, 'machines').flatMap(({ code, detail, help }) =>
+    code === 'DELETES_PROTECTED_PODS' ? `${detail}; ${help}` : [],
+  );
 
 export type PoolEvents = ReturnType<typeof createPoolEvents>;
 
@@ -104,7 +130,11 @@ interface Occurrence {
 }
 
 /** The Events and the log of one pool. Its state is safe to lose. */
-export function createPoolEvents(pool: string, { log, recorder }: Outlets, { nodes }: Pick<ClusterCaches, 'nodes'>) {
+export function createPoolEvents(
+  pool: string,
+  { log, recorder }: Outlets,
+  { nodes }: Pick<ClusterCaches, 'nodes'>,
+) {
   let reported: Reported | undefined;
   let lastStatus: PoolStatus | undefined;
   let isInterrupted = false;
@@ -116,7 +146,14 @@ export function createPoolEvents(pool: string, { log, recorder }: Outlets, { nod
     if (wording === undefined) return undefined;
     const { node = regarding?.kind === 'Node' ? regarding.metadata?.name : undefined } = occurrence;
     const note = withoutOutput(occurrence.note, node);
-    if (regarding) recorder?.record({ type: 'Normal', ...wording, action: action ?? wording.action, regarding, note });
+    if (regarding)
+      recorder?.record({
+        type: 'Normal',
+        ...wording,
+        action: action ?? wording.action,
+        regarding,
+        note,
+      });
     const fields = { pool, reason: wording.reason, ...(node !== undefined && { node }), why: note };
     return wording.type === 'Warning'
       ? ({ level: 'warn', fields: { ...fields, help: commandFor(node) } } as const)
@@ -133,13 +170,20 @@ export function createPoolEvents(pool: string, { log, recorder }: Outlets, { nod
     log[level](fields, headlines[occasion]);
   }
   // Events with the same action become a series, which keeps its first note.
-  const stopped = (regarding: KubeObject | undefined, blocker: NonNullable<PoolStatus['needsPerson']>): void =>
+  const stopped = (
+    regarding: KubeObject | undefined,
+    blocker: NonNullable<PoolStatus['needsPerson']>,
+  ): void =>
     record('stopped', regarding, `${blocker.code}: ${blocker.detail}`, {
       action: `StoppingFor${reasonOf(blocker)}`,
       node: blocker.node,
     });
   // A node that is lost has only its name.
-  const nodeNamed = (name: string) => ({ apiVersion: 'v1', kind: 'Node', metadata: nodes.get(name)?.metadata ?? { name } });
+  const nodeNamed = (name: string) => ({
+    apiVersion: 'v1',
+    kind: 'Node',
+    metadata: nodes.get(name)?.metadata ?? { name },
+  });
 
   function recordNewWarnings({ regarding, warnings = warned }: PoolView): void {
     // The first plan may have yet to create the pool's Lease.
@@ -153,10 +197,16 @@ export function createPoolEvents(pool: string, { log, recorder }: Outlets, { nod
     if (!subject.startsWith('Node/')) return send(kind, { regarding: regarding?.(), note });
     const node = subject.slice('Node/'.length);
     // A canary is released a second time after its soak. Without a Machine, a move only notes the node's target.
-    const isBack = kind === 'release' && lastStatus?.nodes.some(({ name, phase }) => name === node && phase === 'Idle');
+    const isBack =
+      kind === 'release' &&
+      lastStatus?.nodes.some(({ name, phase }) => name === node && phase === 'Idle');
     if (isBack || kind === 'move') return undefined;
     // A series keeps its first note, and each drain may end for another reason.
-    return send(kind, { regarding: nodeNamed(node), note, ...(kind === 'give-up' && { action: `Draining${fnv32a(note)}` }) });
+    return send(kind, {
+      regarding: nodeNamed(node),
+      note,
+      ...(kind === 'give-up' && { action: `Draining${fnv32a(note)}` }),
+    });
   }
 
   return {
@@ -171,7 +221,11 @@ export function createPoolEvents(pool: string, { log, recorder }: Outlets, { nod
       record('unwritable', nodeNamed(node), `the update of pool ${pool} cannot finish: ${cause}`),
 
     undelivered: ({ name, when, node }: Call, detail: string): void =>
-      record('undelivered', nodeNamed(node), `hook ${name} of pool ${pool} failed ${when} the update, and is not tried again: ${detail}`),
+      record(
+        'undelivered',
+        nodeNamed(node),
+        `hook ${name} of pool ${pool} failed ${when} the update, and is not tried again: ${detail}`,
+      ),
 
     /** The pool needs a person, and has no plan. */
     interrupted(regarding: KubeObject, blocker: Blocker): void {
@@ -183,17 +237,28 @@ export function createPoolEvents(pool: string, { log, recorder }: Outlets, { nod
       const { status, regarding } = view;
       const { needsPerson, blocker } = status;
       const before = reported ?? reportedEarlier(view, steps);
-      const isRunning = !isOver(status) && (before.isRunning || hasCandidates(status) || steps.some(({ kind }) => kind === 'candidate'));
+      const isRunning =
+        !isOver(status) &&
+        (before.isRunning ||
+          hasCandidates(status) ||
+          steps.some(({ kind }) => kind === 'candidate'));
       const cause = needsPerson && reasonOf(needsPerson);
       recordNewWarnings(view);
-      if (isRunning && !before.isRunning) record('started', regarding, `the update of pool ${pool} has started`);
+      if (isRunning && !before.isRunning)
+        record('started', regarding, `the update of pool ${pool} has started`);
       for (const { name, state, detail = 'the update failed' } of status.nodes) {
-        if (state === 'failed' && !before.failed.includes(name)) record('failed', nodeNamed(name), detail);
-        if (state === 'done' && before.away?.includes(name)) record('release', nodeNamed(name), 'the node is back in service');
+        if (state === 'failed' && !before.failed.includes(name))
+          record('failed', nodeNamed(name), detail);
+        if (state === 'done' && before.away?.includes(name))
+          record('release', nodeNamed(name), 'the node is back in service');
       }
       if (needsPerson && cause !== before.cause) stopped(regarding, needsPerson);
       if (!isRunning && before.isRunning)
-        record('completed', regarding, blocker?.detail ?? `no node of pool ${pool} is waiting for an update`);
+        record(
+          'completed',
+          regarding,
+          blocker?.detail ?? `no node of pool ${pool} is waiting for an update`,
+        );
       const away = view.isReleasedByOthers ? namesOf(status, 'updating', 'failed') : [];
       lastStatus = status;
       isInterrupted = false;

@@ -26,7 +26,8 @@ const drainOverAfterMilliseconds = 5 * 60 * 1000;
 export function createEvictionMemory(clock: () => Date = () => new Date()): EvictionMemory {
   const known = new Map<string, Remembered>();
   return {
-    remember: (uid, outcome) => void known.set(uid, remembered(answerOf(outcome), clock().getTime(), known.get(uid))),
+    remember: (uid, outcome) =>
+      void known.set(uid, remembered(answerOf(outcome), clock().getTime(), known.get(uid))),
     answers: (now = clock()) => {
       for (const [uid, answer] of known) {
         const idle = now.getTime() - Date.parse(answer.retryAt);
@@ -45,9 +46,15 @@ interface Remembered extends EvictionAnswer {
 }
 
 /** Server errors do not count as attempts, and quick retries count as one. */
-function remembered({ outcome, detail, seconds }: Answer, now: number, before: Remembered | undefined): Remembered {
+function remembered(
+  { outcome, detail, seconds }: Answer,
+  now: number,
+  before: Remembered | undefined,
+): Remembered {
   const { attempts = 0, countedAt = Number.NEGATIVE_INFINITY } = before ?? {};
-  const isAttempt = (outcome === 'blocked' || outcome === 'accepted') && now - countedAt >= evictionIntervalMilliseconds;
+  const isAttempt =
+    (outcome === 'blocked' || outcome === 'accepted') &&
+    now - countedAt >= evictionIntervalMilliseconds;
   const count = isAttempt ? { attempts: attempts + 1, countedAt: now } : { attempts, countedAt };
   return { outcome, detail, retryAt: new Date(now + seconds * 1000).toISOString(), ...count };
 }
@@ -64,13 +71,22 @@ export function answerOf(result: EvictionOutcome): Answer {
   const { message = '' } = 'error' in result ? result.error : 'message' in result ? result : {};
   // A webhook that migrates the pod itself must not be asked too often.
   if (isDenial(message)) {
-    const outcome = result.outcome === 'blocked' || result.outcome === 'throttled' ? result.outcome : 'error';
-    return { outcome, detail: message, seconds: Math.max(slowRetrySeconds, 'retryAfterSeconds' in result ? result.retryAfterSeconds : 0) };
+    const outcome =
+      result.outcome === 'blocked' || result.outcome === 'throttled' ? result.outcome : 'error';
+    return {
+      outcome,
+      detail: message,
+      seconds: Math.max(
+        slowRetrySeconds,
+        'retryAfterSeconds' in result ? result.retryAfterSeconds : 0,
+      ),
+    };
   }
   switch (result.outcome) {
     case 'gone':
     case 'replaced':
-      if (message !== '') return { outcome: 'error', detail: notPassedOn, seconds: acceptedRetrySeconds };
+      if (message !== '')
+        return { outcome: 'error', detail: notPassedOn, seconds: acceptedRetrySeconds };
       // A stale cache still shows the pod. Without an answer, the eviction would be repeated without a pause.
       return { outcome: 'accepted', detail: 'it is gone already', seconds: acceptedRetrySeconds };
     case 'accepted':
@@ -90,9 +106,17 @@ export function answerOf(result: EvictionOutcome): Answer {
     case 'severalBudgets':
       return { outcome: 'several-budgets', detail: result.message, seconds: slowRetrySeconds };
     case 'namespaceTerminating':
-      return { outcome: 'accepted', detail: 'its namespace is being deleted', seconds: result.retryAfterSeconds };
+      return {
+        outcome: 'accepted',
+        detail: 'its namespace is being deleted',
+        seconds: result.retryAfterSeconds,
+      };
     case 'forbidden':
-      return { outcome: 'forbidden', detail: `the controller may not create pods/eviction: ${result.message}`, seconds: slowRetrySeconds };
+      return {
+        outcome: 'forbidden',
+        detail: `the controller may not create pods/eviction: ${result.message}`,
+        seconds: slowRetrySeconds,
+      };
     case 'failed':
       return { outcome: 'error', detail: result.error.message, seconds: acceptedRetrySeconds };
   }

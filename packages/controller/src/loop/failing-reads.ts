@@ -28,7 +28,12 @@ export function createFailingReads(clock: Clock) {
       const lasted = outage.failed();
       if (lasted < quietMilliseconds) return undefined;
       const cause = `the rollout is stalled because it cannot ${what} (${error.code || error.reason}): ${error.message.slice(0, longestMessage)}`;
-      const blocker = { code: 'READ_FAILED', cause, help: blockerCodes.READ_FAILED.help, detail: cause };
+      const blocker = {
+        code: 'READ_FAILED',
+        cause,
+        help: blockerCodes.READ_FAILED.help,
+        detail: cause,
+      };
       return { blocker, needsPerson: lasted >= outageMilliseconds };
     },
   };

@@ -35,23 +35,38 @@ export const nodeOf = ({ resource, verb, object }: Write): string | undefined =>
   resource.plural === resources.nodes.plural && verb === 'patch' ? object.name : undefined;
 
 /** For one pool. Its state is safe to lose. `onLasting` is called once, when the refusals have lasted. */
-export function createFaultyNodes(clock: Pick<Clock, 'monotonic'>, onLasting: (node: string, cause: string) => void) {
+export function createFaultyNodes(
+  clock: Pick<Clock, 'monotonic'>,
+  onLasting: (node: string, cause: string) => void,
+) {
   const known = new Map<string, Fault>();
   const skipped = () => [...known].filter(([, { until }]) => until > clock.monotonic());
   /** A step that has not been tried again for so long is no longer needed. */
   const recent = (node: string): Fault | undefined =>
-    clock.monotonic() > (known.get(node)?.until ?? 0) + longestMilliseconds ? undefined : known.get(node);
+    clock.monotonic() > (known.get(node)?.until ?? 0) + longestMilliseconds
+      ? undefined
+      : known.get(node);
   return {
     refused(kind: Decision['kind'], { write, isOvertaken, why, error }: Refusal): void {
       const [node, now] = [nodeOf(write), clock.monotonic()];
       if (node === undefined) return;
-      const version = 'body' in write ? (write.body as KubeObject).metadata?.resourceVersion : undefined;
+      const version =
+        'body' in write ? (write.body as KubeObject).metadata?.resourceVersion : undefined;
       // A conflict is routine, and does not continue old refusals.
       const before = isOvertaken ? recent(node) : known.get(node);
       // The cache is behind, which is not the node's fault.
-      if (isOvertaken && before !== undefined && before.version === version && now - before.last < shortestMilliseconds) return;
+      if (
+        isOvertaken &&
+        before !== undefined &&
+        before.version === version &&
+        now - before.last < shortestMilliseconds
+      )
+        return;
       const { refusals = 0, since = now } = before ?? {};
-      const pause = refusals < toleratedRefusals ? 0 : shortestMilliseconds * 2 ** (refusals - toleratedRefusals);
+      const pause =
+        refusals < toleratedRefusals
+          ? 0
+          : shortestMilliseconds * 2 ** (refusals - toleratedRefusals);
       const cause = isOvertaken
         ? 'the node changes faster than it can be written to; stop what keeps rewriting it'
         : `writes to the node fail with ${why}`;
@@ -60,11 +75,21 @@ export function createFaultyNodes(clock: Pick<Clock, 'monotonic'>, onLasting: (n
       const until = now + Math.min(pause, isOutage ? shortestMilliseconds : longestMilliseconds);
       const denied = isOvertaken ? undefined : kind;
       const counted = isOutage && pause > 0 ? refusals : refusals + 1;
-      known.set(node, { refusals: counted, since, last: now, until, cause, isLasting, denied, version });
+      known.set(node, {
+        refusals: counted,
+        since,
+        last: now,
+        until,
+        cause,
+        isLasting,
+        denied,
+        version,
+      });
       if (isLasting && !before?.isLasting) onLasting(node, cause);
     },
     written(kind: Decision['kind'], writes: readonly Write[]): void {
-      for (const node of writes.flatMap((write) => nodeOf(write) ?? [])) if ((recent(node)?.denied ?? kind) === kind) known.delete(node);
+      for (const node of writes.flatMap((write) => nodeOf(write) ?? []))
+        if ((recent(node)?.denied ?? kind) === kind) known.delete(node);
     },
     /** Whether the write tries a node again that has been refusing for long. */
     isRetry: (write: Write): boolean => {
@@ -72,9 +97,13 @@ export function createFaultyNodes(clock: Pick<Clock, 'monotonic'>, onLasting: (n
       return fault?.isLasting === true && fault.until <= clock.monotonic();
     },
     /** The nodes to leave out for now, each with the reason. */
-    unwritable: (): Readonly<Record<string, string>> => Object.fromEntries(skipped().map(([node, { cause }]) => [node, cause])),
+    unwritable: (): Readonly<Record<string, string>> =>
+      Object.fromEntries(skipped().map(([node, { cause }]) => [node, cause])),
     /** Milliseconds until one of these nodes is tried again. */
     nextRetry: (nodes: readonly string[]): number =>
-      Math.max(0, Math.min(...nodes.map((node) => (known.get(node)?.until ?? Infinity) - clock.monotonic()))),
+      Math.max(
+        0,
+        Math.min(...nodes.map((node) => (known.get(node)?.until ?? Infinity) - clock.monotonic())),
+      ),
   };
 }

@@ -1,6 +1,11 @@
 // The Leases of the kubelets. They are listed while a pool has work: a watch of 5,000 would deliver 500 events a second.
 import { marks, resources } from '@gardener-inplace/api';
-import { type Clock, type KubeClient, type KubeObject, listAll } from '@gardener-inplace/kube-runtime';
+import {
+  type Clock,
+  type KubeClient,
+  type KubeObject,
+  listAll,
+} from '@gardener-inplace/kube-runtime';
 import { decodeNode } from '@gardener-inplace/node-state';
 import { type Heartbeats, observeLeases } from '@gardener-inplace/rollout';
 import { type ClusterCaches, isTaken } from './cluster-caches.js';
@@ -11,12 +16,20 @@ import { isRefusal, type OnRefused } from './optional-caches.js';
 const refusalMilliseconds = 60_000;
 
 type Lease = Parameters<typeof observeLeases>[0][number] & KubeObject;
-const trim = ({ metadata: { name = '' } = {}, spec = {} }: Lease): Lease => ({ metadata: { name }, spec });
+const trim = ({ metadata: { name = '' } = {}, spec = {} }: Lease): Lease => ({
+  metadata: { name },
+  spec,
+});
 
 export type HeartbeatReader = ReturnType<typeof createHeartbeatReader>;
 
 /** One for all pools. Its state is safe to lose. */
-export function createHeartbeatReader(target: KubeClient, { nodes }: ClusterCaches, clock: Clock, onRefused: OnRefused) {
+export function createHeartbeatReader(
+  target: KubeClient,
+  { nodes }: ClusterCaches,
+  clock: Clock,
+  onRefused: OnRefused,
+) {
   let heartbeats: Heartbeats | undefined;
   let reading: Promise<void> | undefined;
   let [readAt, lifetime, interval, refusedSince, hasWarned] = [0, 0, 2000, Infinity, false];
@@ -25,14 +38,27 @@ export function createHeartbeatReader(target: KubeClient, { nodes }: ClusterCach
     // Taken first: a renewal that this list does not show has happened after this time.
     const now = clock.now();
     try {
-      const { items } = await listAll(target, resources.leases, { namespace: 'kube-node-lease', transform: trim, signal });
+      const { items } = await listAll(target, resources.leases, {
+        namespace: 'kube-node-lease',
+        transform: trim,
+        signal,
+      });
       heartbeats = observeLeases(items, nodes.list(), heartbeats, new Date(now));
       interval = Math.min(Math.max(2 * items.length, 2000), 15_000);
       [readAt, lifetime, refusedSince, hasWarned] = [now, interval, Infinity, false];
     } catch (error) {
       refusedSince = isRefusal(error) ? Math.min(refusedSince, now) : Infinity;
-      if (!isRefusal(error) || (heartbeats !== undefined && now - refusedSince < refusalMilliseconds)) throw error;
-      if (!hasWarned) onRefused('Leases in kube-node-lease', 'a stopped kubelet is noticed only when its node is not ready', error);
+      if (
+        !isRefusal(error) ||
+        (heartbeats !== undefined && now - refusedSince < refusalMilliseconds)
+      )
+        throw error;
+      if (!hasWarned)
+        onRefused(
+          'Leases in kube-node-lease',
+          'a stopped kubelet is noticed only when its node is not ready',
+          error,
+        );
       [heartbeats, readAt, lifetime, hasWarned] = [undefined, now, refusalMilliseconds, true];
     }
   }
@@ -43,16 +69,24 @@ export function createHeartbeatReader(target: KubeClient, { nodes }: ClusterCach
     async read(signal: AbortSignal): Promise<Heartbeats | undefined> {
       // The wall clock also runs while a laptop sleeps.
       const age = clock.now() - readAt;
-      if (age < 0 || age >= lifetime) await (reading ??= list(signal).finally(() => (reading = undefined)));
+      if (age < 0 || age >= lifetime)
+        await (reading ??= list(signal).finally(() => (reading = undefined)));
       return heartbeats;
     },
     areNeeded: (work: Work): boolean =>
-      work.isRunning || cached(work).some((node) => node.metadata.labels?.[marks.candidate] !== undefined || isTaken(node)),
+      work.isRunning ||
+      cached(work).some(
+        (node) => node.metadata.labels?.[marks.candidate] !== undefined || isTaken(node),
+      ),
     /** Milliseconds after which to plan again, if the pool may be waiting for a renewal. No watch reports one. */
     requeueAfter(work: Work): number | undefined {
       const isAnySilent = Object.values(heartbeats ?? {}).some(({ isSilent }) => isSilent);
-      const isAsking = ({ metadata }: KubeObject): boolean => !['ask', 'agreed'].includes(metadata?.annotations?.[marks.reboot] ?? 'ask');
-      return isAnySilent || cached(work).some((node) => isAsking(node) || decodeNode(node).phase === 'Succeeded') ? interval : undefined;
+      const isAsking = ({ metadata }: KubeObject): boolean =>
+        !['ask', 'agreed'].includes(metadata?.annotations?.[marks.reboot] ?? 'ask');
+      return isAnySilent ||
+        cached(work).some((node) => isAsking(node) || decodeNode(node).phase === 'Succeeded')
+        ? interval
+        : undefined;
     },
   };
 }

@@ -17,7 +17,13 @@ import {
 } from '@gardener-inplace/kube-runtime';
 import { createPoolCalls, type PoolCallOptions } from '../calls/pool-calls.js';
 import type { PodReader } from './cached-objects.js';
-import { type ClusterCaches, createClusterCaches, createWatchCheck, type Enqueue, followCluster } from './cluster-caches.js';
+import {
+  type ClusterCaches,
+  createClusterCaches,
+  createWatchCheck,
+  type Enqueue,
+  followCluster,
+} from './cluster-caches.js';
 import type { LoopDriver } from './driver.js';
 import { createPoolEvents } from './events.js';
 import { createEvictionMemory } from './eviction-memory.js';
@@ -79,8 +85,21 @@ const longestBackoffMilliseconds = 10_000;
 const brokenMilliseconds = 1000;
 
 export function createLoop(options: LoopOptions): Loop {
-  const { target, control = target, readPod, log, clock, metrics, recorder, settleMilliseconds = 0 } = options;
-  const queue = createWorkQueue({ clock, observer: metrics?.queue('pool'), maximumMilliseconds: longestBackoffMilliseconds });
+  const {
+    target,
+    control = target,
+    readPod,
+    log,
+    clock,
+    metrics,
+    recorder,
+    settleMilliseconds = 0,
+  } = options;
+  const queue = createWorkQueue({
+    clock,
+    observer: metrics?.queue('pool'),
+    maximumMilliseconds: longestBackoffMilliseconds,
+  });
   const changed = new Set<string>();
   const takeChange = (pool: string): boolean => changed.delete(pool);
   const enqueue: Enqueue = (pool, milliseconds = 0) => {
@@ -92,19 +111,34 @@ export function createLoop(options: LoopOptions): Loop {
   function onWatchFailure(error: unknown): void {
     // Broken watches are routine and are resumed. A failure before the first list blocks all work, so it deserves a warning.
     const isFilled = Object.values(informers).every((informer) => informer.hasSynced());
-    if (isFilled) log[isKubeError(error) && error.code === 0 ? 'debug' : 'warn']({ err: error }, 'Watch interrupted');
+    if (isFilled)
+      log[isKubeError(error) && error.code === 0 ? 'debug' : 'warn'](
+        { err: error },
+        'Watch interrupted',
+      );
     else log.warn({ err: error }, 'Caches could not be filled yet');
     brokenWatch();
     running?.onFailure?.(error, isFilled ? 'watch' : 'first-list');
   }
 
-  const { onRefused = (what, loss, err) => log.warn({ err, what, loss }, 'Optional RBAC permission is missing') } = options;
-  const caches = createClusterCaches(target, { readPod, clock, onFailure: onWatchFailure, onRefused });
+  const {
+    onRefused = (what, loss, err) =>
+      log.warn({ err, what, loss }, 'Optional RBAC permission is missing'),
+  } = options;
+  const caches = createClusterCaches(target, {
+    readPod,
+    clock,
+    onFailure: onWatchFailure,
+    onRefused,
+  });
   const heartbeats = createHeartbeatReader(target, caches, clock, onRefused);
   const watchChecks = [caches.nodes, caches.pods, caches.budgets].map(createWatchCheck);
-  const brokenWatch = (): unknown => watchChecks.map((check) => check()).find((failure) => failure !== undefined);
+  const brokenWatch = (): unknown =>
+    watchChecks.map((check) => check()).find((failure) => failure !== undefined);
   const informers: Record<string, Informer<KubeObject>> = { ...caches };
-  const writtenTo: Record<string, Informer<KubeObject>> = { [resources.nodes.plural]: caches.nodes };
+  const writtenTo: Record<string, Informer<KubeObject>> = {
+    [resources.nodes.plural]: caches.nodes,
+  };
   const evictions = createEvictionMemory(() => new Date(clock.now()));
   const poolMetrics = metrics && createPoolMetrics(metrics, clock);
   const isWatched = (metrics ?? recorder) !== undefined || log !== silentLogger;
@@ -114,12 +148,18 @@ export function createLoop(options: LoopOptions): Loop {
     clock,
     log,
     enqueue,
-    describeTarget: async (pool) => running?.describeTarget?.(pool) ?? options.calling?.describeTarget?.(),
-    onUndelivered: (pool, ...failure) => createPoolEvents(pool, { log, recorder }, caches).undelivered(...failure),
+    describeTarget: async (pool) =>
+      running?.describeTarget?.(pool) ?? options.calling?.describeTarget?.(),
+    onUndelivered: (pool, ...failure) =>
+      createPoolEvents(pool, { log, recorder }, caches).undelivered(...failure),
     count: (...answer) => poolMetrics?.countCall(...answer),
   });
 
-  async function run(driver: LoopDriver, signal: AbortSignal, cancelled?: AbortSignal): Promise<void> {
+  async function run(
+    driver: LoopDriver,
+    signal: AbortSignal,
+    cancelled?: AbortSignal,
+  ): Promise<void> {
     running = driver;
     followCluster(caches, driver, enqueue);
     for (const [name, informer] of Object.entries(informers)) metrics?.informer(name, informer);
@@ -136,9 +176,31 @@ export function createLoop(options: LoopOptions): Loop {
         throw broken;
       }
       if (!reconcilers.has(pool)) {
-        const shared = { control, target, readPod, evictions, heartbeats, enqueue, calls, clock, log, metrics: poolMetrics };
-        const own = { ownWrites: trackWrites(), events: createPoolEvents(pool, { log, recorder }, caches), isWatched };
-        reconcilers.set(pool, createReconciler(pool, driver, { ...shared, ...own, onGone: () => reconcilers.delete(pool) }));
+        const shared = {
+          control,
+          target,
+          readPod,
+          evictions,
+          heartbeats,
+          enqueue,
+          calls,
+          clock,
+          log,
+          metrics: poolMetrics,
+        };
+        const own = {
+          ownWrites: trackWrites(),
+          events: createPoolEvents(pool, { log, recorder }, caches),
+          isWatched,
+        };
+        reconcilers.set(
+          pool,
+          createReconciler(pool, driver, {
+            ...shared,
+            ...own,
+            onGone: () => reconcilers.delete(pool),
+          }),
+        );
       }
       return reconcilers.get(pool)!(context);
     }
@@ -158,7 +220,8 @@ export function createLoop(options: LoopOptions): Loop {
         onReconciled: (report) => {
           const { key: pool, reconcileID, error } = report;
           if (error !== undefined) {
-            if (error !== brokenWatch()) log.warn({ pool, reconcileID, err: error }, 'Reconcile of pool failed');
+            if (error !== brokenWatch())
+              log.warn({ pool, reconcileID, err: error }, 'Reconcile of pool failed');
             driver.onFailure?.(error, 'reconcile');
           }
           metrics?.observeReconcile(report);
@@ -174,6 +237,7 @@ export function createLoop(options: LoopOptions): Loop {
     }
   }
 
-  const addCache: Loop['addCache'] = (name, plural, cache) => (informers[name] = writtenTo[plural] = cache);
+  const addCache: Loop['addCache'] = (name, plural, cache) =>
+    (informers[name] = writtenTo[plural] = cache);
   return { target, log, clock, caches, enqueue, takeChange, onWatchFailure, addCache, run };
 }

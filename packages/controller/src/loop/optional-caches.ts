@@ -24,13 +24,20 @@ export interface CachedVolume extends KubeObject {
   readonly spec?: {
     readonly claimRef?: { readonly namespace?: string; readonly name?: string };
     readonly hostPath?: object;
-    readonly nodeAffinity?: { readonly required?: { readonly nodeSelectorTerms?: readonly Term[] } };
+    readonly nodeAffinity?: {
+      readonly required?: { readonly nodeSelectorTerms?: readonly Term[] };
+    };
   };
 }
 
 /** What is kept of a ResourceSlice. Plans only count its devices and read their taints. */
 export type CachedSlice = KubeObject & {
-  readonly spec?: { nodeName?: string; driver?: string; pool?: object; devices?: { taints?: unknown }[] };
+  readonly spec?: {
+    nodeName?: string;
+    driver?: string;
+    pool?: object;
+    devices?: { taints?: unknown }[];
+  };
 };
 
 /** Reports once that something optional may not be listed, and what is lost by that. */
@@ -60,7 +67,10 @@ const affinityValues = ({ spec }: CachedVolume): readonly string[] =>
     .flatMap(({ matchExpressions = [], matchFields = [] }) => [...matchExpressions, ...matchFields])
     .flatMap(({ values = [] }) => values);
 
-function trimSlice({ metadata: { name = '', uid = '', resourceVersion = '' } = {}, spec = {} }: CachedSlice): CachedSlice {
+function trimSlice({
+  metadata: { name = '', uid = '', resourceVersion = '' } = {},
+  spec = {},
+}: CachedSlice): CachedSlice {
   return {
     metadata: { name, uid, resourceVersion },
     spec: { ...spec, devices: spec.devices?.map(({ taints }) => (taints ? { taints } : {})) ?? [] },
@@ -69,22 +79,42 @@ function trimSlice({ metadata: { name = '', uid = '', resourceVersion = '' } = {
 
 export const createOptionalCaches = (target: KubeClient, options: OptionalOptions) => ({
   volumes: createOptionalCache(target, resources.persistentVolumes, trim, affinityValues, options),
-  slices: createOptionalCache(target, resources.resourceSlices, trimSlice, ({ spec }) => [spec?.nodeName ?? ''], options),
+  slices: createOptionalCache(
+    target,
+    resources.resourceSlices,
+    trimSlice,
+    ({ spec }) => [spec?.nodeName ?? ''],
+    options,
+  ),
 });
 
-const unnoticed: Record<string, string> = { PersistentVolume: 'pods that are tied to their node', ResourceSlice: 'lost DRA devices' };
+const unnoticed: Record<string, string> = {
+  PersistentVolume: 'pods that are tied to their node',
+  ResourceSlice: 'lost DRA devices',
+};
 const reviewMilliseconds = 60_000;
 /** A resource that the cluster does not have comes only with an upgrade. */
 const absentMilliseconds = 5 * 60_000;
 
-export const isRefusal = (error: unknown): error is KubeError => isKubeError(error) && (error.code === 403 || error.code === 404);
+export const isRefusal = (error: unknown): error is KubeError =>
+  isKubeError(error) && (error.code === 403 || error.code === 404);
 
 /** A server that allows the review has loaded its roles, so another refusal has a cause that lasts. */
-async function mayList(target: KubeClient, resource: Resource, signal: AbortSignal | undefined): Promise<boolean> {
-  const access = [{ apiGroups: [resource.group], resources: [resource.plural], verbs: ['list', 'watch'] }];
+async function mayList(
+  target: KubeClient,
+  resource: Resource,
+  signal: AbortSignal | undefined,
+): Promise<boolean> {
+  const access = [
+    { apiGroups: [resource.group], resources: [resource.plural], verbs: ['list', 'watch'] },
+  ];
   try {
     // A review that is itself refused for this long is not refused because of a restart.
-    if ((await missingAccess(target, access, { patienceMilliseconds: reviewMilliseconds, signal })).length > 0) return false;
+    if (
+      (await missingAccess(target, access, { patienceMilliseconds: reviewMilliseconds, signal }))
+        .length > 0
+    )
+      return false;
     await target.list(resource, { limit: 1, signal });
     return true;
   } catch (error) {
@@ -111,7 +141,8 @@ function createOptionalCache<T extends KubeObject>(
   let giveUpWaiting = (): void => undefined;
   const refused = new Promise<boolean>((resolve) => (giveUpWaiting = () => resolve(true)));
   const list: KubeClient['list'] = async (_, request) => {
-    if (refusal?.code === 404 && request?.continue === undefined) await sleep(clock, absentMilliseconds, stopped);
+    if (refusal?.code === 404 && request?.continue === undefined)
+      await sleep(clock, absentMilliseconds, stopped);
     return target.list(resource, request);
   };
   const informer = createInformer<T>({ ...target, list }, resource, {
@@ -132,7 +163,8 @@ function createOptionalCache<T extends KubeObject>(
     isAsking = true;
     try {
       if (await mayList(target, resource, stopped)) return;
-      if (!informer.hasSynced() && error.code === 403) onRefused(`${resource.kind}s`, `${unnoticed[resource.kind]} are not noticed`, error);
+      if (!informer.hasSynced() && error.code === 403)
+        onRefused(`${resource.kind}s`, `${unnoticed[resource.kind]} are not noticed`, error);
       refusal = error;
       giveUpWaiting();
     } catch (failure) {
@@ -155,7 +187,9 @@ function createOptionalCache<T extends KubeObject>(
     isReadable: () => !isRefused() && informer.hasSynced(),
     health: () => ({
       // Waiting for the other list is not a stall.
-      ...(!informer.hasSynced() && { stalledMilliseconds: Math.max(0, clock.monotonic() - startedAt) }),
+      ...(!informer.hasSynced() && {
+        stalledMilliseconds: Math.max(0, clock.monotonic() - startedAt),
+      }),
       ...informer.health(),
       ...(isRefused() && { hasSynced: true, refusedMilliseconds: 0 }),
     }),
@@ -163,11 +197,17 @@ function createOptionalCache<T extends KubeObject>(
 }
 
 /** Undefined if they cannot be read: an empty list would mean that the nodes have lost their devices. */
-export const slicesOn = (slices: OptionalCache<CachedSlice>, nodeNames: Iterable<string>): readonly CachedSlice[] | undefined =>
+export const slicesOn = (
+  slices: OptionalCache<CachedSlice>,
+  nodeNames: Iterable<string>,
+): readonly CachedSlice[] | undefined =>
   slices.isReadable() ? [...nodeNames].flatMap((name) => slices.byIndex('node', name)) : undefined;
 
 /** The volumes whose node affinity names one of these nodes. */
-export const volumesOn = (volumes: Informer<CachedVolume>, nodes: readonly Pick<Node, 'metadata'>[]): readonly CachedVolume[] => [
+export const volumesOn = (
+  volumes: Informer<CachedVolume>,
+  nodes: readonly Pick<Node, 'metadata'>[],
+): readonly CachedVolume[] => [
   ...new Set(
     nodes
       .flatMap((node) => [nameOf(node), node.metadata?.labels?.['kubernetes.io/hostname'] ?? ''])

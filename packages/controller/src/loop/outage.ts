@@ -1,4 +1,11 @@
-import { type Clock, type Informer, isKubeError, type KubeError, type KubeObject, retryFor } from '@gardener-inplace/kube-runtime';
+import {
+  type Clock,
+  type Informer,
+  isKubeError,
+  type KubeError,
+  type KubeObject,
+  retryFor,
+} from '@gardener-inplace/kube-runtime';
 
 /** Enough for a restart of the control plane, or for renewing a kubeconfig. */
 export const outageMilliseconds = 10 * 60_000;
@@ -39,4 +46,7 @@ export function createOutage(clock: Pick<Clock, 'monotonic'>): Outage {
 export const isListing = (informers: readonly Pick<Informer<KubeObject>, 'health'>[]): boolean =>
   informers
     .map((informer) => informer.health())
-    .every(({ hasSynced, stalledMilliseconds = Infinity }) => hasSynced || stalledMilliseconds < separateMilliseconds);
+    .every(
+      ({ hasSynced, stalledMilliseconds = Infinity }) =>
+        hasSynced || stalledMilliseconds < separateMilliseconds,
+    );

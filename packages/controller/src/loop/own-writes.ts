@@ -1,9 +1,18 @@
-import { type Clock, createOwnWrites, type Informer, type KubeObject } from '@gardener-inplace/kube-runtime';
+import {
+  type Clock,
+  createOwnWrites,
+  type Informer,
+  type KubeObject,
+} from '@gardener-inplace/kube-runtime';
 
 /** What one pool's reconciles wrote, and whether the caches show it yet. */
 export interface PoolWrites {
   /** Performs a write that carries the version which the cache shows now, and remembers its answer. */
-  remember<T extends KubeObject>(plural: string, key: string, write: () => Promise<T>): Promise<void>;
+  remember<T extends KubeObject>(
+    plural: string,
+    key: string,
+    write: () => Promise<T>,
+  ): Promise<void>;
   /** Performs a deletion, and remembers it until the cache shows that the object goes or is gone. */
   forget(plural: string, key: string, uid: string, write: () => Promise<void>): Promise<void>;
   /** Whether a cache has yet to see one of our writes. If so, the reconcile waits for that event. */
@@ -14,9 +23,17 @@ export interface PoolWrites {
 const timeoutMilliseconds = 10_000;
 
 /** One `PoolWrites` per pool over the same caches, which are given by the plural of their resource. */
-export function createPoolWrites(tables: Readonly<Record<string, Informer<KubeObject>>>, clock: Clock): () => PoolWrites {
+export function createPoolWrites(
+  tables: Readonly<Record<string, Informer<KubeObject>>>,
+  clock: Clock,
+): () => PoolWrites {
   return () => {
-    const writes = new Map(Object.entries(tables).map(([plural, cache]) => [plural, { cache, own: createOwnWrites(cache, { clock }) }]));
+    const writes = new Map(
+      Object.entries(tables).map(([plural, cache]) => [
+        plural,
+        { cache, own: createOwnWrites(cache, { clock }) },
+      ]),
+    );
     const noted = new Map<string, () => boolean>();
     return {
       remember: async (plural, key, write) => {
@@ -33,7 +50,11 @@ export function createPoolWrites(tables: Readonly<Record<string, Informer<KubeOb
         const until = clock.monotonic() + timeoutMilliseconds;
         const isShownAlive = (): boolean => {
           const { metadata } = cache?.get(key) ?? {};
-          return metadata?.uid === uid && metadata.deletionTimestamp === undefined && clock.monotonic() < until;
+          return (
+            metadata?.uid === uid &&
+            metadata.deletionTimestamp === undefined &&
+            clock.monotonic() < until
+          );
         };
         noted.set(`${plural}/${key}`, isShownAlive);
       },

@@ -1,5 +1,12 @@
 import { type Condition, type Pod, resources } from '@gardener-inplace/api';
-import { evictPod, isKubeError, type KubeClient, type KubeError, type KubeObject, listAll } from '@gardener-inplace/kube-runtime';
+import {
+  evictPod,
+  isKubeError,
+  type KubeClient,
+  type KubeError,
+  type KubeObject,
+  listAll,
+} from '@gardener-inplace/kube-runtime';
 import type { Decision, Write } from '@gardener-inplace/rollout';
 import { podsToDrain } from '@gardener-inplace/rollout/drain';
 import type { EvictionMemory } from './eviction-memory.js';
@@ -46,7 +53,11 @@ export async function performWrites(
 }
 
 /** Performs one write with its precondition. API errors are returned as refusals, unless the signal has aborted. */
-async function perform(write: Write, performer: Performer, signal: AbortSignal): Promise<Performed> {
+async function perform(
+  write: Write,
+  performer: Performer,
+  signal: AbortSignal,
+): Promise<Performed> {
   try {
     return await request(write, performer, signal);
   } catch (error) {
@@ -57,17 +68,25 @@ async function perform(write: Write, performer: Performer, signal: AbortSignal):
   }
 }
 
-async function request(write: Write, { control, target, ownWrites, evictions }: Performer, signal: AbortSignal): Promise<Performed> {
+async function request(
+  write: Write,
+  { control, target, ownWrites, evictions }: Performer,
+  signal: AbortSignal,
+): Promise<Performed> {
   const client = write.store === 'control' ? control : target;
   const { resource, object } = write;
   const key = object.namespace === undefined ? object.name : `${object.namespace}/${object.name}`;
   switch (write.verb) {
     case 'create':
-      await ownWrites.remember(resource.plural, key, () => client.create(resource, write.body as KubeObject, { signal }));
+      await ownWrites.remember(resource.plural, key, () =>
+        client.create(resource, write.body as KubeObject, { signal }),
+      );
       return done;
     case 'patch': {
       const { type, body, subresource } = write;
-      await ownWrites.remember(resource.plural, key, () => client.patch(resource, object, { type, body }, { signal, subresource }));
+      await ownWrites.remember(resource.plural, key, () =>
+        client.patch(resource, object, { type, body }, { signal, subresource }),
+      );
       return done;
     }
     case 'delete':
@@ -75,7 +94,12 @@ async function request(write: Write, { control, target, ownWrites, evictions }: 
       await ownWrites.forget(resource.plural, key, write.uid, () =>
         client.delete(resource, object, {
           signal,
-          preconditions: { uid: write.uid, ...(write.resourceVersion === undefined ? {} : { resourceVersion: write.resourceVersion }) },
+          preconditions: {
+            uid: write.uid,
+            ...(write.resourceVersion === undefined
+              ? {}
+              : { resourceVersion: write.resourceVersion }),
+          },
           gracePeriodSeconds: write.gracePeriodSeconds,
           propagationPolicy: 'Background',
         }),
@@ -84,21 +108,34 @@ async function request(write: Write, { control, target, ownWrites, evictions }: 
     case 'evict':
       evictions.remember(
         write.uid,
-        await evictPod(client, { namespace: object.namespace ?? '', name: object.name, uid: write.uid }, { signal }),
+        await evictPod(
+          client,
+          { namespace: object.namespace ?? '', name: object.name, uid: write.uid },
+          { signal },
+        ),
       );
       return done;
     case 'check-unchanged': {
       const { metadata } = await client.get<KubeObject>(resource, object, { signal });
-      return metadata?.resourceVersion === write.resourceVersion ? done : overtaken(`${resource.kind} ${object.name} changed meanwhile`);
+      return metadata?.resourceVersion === write.resourceVersion
+        ? done
+        : overtaken(`${resource.kind} ${object.name} changed meanwhile`);
     }
     case 'check-gone': {
       const found = await find(client, resource, object, signal);
-      return found?.metadata?.uid === write.uid ? overtaken(`${resource.kind} ${object.name} is still there`) : done;
+      return found?.metadata?.uid === write.uid
+        ? overtaken(`${resource.kind} ${object.name} is still there`)
+        : done;
     }
     case 'check-drained': {
-      const { items } = await listAll<Pod>(client, resources.pods, { fieldSelector: `spec.nodeName=${object.name}`, signal });
+      const { items } = await listAll<Pod>(client, resources.pods, {
+        fieldSelector: `spec.nodeName=${object.name}`,
+        signal,
+      });
       const left = podsToDrain(items, write.cordonedSince, write.podSelector);
-      return left.length === 0 ? done : overtaken(`${left.length} pods are on node ${object.name} again`);
+      return left.length === 0
+        ? done
+        : overtaken(`${left.length} pods are on node ${object.name} again`);
     }
   }
 }
@@ -112,7 +149,12 @@ async function setCondition(
 ): Promise<void> {
   const body = { metadata: { uid }, status: { conditions: [condition] } };
   try {
-    await client.patch(resource, object, { type: 'strategic', body }, { signal, subresource: 'status' });
+    await client.patch(
+      resource,
+      object,
+      { type: 'strategic', body },
+      { signal, subresource: 'status' },
+    );
   } catch (error) {
     if (signal.aborted || !isKubeError(error)) throw error;
   }

@@ -6,7 +6,12 @@ type Labels = Readonly<Record<string, string>>;
 export type Sample = readonly [value: number, labels: Labels];
 
 /** A gauge whose series are set for a whole pool at once, so that none outlasts the status that it came from. */
-export function createPoolGauge(metrics: Metrics, name: string, help: string, labelNames: readonly string[]) {
+export function createPoolGauge(
+  metrics: Metrics,
+  name: string,
+  help: string,
+  labelNames: readonly string[],
+) {
   const gauge = metrics.gauge(name, help, ['pool', ...labelNames]);
   const current = new Map<string, readonly Sample[]>();
 

@@ -18,7 +18,13 @@ export interface PoolMetrics {
 
 type NodeStatus = PoolStatus['nodes'][number];
 
-const poolStates: readonly PoolStatus['state'][] = ['done', 'rolling', 'waiting', 'held', 'stopped'];
+const poolStates: readonly PoolStatus['state'][] = [
+  'done',
+  'rolling',
+  'waiting',
+  'held',
+  'stopped',
+];
 const nodeStates: readonly NodeStatus['state'][] = ['waiting', 'updating', 'failed', 'done'];
 
 /** Alerts keep the last value of a pool that nothing reports. So Prometheus has to see once that a pool's trouble is over. */
@@ -32,7 +38,8 @@ const noNodes: PoolStatus = {
 };
 
 /** A gate of the caller's may return any text as its code. */
-const labelOf = (code: Blocker['code']): string => (/^[A-Za-z]\w{0,62}$/.test(code) ? code : 'BLOCKED');
+const labelOf = (code: Blocker['code']): string =>
+  /^[A-Za-z]\w{0,62}$/.test(code) ? code : 'BLOCKED';
 
 function sampleOf({ name, state, reason, isIll }: NodeStatus): readonly Sample[] {
   if (reason === undefined) return [];
@@ -46,37 +53,81 @@ export function createPoolMetrics(metrics: Metrics, clock: Clock): PoolMetrics {
     'Steps of rollouts that were carried out, such as the release of a node.',
     ['decision'],
   );
-  const calls = metrics.counter('gardener_inplace_calls_total', 'Calls of checks and hooks, by success or failure.', [
-    'pool',
-    'kind',
-    'name',
-    'result',
-  ]);
-  const gauge = (name: string, help: string, ...labels: string[]) => createPoolGauge(metrics, name, help, labels);
+  const calls = metrics.counter(
+    'gardener_inplace_calls_total',
+    'Calls of checks and hooks, by success or failure.',
+    ['pool', 'kind', 'name', 'result'],
+  );
+  const gauge = (name: string, help: string, ...labels: string[]) =>
+    createPoolGauge(metrics, name, help, labels);
   const gauges = {
     phases: gauge('gardener_inplace_nodes', 'Number of nodes in each phase of an update.', 'phase'),
-    state: gauge('gardener_inplace_rollout_state', "1 for the current state of a pool's rollout, 0 for the other states.", 'state'),
-    needsPerson: gauge('gardener_inplace_rollout_needs_person', '1 while a pool needs manual action, otherwise 0.'),
-    progress: gauge('gardener_inplace_pool_nodes', 'Number of nodes that are waiting, updating, failed or done.', 'state'),
-    blocker: gauge('gardener_inplace_pool_blocker', 'Why a pool starts no further update, or is not done.', 'reason'),
-    problem: gauge('gardener_inplace_pool_problem', 'Why a pool needs manual action, and on which node if any.', 'node', 'reason'),
-    nodes: gauge('gardener_inplace_node_reason', 'Why a node is unavailable or unhealthy.', 'node', 'state', 'reason'),
+    state: gauge(
+      'gardener_inplace_rollout_state',
+      "1 for the current state of a pool's rollout, 0 for the other states.",
+      'state',
+    ),
+    needsPerson: gauge(
+      'gardener_inplace_rollout_needs_person',
+      '1 while a pool needs manual action, otherwise 0.',
+    ),
+    progress: gauge(
+      'gardener_inplace_pool_nodes',
+      'Number of nodes that are waiting, updating, failed or done.',
+      'state',
+    ),
+    blocker: gauge(
+      'gardener_inplace_pool_blocker',
+      'Why a pool starts no further update, or is not done.',
+      'reason',
+    ),
+    problem: gauge(
+      'gardener_inplace_pool_problem',
+      'Why a pool needs manual action, and on which node if any.',
+      'node',
+      'reason',
+    ),
+    nodes: gauge(
+      'gardener_inplace_node_reason',
+      'Why a node is unavailable or unhealthy.',
+      'node',
+      'state',
+      'reason',
+    ),
   };
 
-  function setState(pool: string, current: PoolStatus['state'], problem: PoolStatus['needsPerson']): void {
+  function setState(
+    pool: string,
+    current: PoolStatus['state'],
+    problem: PoolStatus['needsPerson'],
+  ): void {
     const states = poolStates.map((state): Sample => [Number(state === current), { state }]);
     gauges.state.replace(pool, states);
     gauges.needsPerson.replace(pool, [[Number(problem !== undefined), {}]]);
-    gauges.problem.replace(pool, problem === undefined ? [] : [[1, { node: problem.node ?? '', reason: labelOf(problem.code) }]]);
+    gauges.problem.replace(
+      pool,
+      problem === undefined
+        ? []
+        : [[1, { node: problem.node ?? '', reason: labelOf(problem.code) }]],
+    );
   }
 
   function setBlocker(pool: string, blocker: Blocker | undefined): void {
-    gauges.blocker.replace(pool, blocker === undefined ? [] : [[1, { reason: labelOf(blocker.shownAs ?? blocker.code) }]]);
+    gauges.blocker.replace(
+      pool,
+      blocker === undefined ? [] : [[1, { reason: labelOf(blocker.shownAs ?? blocker.code) }]],
+    );
   }
 
   function show(pool: string, { state: current, blocker, needsPerson, nodes }: PoolStatus): void {
-    const byPhase = phases.map((phase): Sample => [nodes.filter((node) => node.phase === phase).length, { phase }]);
-    const byState = nodeStates.map((state): Sample => [nodes.filter((node) => node.state === state).length, { state }]);
+    const byPhase = phases.map((phase): Sample => [
+      nodes.filter((node) => node.phase === phase).length,
+      { phase },
+    ]);
+    const byState = nodeStates.map((state): Sample => [
+      nodes.filter((node) => node.state === state).length,
+      { state },
+    ]);
     gauges.phases.replace(pool, byPhase);
     gauges.progress.replace(pool, byState);
     gauges.nodes.replace(pool, nodes.flatMap(sampleOf));
@@ -100,7 +151,8 @@ export function createPoolMetrics(metrics: Metrics, clock: Clock): PoolMetrics {
 
   return {
     countDecision: (decision) => decisions.add({ decision }),
-    countCall: (pool, { kind, name }, isOk) => calls.add({ pool, kind, name, result: isOk ? 'success' : 'failure' }),
+    countCall: (pool, { kind, name }, isOk) =>
+      calls.add({ pool, kind, name, result: isOk ? 'success' : 'failure' }),
     setStatus(pool, status) {
       keep(pool);
       show(pool, status);

@@ -51,16 +51,29 @@ const shortestMilliseconds = 20;
 const longestMilliseconds = 30_000;
 
 /** Retries conflicts quickly, and backs off when the server keeps refusing. In milliseconds. */
-export const refusalBackoff = (refusals: readonly Pick<Refusal, 'retryAfterSeconds'>[], earlierRounds: number): number =>
+export const refusalBackoff = (
+  refusals: readonly Pick<Refusal, 'retryAfterSeconds'>[],
+  earlierRounds: number,
+): number =>
   Math.max(
     Math.min(longestMilliseconds, shortestMilliseconds * 2 ** earlierRounds),
     ...refusals.map(({ retryAfterSeconds = 0 }) => retryAfterSeconds * 1000),
   );
 
 /** The writes up to the record, and those to each node after it. The claims of different nodes depend on the record alone. */
-function partsOf({ isRecord, kind, writes }: Step): readonly [readonly Write[], ...(readonly Write[])[]] {
-  const end = isRecord || kind === 'select' ? writes.findLastIndex((write) => nodeOf(write) === undefined) + 1 : writes.length;
-  return [writes.slice(0, end), ...groupBy(writes.slice(end), ({ object }) => object.name).values()];
+function partsOf({
+  isRecord,
+  kind,
+  writes,
+}: Step): readonly [readonly Write[], ...(readonly Write[])[]] {
+  const end =
+    isRecord || kind === 'select'
+      ? writes.findLastIndex((write) => nodeOf(write) === undefined) + 1
+      : writes.length;
+  return [
+    writes.slice(0, end),
+    ...groupBy(writes.slice(end), ({ object }) => object.name).values(),
+  ];
 }
 
 /**
@@ -83,17 +96,29 @@ export function createReconciler(
 
   function takeFacts(heartbeats: Facts['heartbeats']): Facts {
     const now = new Date(clock.now());
-    return { now, evictions: around.evictions.answers(now), answers: calls.answers(pool), unwritable: faulty.unwritable(), heartbeats };
+    return {
+      now,
+      evictions: around.evictions.answers(now),
+      answers: calls.answers(pool),
+      unwritable: faulty.unwritable(),
+      heartbeats,
+    };
   }
 
   /** Plans from the caches, and again from the server if the plan rests on the health of nodes. */
   async function decide(pass: Pass): Promise<Plan> {
     const plan = await driver.plan(pool, pass);
     const { reliesOn } = plan;
-    return reliesOn?.nodes.length ? reliesOn.replan(createLiveRead(target, around.readPod, reliesOn.nodes, pass.signal)) : plan;
+    return reliesOn?.nodes.length
+      ? reliesOn.replan(createLiveRead(target, around.readPod, reliesOn.nodes, pass.signal))
+      : plan;
   }
 
-  async function reportFailedRead(error: unknown, what: string, signal: AbortSignal): Promise<void> {
+  async function reportFailedRead(
+    error: unknown,
+    what: string,
+    signal: AbortSignal,
+  ): Promise<void> {
     const why = failingReads.failed(error, what);
     if (why === undefined) return;
     const found = driver.interrupted(pool, why);
@@ -106,16 +131,28 @@ export function createReconciler(
   }
 
   /** @param isCounted whether the outcome says something about the node */
-  async function send(step: Step, writes: readonly Write[], isCounted: boolean, signal: AbortSignal): Promise<Refusal | undefined> {
+  async function send(
+    step: Step,
+    writes: readonly Write[],
+    isCounted: boolean,
+    signal: AbortSignal,
+  ): Promise<Refusal | undefined> {
     const { kind: decision, subject } = step;
     const refusal = await performWrites({ writes }, around, signal).catch((error: unknown) => {
       // The deadline may pass between two requests too, and is then the same failure as during one.
       throw signal.aborted && error === signal.reason
-        ? new KubeError({ code: 0, reason: 'ClientAborted', message: `the write to ${subject} was cancelled` })
+        ? new KubeError({
+            code: 0,
+            reason: 'ClientAborted',
+            message: `the write to ${subject} was cancelled`,
+          })
         : error;
     });
     if (refusal === undefined) return void (isCounted && faulty.written(decision, writes));
-    log[refusal.isOvertaken ? 'debug' : 'warn']({ pool, decision, subject, refusal: refusal.why }, 'Decision refused');
+    log[refusal.isOvertaken ? 'debug' : 'warn'](
+      { pool, decision, subject, refusal: refusal.why },
+      'Decision refused',
+    );
     if (step.doesWithout?.(refusal)) return refusal;
     if (isCounted) faulty.refused(decision, refusal);
     driver.onStep?.(step, refusal);
@@ -130,8 +167,17 @@ export function createReconciler(
   }
 
   /** @param onStored called as soon as no record is left to store */
-  async function apply(steps: readonly Step[], skipped: readonly string[], signal: AbortSignal, onStored: () => void) {
-    const [applied, refusals, unstored] = [[] as Step[], [] as Refusal[], new Set(steps.filter(({ isRecord }) => isRecord))];
+  async function apply(
+    steps: readonly Step[],
+    skipped: readonly string[],
+    signal: AbortSignal,
+    onStored: () => void,
+  ) {
+    const [applied, refusals, unstored] = [
+      [] as Step[],
+      [] as Refusal[],
+      new Set(steps.filter(({ isRecord }) => isRecord)),
+    ];
     const isClosingDue = clock.monotonic() - lastClosing >= closingMilliseconds;
     if (unstored.size === 0) onStored();
     for (const step of steps) {
@@ -162,13 +208,19 @@ export function createReconciler(
       await reportFailedRead(error, what, signal);
       throw error;
     };
-    const heartbeats = wasIdle ? undefined : await around.heartbeats.read(signal).catch(failedTo('list the Leases in kube-node-lease'));
+    const heartbeats = wasIdle
+      ? undefined
+      : await around.heartbeats.read(signal).catch(failedTo('list the Leases in kube-node-lease'));
     let taken: Facts | undefined;
     const facts = (): Facts => (taken ??= takeFacts(heartbeats));
-    const replicas: Pass['replicas'] = (holder) => readReplicas(target, awaitedWorkloads(holder), { signal });
-    const plan = await decide({ signal, facts, replicas }).catch(failedTo("read the pool's objects"));
+    const replicas: Pass['replicas'] = (holder) =>
+      readReplicas(target, awaitedWorkloads(holder), { signal });
+    const plan = await decide({ signal, facts, replicas }).catch(
+      failedTo("read the pool's objects"),
+    );
     failingReads.succeeded();
-    if (plan.work !== undefined) work = around.heartbeats.areNeeded(plan.work) ? plan.work : undefined;
+    if (plan.work !== undefined)
+      work = around.heartbeats.areNeeded(plan.work) ? plan.work : undefined;
     if (wasIdle && work !== undefined) return { againAfterMilliseconds: 0 };
     const [steps, skipped] = [plan.begin(), Object.keys(facts().unwritable)];
     // Such a plan expects its write to succeed, so its status would make alerts and Events come and go.
@@ -179,16 +231,26 @@ export function createReconciler(
     // Steps that are left need this reconciler's backoff.
     if (plan.view === 'gone' && steps.length === 0) around.onGone();
 
-    const { applied, refusals, isStored } = await apply(steps, skipped, signal, () => view && events.planned(view, steps));
+    const { applied, refusals, isStored } = await apply(
+      steps,
+      skipped,
+      signal,
+      () => view && events.planned(view, steps),
+    );
     const due = isStored ? plan.calls?.() : undefined;
     if (due !== undefined) calls.follow(pool, due, facts().answers);
     const asked = await plan.end({ applied, isRefused: refusals.length > 0 });
-    if (refusals.length > 0) return { againAfterMilliseconds: refusalBackoff(refusals, refusedRounds++) };
+    if (refusals.length > 0)
+      return { againAfterMilliseconds: refusalBackoff(refusals, refusedRounds++) };
     refusedRounds = 0;
     const nextRead = plan.work && work && around.heartbeats.requeueAfter(work);
     // It has to count as a change, or a driver may skip the plan.
     if (nextRead !== undefined) around.enqueue(pool, nextRead);
-    const delay = Math.min(asked ?? Infinity, faulty.nextRetry(skipped), skipped.length > 0 ? closingMilliseconds : Infinity);
+    const delay = Math.min(
+      asked ?? Infinity,
+      faulty.nextRetry(skipped),
+      skipped.length > 0 ? closingMilliseconds : Infinity,
+    );
     return delay === Infinity ? undefined : { againAfterMilliseconds: delay };
   };
 }

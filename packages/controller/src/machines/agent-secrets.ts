@@ -1,6 +1,20 @@
-import { inPlaceSpecOf, marks, type Node, type OperatingSystemConfig, resources, type Secret } from '@gardener-inplace/api';
+import {
+  inPlaceSpecOf,
+  marks,
+  type Node,
+  type OperatingSystemConfig,
+  resources,
+  type Secret,
+} from '@gardener-inplace/api';
 import { versionsText } from '@gardener-inplace/api/helpers';
-import { type Clock, isKubeError, type KubeClient, type Logger, type ObjectReference, systemClock } from '@gardener-inplace/kube-runtime';
+import {
+  type Clock,
+  isKubeError,
+  type KubeClient,
+  type Logger,
+  type ObjectReference,
+  systemClock,
+} from '@gardener-inplace/kube-runtime';
 import { parseYamlDocuments } from '@gardener-inplace/kube-runtime/yaml';
 import { decodeNode } from '@gardener-inplace/node-state';
 
@@ -30,23 +44,39 @@ const unchangedMilliseconds = 10 * 60_000;
 
 function versionsIn({ data }: Secret): string | undefined {
   const [config] = parseYamlDocuments(Buffer.from(data?.['osc.yaml'] ?? '', 'base64').toString());
-  const { kubelet, operatingSystemVersion } = inPlaceSpecOf(config?.value as OperatingSystemConfig).value ?? {};
+  const { kubelet, operatingSystemVersion } =
+    inPlaceSpecOf(config?.value as OperatingSystemConfig).value ?? {};
   return versionsText(kubelet, operatingSystemVersion);
 }
 
 const waitsWith = (node: Node, checksum: string | undefined): boolean =>
-  checksum !== undefined && node.metadata?.annotations?.[marks.appliedChecksum] === checksum && decodeNode(node).phase === 'Candidate';
+  checksum !== undefined &&
+  node.metadata?.annotations?.[marks.appliedChecksum] === checksum &&
+  decodeNode(node).phase === 'Candidate';
 
-export function createAgentSecrets(target: Pick<KubeClient, 'get'>, log: Pick<Logger, 'warn'>, clock: Clock = systemClock): AgentSecrets {
-  const known = new Map<string, { readonly checksum: string | undefined; readonly until: number }>();
+export function createAgentSecrets(
+  target: Pick<KubeClient, 'get'>,
+  log: Pick<Logger, 'warn'>,
+  clock: Clock = systemClock,
+): AgentSecrets {
+  const known = new Map<
+    string,
+    { readonly checksum: string | undefined; readonly until: number }
+  >();
   const told = new Set<string>();
   /** By Secret: the checksum that waiting nodes have applied, and when that was first seen. */
-  const unchanged = new Map<string, { readonly checksum: string | undefined; readonly since: number }>();
+  const unchanged = new Map<
+    string,
+    { readonly checksum: string | undefined; readonly since: number }
+  >();
   const read = async (secret: ObjectReference, signal: AbortSignal): Promise<Reading> => {
     try {
       const { metadata } = await target.get<Secret>(resources.secrets, secret, { signal });
       const checksum = metadata?.annotations?.[marks.secretChecksum];
-      return { checksum, keepMilliseconds: checksum === undefined ? refusedMilliseconds : freshMilliseconds };
+      return {
+        checksum,
+        keepMilliseconds: checksum === undefined ? refusedMilliseconds : freshMilliseconds,
+      };
     } catch (error) {
       if (signal.aborted || !isKubeError(error)) throw error;
       const isPassing = error.code === 0 || error.code === 429 || error.code >= 500;
@@ -70,7 +100,8 @@ export function createAgentSecrets(target: Pick<KubeClient, 'get'>, log: Pick<Lo
         return versionsIn(secret);
       }
       const last = unchanged.get(reference.name);
-      const since = last !== undefined && last.checksum === checksum ? last.since : clock.monotonic();
+      const since =
+        last !== undefined && last.checksum === checksum ? last.since : clock.monotonic();
       unchanged.set(reference.name, { checksum, since });
       return clock.monotonic() - since < unchangedMilliseconds ? undefined : versionsIn(secret);
     },

@@ -1,4 +1,10 @@
-import { type Machine, type MachineDeployment, type MachineSet, marks, resources } from '@gardener-inplace/api';
+import {
+  type Machine,
+  type MachineDeployment,
+  type MachineSet,
+  marks,
+  resources,
+} from '@gardener-inplace/api';
 import {
   createInformer,
   type Informer,
@@ -47,10 +53,12 @@ const byOwner = (object: CheckedObject<unknown>): readonly string[] => [
   ...(object.metadata.ownerReferences ?? []).map(({ uid }) => uid),
   ...(hasController(object) ? [] : [unowned]),
 ];
-const byUid = (object: KubeObject): readonly string[] => (object.metadata?.uid === undefined ? [] : [object.metadata.uid]);
+const byUid = (object: KubeObject): readonly string[] =>
+  object.metadata?.uid === undefined ? [] : [object.metadata.uid];
 
 /** Key of a pool in the work queue. */
-export const poolKey = (deployment: MachineDeployment): string => `${deployment.metadata?.namespace ?? ''}/${poolNameOf(deployment)}`;
+export const poolKey = (deployment: MachineDeployment): string =>
+  `${deployment.metadata?.namespace ?? ''}/${poolNameOf(deployment)}`;
 
 /** Key in the work queue of the deleted sets whose deployment is gone. No pool can have it. */
 export const orphanedSetsKey = 'orphaned MachineSets';
@@ -68,8 +76,16 @@ function readDeployment(deployment: MachineDeployment): CachedDeployment {
 
 /** Adds the caches of the Machine objects to the loop. */
 export function createCaches(loop: Loop, control: KubeClient, namespace: string): Caches {
-  const cache = <T extends KubeObject>(name: string, resource: Resource, options: InformerOptions<T>): Informer<T> =>
-    loop.addCache(name, resource.plural, createInformer(control, resource, { ...options, namespace, onFailure: loop.onWatchFailure }));
+  const cache = <T extends KubeObject>(
+    name: string,
+    resource: Resource,
+    options: InformerOptions<T>,
+  ): Informer<T> =>
+    loop.addCache(
+      name,
+      resource.plural,
+      createInformer(control, resource, { ...options, namespace, onFailure: loop.onWatchFailure }),
+    );
   return {
     ...loop.caches,
     deployments: cache<CachedDeployment>('deployments', resources.machineDeployments, {
@@ -86,7 +102,10 @@ export function createCaches(loop: Loop, control: KubeClient, namespace: string)
     }),
     machines: cache<CheckedObject<Machine>>('machines', resources.machines, {
       transform: (raw) => readObject('Machine', raw),
-      indexers: { [index.owner]: byOwner, [index.node]: ({ metadata }) => [metadata.labels?.[marks.machineNode] ?? ''] },
+      indexers: {
+        [index.owner]: byOwner,
+        [index.node]: ({ metadata }) => [metadata.labels?.[marks.machineNode] ?? ''],
+      },
     }),
   };
 }

@@ -60,7 +60,9 @@ export class RivalControllerError extends Error {
   readonly code = 'RIVAL_CONTROLLER';
 
   constructor(lease: string, namespace: string) {
-    super(`lease ${namespace}/${lease} keeps changing: machine-controller-manager works on these machines; stop one of the two`);
+    super(
+      `lease ${namespace}/${lease} keeps changing: machine-controller-manager works on these machines; stop one of the two`,
+    );
   }
 }
 
@@ -73,14 +75,29 @@ export class RivalControllerError extends Error {
  * startup, in 15 attempts; TypeError if a key of the policy is misspelt, or a check or hook is a command.
  * @example await runPoolController({ control: client, namespace: 'shoot--dev--demo', log }, signal);
  */
-export async function runPoolController(options: ControllerOptions, signal: AbortSignal, cancelled?: AbortSignal): Promise<void> {
-  const { control, target = control, namespace, log, clock = systemClock, policy = {}, recorder, metrics } = options;
+export async function runPoolController(
+  options: ControllerOptions,
+  signal: AbortSignal,
+  cancelled?: AbortSignal,
+): Promise<void> {
+  const {
+    control,
+    target = control,
+    namespace,
+    log,
+    clock = systemClock,
+    policy = {},
+    recorder,
+    metrics,
+  } = options;
   const policyOf = (pool: string): PoolPolicy => {
     const found = typeof policy === 'function' ? policy(pool) : policy;
     refuseTypos('runPoolController', found);
     refuseCommands('runPoolController', found);
     if (found.drainPodSelector !== undefined)
-      throw new TypeError("runPoolController: policy.drainPodSelector is not allowed for Gardener's pools.");
+      throw new TypeError(
+        "runPoolController: policy.drainPodSelector is not allowed for Gardener's pools.",
+      );
     return found;
   };
   if (typeof policy !== 'function') policyOf('');
@@ -124,8 +141,11 @@ export async function runPoolController(options: ControllerOptions, signal: Abor
 /** A namespace without pools is valid, but usually a mistake. */
 async function logWhenSynced(log: Logger, caches: Caches, namespace: string): Promise<void> {
   const filled = await Promise.all(Object.values({ ...caches }).map(({ synced }) => synced));
-  const pools = new Set(caches.deployments.list().flatMap(({ isInPlace, poolKey }) => (isInPlace ? [poolKey] : []))).size;
-  if (filled.every(Boolean)) log.info({ namespace, pools, nodes: caches.nodes.list().length }, 'Watching pools');
+  const pools = new Set(
+    caches.deployments.list().flatMap(({ isInPlace, poolKey }) => (isInPlace ? [poolKey] : [])),
+  ).size;
+  if (filled.every(Boolean))
+    log.info({ namespace, pools, nodes: caches.nodes.list().length }, 'Watching pools');
 }
 
 /** With the default interval, enough for a restart of the API server. */
@@ -141,7 +161,13 @@ async function refuseRivals(
     try {
       return await guard.look(signal);
     } catch (error) {
-      if (signal.aborted || readsLeft === 1 || !isKubeError(error) || retryFor(error).kind === 'never') throw error;
+      if (
+        signal.aborted ||
+        readsLeft === 1 ||
+        !isKubeError(error) ||
+        retryFor(error).kind === 'never'
+      )
+        throw error;
       log.warn({ err: error }, 'Leases of machine-controller-manager could not be read');
       await sleep(clock, rivalCheckMilliseconds, signal);
       return look(readsLeft - 1);
@@ -173,7 +199,8 @@ async function watchForRivals(
       stopping.abort();
       return lease;
     } catch (error) {
-      if (!stopping.signal.aborted) log.warn({ err: error }, 'Leases of machine-controller-manager could not be read');
+      if (!stopping.signal.aborted)
+        log.warn({ err: error }, 'Leases of machine-controller-manager could not be read');
     }
   }
   return undefined;

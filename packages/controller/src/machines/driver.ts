@@ -1,7 +1,14 @@
 import { type Node, resources } from '@gardener-inplace/api';
 import { isControlPlaneNode, nameOf } from '@gardener-inplace/api/helpers';
 import type { KubeObject } from '@gardener-inplace/kube-runtime';
-import { type Decision, planPool, type PoolPolicy, type PoolSnapshot, type PoolStatus, requeueAfter } from '@gardener-inplace/rollout';
+import {
+  type Decision,
+  planPool,
+  type PoolPolicy,
+  type PoolSnapshot,
+  type PoolStatus,
+  requeueAfter,
+} from '@gardener-inplace/rollout';
 import {
   agentSecretOf,
   type CheckedSnapshot,
@@ -12,7 +19,15 @@ import {
   statusOfPool,
 } from '@gardener-inplace/rollout/machines';
 import { nodeNameOf } from '../loop/cluster-caches.js';
-import { type LoopDriver, nothingToDo, type Pass, type Plan, type PoolView, poolIsGone, type Step } from '../loop/driver.js';
+import {
+  type LoopDriver,
+  nothingToDo,
+  type Pass,
+  type Plan,
+  type PoolView,
+  poolIsGone,
+  type Step,
+} from '../loop/driver.js';
 import { deletionWarnings } from '../loop/events.js';
 import type { LiveRead } from '../loop/live-nodes.js';
 import type { Loop } from '../loop/loop.js';
@@ -62,7 +77,11 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): LoopDr
   /** An embedder's function is only asked about pools that exist. */
   function policyOf(key: string): { readonly policy: PoolPolicy; readonly error?: unknown } {
     try {
-      return { policy: caches.deployments.byIndex(index.pool, key).some(({ isInPlace }) => isInPlace) ? options.policyOf(key) : {} };
+      return {
+        policy: caches.deployments.byIndex(index.pool, key).some(({ isInPlace }) => isInPlace)
+          ? options.policyOf(key)
+          : {},
+      };
     } catch (error) {
       return { policy: {}, error };
     }
@@ -85,28 +104,42 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): LoopDr
       active.delete(key);
       return poolIsGone(reportAgain);
     }
-    if (error !== undefined) return withoutPolicy(readSnapshot({ ...objects, ...facts }), now, error);
+    if (error !== undefined)
+      return withoutPolicy(readSnapshot({ ...objects, ...facts }), now, error);
     const secret = needsChecksum(objects) ? agentSecretOf(objects) : undefined;
     const checksum = secret && (await agentSecrets.checksumOf(secret, signal));
-    const pool = readSnapshot({ ...objects, shootInfo, ...facts, ...(checksum !== undefined && { expected: { checksum } }) });
+    const pool = readSnapshot({
+      ...objects,
+      shootInfo,
+      ...facts,
+      ...(checksum !== undefined && { expected: { checksum } }),
+    });
     return planOf(pool, { ...pass, key, policy, reportAgain, turn });
   }
 
   async function planOf(pool: CheckedSnapshot, pass: PoolPass): Promise<Plan> {
     const [{ key, policy }, { now }, { snapshot }] = [pass, pass.facts(), pool];
     // Reading a snapshot again would forget that a deployment is unreadable.
-    const replicas = policy.waitForPods === true && !pool.isUnclear ? await pass.replicas(pool) : {};
-    const complete = Object.keys(replicas).length === 0 ? pool : readSnapshot({ ...snapshot, replicas });
+    const replicas =
+      policy.waitForPods === true && !pool.isUnclear ? await pass.replicas(pool) : {};
+    const complete =
+      Object.keys(replicas).length === 0 ? pool : readSnapshot({ ...snapshot, replicas });
     const decisions = pool.isUnclear ? [] : planPool(complete, policy, now);
     const pauses = decisions.map(statusPace.waitFor);
     const due = decisions.filter((_, at) => pauses[at] === 0);
     let isPostponed = false;
     const replan = async (live: LiveRead): Promise<Plan> => {
       const { nodes: own, otherNodes: others = [] } = snapshot;
-      const [all, pods] = await Promise.all([live.nodes([...own, ...others]), live.pods(snapshot.pods, snapshot.otherPods)]);
+      const [all, pods] = await Promise.all([
+        live.nodes([...own, ...others]),
+        live.pods(snapshot.pods, snapshot.otherPods),
+      ]);
       // Among the pool's nodes, one of another pool would be taken for a node that has left, and lose its claim.
       const names = new Set(own.map(nameOf));
-      const [nodes, otherNodes] = [all.filter((node) => names.has(nameOf(node))), all.filter((node) => !names.has(nameOf(node)))];
+      const [nodes, otherNodes] = [
+        all.filter((node) => names.has(nameOf(node))),
+        all.filter((node) => !names.has(nameOf(node))),
+      ];
       return planOf(readSnapshot({ ...snapshot, nodes, otherNodes, ...pods }), pass);
     };
     const stepOf = (decision: Decision): Step => ({
@@ -118,7 +151,9 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): LoopDr
         options.onDecision?.(key, decision);
       },
     });
-    const isRunning = poolRecordOf(snapshot.deployments)?.progress !== undefined || decisions.some(({ kind }) => kind === 'select');
+    const isRunning =
+      poolRecordOf(snapshot.deployments)?.progress !== undefined ||
+      decisions.some(({ kind }) => kind === 'select');
     return {
       work: { nodes: snapshot.nodes.map(nameOf), isRunning },
       reliesOn: { nodes: decisions.flatMap(({ reliesOn = [] }) => reliesOn), replan },
@@ -131,17 +166,24 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): LoopDr
             }),
       // Their target is a hash, which `describeTarget` replaces.
       calls: () =>
-        isPostponed || pool.isUnclear ? undefined : dueCalls(complete, policy, now).map((call) => ({ ...call, target: undefined })),
+        isPostponed || pool.isUnclear
+          ? undefined
+          : dueCalls(complete, policy, now).map((call) => ({ ...call, target: undefined })),
       begin() {
         const claims = due.filter((decision) => claimsControlPlane(decision, snapshot.nodes));
         isPostponed = claims.length > 0 && !pass.turn.take();
-        return (isPostponed ? due.filter((decision) => !claims.includes(decision)) : due).map(stepOf);
+        return (isPostponed ? due.filter((decision) => !claims.includes(decision)) : due).map(
+          stepOf,
+        );
       },
       end({ applied, isRefused }) {
         pass.turn.end();
         if (isPostponed) return turnMilliseconds;
         if (applied.length > 0 || isRefused) return 0;
-        const delay = Math.min(...pauses.filter((pause) => pause > 0), requeueAfter(pool, now.toISOString()) ?? Infinity);
+        const delay = Math.min(
+          ...pauses.filter((pause) => pause > 0),
+          requeueAfter(pool, now.toISOString()) ?? Infinity,
+        );
         if (delay < Infinity) return Math.min(delay, pass.reportAgain ?? Infinity);
         active.delete(key);
         return pass.reportAgain;
@@ -149,13 +191,17 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): LoopDr
     };
   }
 
-  const objectsOf = (key: string) => snapshotOf(caches, key, { evictions: {}, isMachineControllerRunning: false });
+  const objectsOf = (key: string) =>
+    snapshotOf(caches, key, { evictions: {}, isMachineControllerRunning: false });
 
   /** Only the agents' Secret names the versions. A check that asked about any other name would match nothing, and pass. */
   async function describeTarget(key: string): Promise<string | undefined> {
     const objects = objectsOf(key);
     const secret = objects && agentSecretOf(objects);
-    return secret && agentSecrets.versionsOf(secret, readSnapshot(objects).snapshot.nodes).catch(() => undefined);
+    return (
+      secret &&
+      agentSecrets.versionsOf(secret, readSnapshot(objects).snapshot.nodes).catch(() => undefined)
+    );
   }
 
   return {
@@ -174,19 +220,35 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): LoopDr
 }
 
 const claimsControlPlane = ({ kind, writes }: Decision, nodes: readonly Node[]): boolean =>
-  kind === 'select' && nodes.some((node) => isControlPlaneNode(node) && writes.some(({ object }) => object.name === nameOf(node)));
+  kind === 'select' &&
+  nodes.some(
+    (node) => isControlPlaneNode(node) && writes.some(({ object }) => object.name === nameOf(node)),
+  );
 
 /** The pool record is an annotation of a deployment. */
 const writesDeployment = ({ writes }: Decision): boolean =>
-  writes.some((write) => write.resource.plural === resources.machineDeployments.plural && write.verb === 'patch' && !write.subresource);
+  writes.some(
+    (write) =>
+      write.resource.plural === resources.machineDeployments.plural &&
+      write.verb === 'patch' &&
+      !write.subresource,
+  );
 
-function subjectOf({ subject }: Decision, { deployments, machineSets, machines }: PoolSnapshot): KubeObject | undefined {
+function subjectOf(
+  { subject }: Decision,
+  { deployments, machineSets, machines }: PoolSnapshot,
+): KubeObject | undefined {
   const [kind, name] = subject.split('/');
-  const objects: readonly KubeObject[] = kind === 'Machine' ? machines : kind === 'MachineSet' ? machineSets : deployments;
+  const objects: readonly KubeObject[] =
+    kind === 'Machine' ? machines : kind === 'MachineSet' ? machineSets : deployments;
   return objects.find((object) => nameOf(object) === name);
 }
 
-const viewOf = ({ deployments }: PoolSnapshot, status: PoolStatus, decisions: readonly Decision[]): PoolView => ({
+const viewOf = (
+  { deployments }: PoolSnapshot,
+  status: PoolStatus,
+  decisions: readonly Decision[],
+): PoolView => ({
   status,
   regarding: deployments[0],
   stored: () => ({
@@ -197,11 +259,19 @@ const viewOf = ({ deployments }: PoolSnapshot, status: PoolStatus, decisions: re
 
 /** Without its policy, not even a running update can be judged. The pool shows as stopped, and its reconcile fails. */
 function withoutPolicy(pool: CheckedSnapshot, now: Date, error: unknown): Plan {
-  const [cause, help] = [error instanceof Error ? error.message : String(error), 'correct what the policy function returns'];
+  const [cause, help] = [
+    error instanceof Error ? error.message : String(error),
+    'correct what the policy function returns',
+  ];
   const blocker = { code: 'POOL_INVALID', cause, help, detail: `${cause}; ${help}` } as const;
   return {
     ...nothingToDo(),
-    view: () => viewOf(pool.snapshot, { ...statusOfPool(pool, {}, now), state: 'stopped', blocker, needsPerson: blocker }, []),
+    view: () =>
+      viewOf(
+        pool.snapshot,
+        { ...statusOfPool(pool, {}, now), state: 'stopped', blocker, needsPerson: blocker },
+        [],
+      ),
     end: () => Promise.reject(error),
   };
 }

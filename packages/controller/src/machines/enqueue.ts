@@ -4,7 +4,8 @@ import { type Enqueue, follow, poolNamesOf } from '../loop/cluster-caches.js';
 import { type Caches, hasController, index, orphanedSetsKey } from './caches.js';
 import { isOrphaned, isOrphanedSet } from './snapshot.js';
 
-const ownersOf = ({ metadata }: KubeObject): readonly string[] => (metadata?.ownerReferences ?? []).map(({ uid }) => uid);
+const ownersOf = ({ metadata }: KubeObject): readonly string[] =>
+  (metadata?.ownerReferences ?? []).map(({ uid }) => uid);
 
 const poolsOfSet = (caches: Caches, set: KubeObject): readonly string[] =>
   isOrphanedSet(caches, set)
@@ -24,7 +25,9 @@ export const poolsOfNode = (caches: Caches, name: string): readonly string[] =>
     ? poolNamesOf(caches.nodes.get(name))
         .flatMap((pool) => caches.deployments.byIndex(index.poolName, pool))
         .map(({ poolKey }) => poolKey)
-    : caches.machines.byIndex(index.node, name).flatMap((machine) => poolsOfMachine(caches, machine));
+    : caches.machines
+        .byIndex(index.node, name)
+        .flatMap((machine) => poolsOfMachine(caches, machine));
 
 /** Enqueues the pools that a changed deployment, set or machine may affect. */
 export function followMachines(caches: Caches, enqueue: Enqueue): void {
@@ -34,9 +37,15 @@ export function followMachines(caches: Caches, enqueue: Enqueue): void {
   follow(caches.deployments, enqueue, {
     poolsOf: ({ poolKey, metadata }) => [
       poolKey,
-      ...caches.machineSets.byIndex(index.owner, metadata.uid ?? '').flatMap((set) => poolsOfSet(caches, set)),
+      ...caches.machineSets
+        .byIndex(index.owner, metadata.uid ?? '')
+        .flatMap((set) => poolsOfSet(caches, set)),
     ],
   });
-  follow(caches.machineSets, enqueue, { poolsOf: (set) => [...poolsOfSet(caches, set), ...adopters(set)] });
-  follow(caches.machines, enqueue, { poolsOf: (machine) => [...poolsOfMachine(caches, machine), ...adopters(machine)] });
+  follow(caches.machineSets, enqueue, {
+    poolsOf: (set) => [...poolsOfSet(caches, set), ...adopters(set)],
+  });
+  follow(caches.machines, enqueue, {
+    poolsOf: (machine) => [...poolsOfMachine(caches, machine), ...adopters(machine)],
+  });
 }

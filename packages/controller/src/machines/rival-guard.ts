@@ -1,8 +1,18 @@
 import { resources } from '@gardener-inplace/api';
-import { type Clock, isKubeError, type KubeClient, type KubeObject, systemClock } from '@gardener-inplace/kube-runtime';
+import {
+  type Clock,
+  isKubeError,
+  type KubeClient,
+  type KubeObject,
+  systemClock,
+} from '@gardener-inplace/kube-runtime';
 
 interface Lease extends KubeObject {
-  readonly spec?: { readonly renewTime?: string; readonly holderIdentity?: string; readonly leaseDurationSeconds?: number };
+  readonly spec?: {
+    readonly renewTime?: string;
+    readonly holderIdentity?: string;
+    readonly leaseDurationSeconds?: number;
+  };
 }
 
 /** Leases of machine-controller-manager. Two controllers of the same deployments would undo each other's work. */
@@ -30,7 +40,11 @@ interface Seen {
 
 const defaultDurationSeconds = 15;
 
-export function createRivalGuard(control: KubeClient, namespace: string, clock: Clock = systemClock): RivalGuard {
+export function createRivalGuard(
+  control: KubeClient,
+  namespace: string,
+  clock: Clock = systemClock,
+): RivalGuard {
   const seen = new Map<string, Seen>();
   const specOf = async (name: string, signal: AbortSignal): Promise<Lease['spec']> => {
     try {
@@ -42,14 +56,22 @@ export function createRivalGuard(control: KubeClient, namespace: string, clock: 
   };
   /** Whether the Lease was renewed since the last read. */
   const lookAt = async (name: string, signal: AbortSignal): Promise<boolean> => {
-    const { holderIdentity, renewTime, leaseDurationSeconds = defaultDurationSeconds } = (await specOf(name, signal)) ?? {};
+    const {
+      holderIdentity,
+      renewTime,
+      leaseDurationSeconds = defaultDurationSeconds,
+    } = (await specOf(name, signal)) ?? {};
     const before = seen.get(name);
     if (!holderIdentity || renewTime === undefined) {
       seen.delete(name);
       return false;
     }
     if (before?.renewal !== renewTime)
-      seen.set(name, { renewal: renewTime, changed: clock.monotonic(), durationMilliseconds: leaseDurationSeconds * 1000 });
+      seen.set(name, {
+        renewal: renewTime,
+        changed: clock.monotonic(),
+        durationMilliseconds: leaseDurationSeconds * 1000,
+      });
     return before !== undefined && before.renewal !== renewTime;
   };
   return {

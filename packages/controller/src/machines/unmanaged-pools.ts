@@ -26,7 +26,9 @@ export function createUnmanagedReporter(
   );
   const reported = new Map<string, { readonly uids: string; readonly at: number }>();
   return (pool) => {
-    const deployments = caches.deployments.byIndex(index.pool, pool).filter(({ isManaged }) => !isManaged);
+    const deployments = caches.deployments
+      .byIndex(index.pool, pool)
+      .filter(({ isManaged }) => !isManaged);
     if (deployments.length > 0 || reported.has(pool)) gauge?.set(deployments.length, { pool });
     if (deployments.length === 0) return void reported.delete(pool);
     const uids = deployments
@@ -41,8 +43,18 @@ export function createUnmanagedReporter(
       const strategy = value?.spec.strategy?.type ?? 'RollingUpdate';
       const note = `pool ${poolName} has the strategy ${strategy}, so nothing scales, repairs or updates it; remove the pool, or go back to machine-controller-manager`;
       log.warn({ pool, deployment: metadata.name, strategy, why: note }, 'Pool is not managed');
-      const regarding = { apiVersion: 'machine.sapcloud.io/v1alpha1', kind: 'MachineDeployment', metadata };
-      recorder?.record({ regarding, type: 'Warning', reason: 'StrategyNotSupported', action: 'Reconciling', note });
+      const regarding = {
+        apiVersion: 'machine.sapcloud.io/v1alpha1',
+        kind: 'MachineDeployment',
+        metadata,
+      };
+      recorder?.record({
+        regarding,
+        type: 'Warning',
+        reason: 'StrategyNotSupported',
+        action: 'Reconciling',
+        note,
+      });
     }
     return repeatMilliseconds;
   };

@@ -28,9 +28,13 @@ export interface ControllerManifestOptions {
   /** An image with `gardener-inplace-controller` on its path, such as one built from this project's Dockerfile. */
   readonly image: string;
   /** The controller's configuration. It runs in `config.namespace`, with two replicas and leader election. */
-  readonly config: Omit<ControllerConfig, 'kubeconfig' | 'targetKubeconfig' | 'leaderElection' | 'policy'> & {
+  readonly config: Omit<
+    ControllerConfig,
+    'kubeconfig' | 'targetKubeconfig' | 'leaderElection' | 'policy'
+  > & {
     /** How and when nodes are updated. */
-    readonly policy?: Omit<NonNullable<ControllerConfig['policy']>, 'window'> & Pick<PoolPolicy, 'window'>;
+    readonly policy?: Omit<NonNullable<ControllerConfig['policy']>, 'window'> &
+      Pick<PoolPolicy, 'window'>;
   };
   /** If the nodes are in another cluster: the controller's user there, and the Secret whose key `kubeconfig` logs in as that user. */
   readonly target?: { readonly user: string; readonly secret: string };
@@ -57,14 +61,26 @@ const targetFolder = '/etc/gardener-inplace-target';
 
 const { string, label, name, fixedPort, object } = configTypes;
 // The pod uses its service account and what `target` mounts. Without leader election both replicas would act.
-const { kubeconfig: _kubeconfig, targetKubeconfig: _target, leaderElection: _election, ...podFields } = controllerFields;
+const {
+  kubeconfig: _kubeconfig,
+  targetKubeconfig: _target,
+  leaderElection: _election,
+  ...podFields
+} = controllerFields;
 
 const fields: Readonly<Record<keyof ControllerManifestOptions, ConfigSchema>> = {
   image: configTypes.image('The image that you built from the Dockerfile.'),
-  config: object("The controller's configuration.", { ...podFields, probePort: fixedPort('Port of the probes.') }, ['namespace']),
+  config: object(
+    "The controller's configuration.",
+    { ...podFields, probePort: fixedPort('Port of the probes.') },
+    ['namespace'],
+  ),
   target: object(
     'The cluster with the nodes.',
-    { user: string("The controller's user in the cluster with the nodes."), secret: name("Secret with that user's kubeconfig.") },
+    {
+      user: string("The controller's user in the cluster with the nodes."),
+      secret: name("Secret with that user's kubeconfig."),
+    },
     ['user', 'secret'],
   ),
   pools: { type: 'array', items: label('Name of a worker pool.') },
@@ -77,8 +93,13 @@ const format = defineConfig<ControllerManifestOptions>(
   object('Options of controllerManifests.', fields, ['image', 'config']),
   ({ config, target, pools }) => [
     ...furtherProblems(config, 'config.'),
-    ...Object.entries({ target, pools: Array.isArray(pools) && pools.length === 0 ? undefined : pools })
-      .filter(([, value]) => value !== undefined && isRecord(config) && config['inPlacePools'] === true)
+    ...Object.entries({
+      target,
+      pools: Array.isArray(pools) && pools.length === 0 ? undefined : pools,
+    })
+      .filter(
+        ([, value]) => value !== undefined && isRecord(config) && config['inPlacePools'] === true,
+      )
       .map(([path]) => ({ path, detail: 'does not apply to InPlacePools', help: 'leave it out' })),
   ],
 );
@@ -90,19 +111,46 @@ const format = defineConfig<ControllerManifestOptions>(
  * @example controllerManifests({ image: 'registry.example/gardener-inplace:1', config: { namespace: 'shoot--dev--demo' } }).control;
  */
 export function controllerManifests(options: ControllerManifestOptions): ControllerManifests {
-  const { image, config, target, pools = [], memoryMebibytes = 512 } = format.check(options, 'controllerManifests');
+  const {
+    image,
+    config,
+    target,
+    pools = [],
+    memoryMebibytes = 512,
+  } = format.check(options, 'controllerManifests');
   const { namespace, probePort = 8081 } = config;
   // Each namespace may have its own controller. They share roles that are equal, but not bindings.
   const bindingName = `${program}:${namespace}`;
   const account = { kind: 'ServiceAccount', name: program, namespace } as const;
   const nodeAccess = (subject: AccessManifestOptions['subject']): readonly Manifest[] => [
-    ...accessManifests({ program, bindingName, subject, rules: [...targetAccess, ...disruptionAccess] }),
-    ...accessManifests({ program, name: `${bindingName}:workloads`, subject, rules: config.policy?.waitForPods ? workloadAccess : [] }),
-    ...accessManifests({ program, name: `${bindingName}:node-leases`, subject, ...nodeLeaseAccess }),
+    ...accessManifests({
+      program,
+      bindingName,
+      subject,
+      rules: [...targetAccess, ...disruptionAccess],
+    }),
+    ...accessManifests({
+      program,
+      name: `${bindingName}:workloads`,
+      subject,
+      rules: config.policy?.waitForPods ? workloadAccess : [],
+    }),
+    ...accessManifests({
+      program,
+      name: `${bindingName}:node-leases`,
+      subject,
+      ...nodeLeaseAccess,
+    }),
     // Events about nodes go to `default`, because nodes have no namespace.
     ...(namespace === 'default' && target === undefined
       ? []
-      : accessManifests({ program, bindingName, subject, namespace: 'default', rules: eventAccess })),
+      : accessManifests({
+          program,
+          bindingName,
+          subject,
+          namespace: 'default',
+          rules: eventAccess,
+        })),
     ...accessManifests({
       program,
       name: `${bindingName}:agent-secrets`,
@@ -117,9 +165,12 @@ export function controllerManifests(options: ControllerManifestOptions): Control
       namespace: 'kube-system',
       rules: config.policy?.window === 'shoot' ? shootInfoAccess : [],
     }),
-    ...callSecretAccess(config.policy).flatMap((access) => accessManifests({ program, name: `${bindingName}:calls`, subject, ...access })),
+    ...callSecretAccess(config.policy).flatMap((access) =>
+      accessManifests({ program, name: `${bindingName}:calls`, subject, ...access }),
+    ),
   ];
-  const file = target === undefined ? config : { ...config, targetKubeconfig: `${targetFolder}/kubeconfig` };
+  const file =
+    target === undefined ? config : { ...config, targetKubeconfig: `${targetFolder}/kubeconfig` };
   const workload = programManifests({
     name: program,
     container: 'controller',
@@ -133,11 +184,18 @@ export function controllerManifests(options: ControllerManifestOptions): Control
     toleratesCordon: config.inPlacePools,
     ...(target && { secrets: { target: { secretName: target.secret, mountPath: targetFolder } } }),
   });
-  if (config.inPlacePools) return { control: [...poolInstallation(program, namespace), ...workload], target: [] };
+  if (config.inPlacePools)
+    return { control: [...poolInstallation(program, namespace), ...workload], target: [] };
   return {
     control: [
       ...workload.filter(({ kind }) => kind === 'ServiceAccount'),
-      ...accessManifests({ program, bindingName, subject: account, namespace, rules: [...controlAccess, ...eventAccess] }),
+      ...accessManifests({
+        program,
+        bindingName,
+        subject: account,
+        namespace,
+        rules: [...controlAccess, ...eventAccess],
+      }),
       ...(target === undefined ? nodeAccess(account) : []),
       ...workload.filter(({ kind }) => kind !== 'ServiceAccount'),
     ],

@@ -4,21 +4,40 @@ import { type Node, type Pod, resources } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
 import { type KubeClient, listAll } from '@gardener-inplace/kube-runtime';
 import { decodeNode } from '@gardener-inplace/node-state';
-import { type Attempt, attemptPatch, mayStart, type Order, orderOf } from '@gardener-inplace/node-state/agent';
+import {
+  type Attempt,
+  attemptPatch,
+  mayStart,
+  type Order,
+  orderOf,
+} from '@gardener-inplace/node-state/agent';
 import { podsToDrain } from '@gardener-inplace/rollout/drain';
 
-export const isDue = (node: Node): boolean => decodeNode(node).marks.claim !== undefined && mayStart(node);
+export const isDue = (node: Node): boolean =>
+  decodeNode(node).marks.claim !== undefined && mayStart(node);
 
 /** A new attempt on a node that is due. */
 export function orderFor(node: Node, now: number): Order {
   const digits = String(randomInt(1_000_000)).padStart(6, '0');
-  return orderOf(node, { now: new Date(now), bootID: node.status?.nodeInfo?.bootID || 'unknown', digits });
+  return orderOf(node, {
+    now: new Date(now),
+    bootID: node.status?.nodeInfo?.bootID || 'unknown',
+    digits,
+  });
 }
 
 /** The ready mark may be old, and a cordon that was lifted and put back leaves no trace. */
-export async function isStillDrained(client: KubeClient, node: Node, podSelector: string | undefined, signal: AbortSignal) {
+export async function isStillDrained(
+  client: KubeClient,
+  node: Node,
+  podSelector: string | undefined,
+  signal: AbortSignal,
+) {
   if (podSelector === 'none') return true;
-  const { items } = await listAll<Pod>(client, resources.pods, { fieldSelector: `spec.nodeName=${nameOf(node)}`, signal });
+  const { items } = await listAll<Pod>(client, resources.pods, {
+    fieldSelector: `spec.nodeName=${nameOf(node)}`,
+    signal,
+  });
   return podsToDrain(items, decodeNode(node).marks.claim?.since, podSelector).length === 0;
 }
 

@@ -26,7 +26,8 @@ export function createCallbackGuard(): CallbackGuard {
     signal: broken.signal,
     fail,
     end: () => void (isOver = true),
-    withRejections: (callback) => (callback ? (...args) => void Promise.resolve(callback(...args)).catch(fail) : undefined),
+    withRejections: (callback) =>
+      callback ? (...args) => void Promise.resolve(callback(...args)).catch(fail) : undefined,
   };
 }
 
@@ -34,7 +35,8 @@ export function createCallbackGuard(): CallbackGuard {
 export function refusingPromises<P>(isFinal: (plan: P) => unknown): (plan: P) => boolean {
   return (plan) => {
     const answer = isFinal(plan);
-    if (answer instanceof Promise) throw new TypeError('runNodeRollout: "isFinal" must not be async.');
+    if (answer instanceof Promise)
+      throw new TypeError('runNodeRollout: "isFinal" must not be async.');
     return Boolean(answer);
   };
 }

@@ -1,5 +1,12 @@
 import { marks, requireOptions } from '@gardener-inplace/api';
-import type { Check, Clock, EventRecorder, KubeClient, KubeObject, Metrics } from '@gardener-inplace/kube-runtime';
+import type {
+  Check,
+  Clock,
+  EventRecorder,
+  KubeClient,
+  KubeObject,
+  Metrics,
+} from '@gardener-inplace/kube-runtime';
 import {
   type Call,
   type CallAnswer,
@@ -13,7 +20,11 @@ import {
   type PoolStatus,
   type Write,
 } from '@gardener-inplace/rollout';
-import { conductorLease, readConductorRecord, runningPolicyWrites } from '@gardener-inplace/rollout/conductor';
+import {
+  conductorLease,
+  readConductorRecord,
+  runningPolicyWrites,
+} from '@gardener-inplace/rollout/conductor';
 import { refuseCommands, refuseTypos } from '../calls/policy.js';
 import type { Step } from '../loop/driver.js';
 import type { NodePoolKind } from './driver.js';
@@ -44,14 +55,23 @@ export interface ConductorOptions {
   /** Registry for the same metrics as those of `runPoolController`. Default: none are collected. */
   readonly metrics?: Metrics | undefined;
   /** Called once when the caches start, with the checks for a liveness and a readiness probe. */
-  readonly onWatching?: ((checks: { readonly live: Check; readonly ready: Check }) => void) | undefined;
+  readonly onWatching?:
+    | ((checks: { readonly live: Check; readonly ready: Check }) => void)
+    | undefined;
   /**
    * Awaited before the first write, for example to ask for confirmation. A KubeError is retried; any other rejection ends the conductor.
    * `objectsOf` returns what `checkDrain` needs for some nodes, except to look for room.
    */
-  readonly onStart?: ((plan: ConductorPlan, objectsOf: (nodes: readonly string[]) => NodeObjects) => Promise<void> | void) | undefined;
+  readonly onStart?:
+    | ((
+        plan: ConductorPlan,
+        objectsOf: (nodes: readonly string[]) => NodeObjects,
+      ) => Promise<void> | void)
+    | undefined;
   /** Called before the writes of each plan, with the same arguments as `onStart`. */
-  readonly onPlan?: ((plan: ConductorPlan, objectsOf: (nodes: readonly string[]) => NodeObjects) => void) | undefined;
+  readonly onPlan?:
+    | ((plan: ConductorPlan, objectsOf: (nodes: readonly string[]) => NodeObjects) => void)
+    | undefined;
   /** Called after each write that the server accepted. Evictions are left out, here and in the plans of the other callbacks. */
   readonly onWrite?: ((write: ConductorWrite) => void) | undefined;
   /** Called when a plan has been applied completely. The snapshot holds only the objects that concern the pool. */
@@ -60,7 +80,9 @@ export interface ConductorOptions {
    * Called after each hook, and when a check fails, fails differently or passes again. `output` is the end of what a failed command has
    * printed, and may hold secrets.
    */
-  readonly onAnswer?: ((call: Call, answer: CallAnswer, output: string | undefined) => void) | undefined;
+  readonly onAnswer?:
+    | ((call: Call, answer: CallAnswer, output: string | undefined) => void)
+    | undefined;
   /** Called with a sentence about trouble that the conductor waits out or works around. The same one may come many times. */
   readonly onWarning?: ((text: string) => void) | undefined;
 }
@@ -74,20 +96,34 @@ export interface ConductorOptions {
  * exist and may not be created; TypeError if an option is invalid.
  * @example await runConductor({ target: client, pool: 'gpu', policy: { maxUnavailable: 2 }, isFinal: ({ state }) => state === 'done' }, signal);
  */
-export async function runConductor(options: ConductorOptions, signal: AbortSignal): Promise<ConductorPlan | undefined> {
+export async function runConductor(
+  options: ConductorOptions,
+  signal: AbortSignal,
+): Promise<ConductorPlan | undefined> {
   requireOptions('runConductor', options, ['target', 'pool']);
   const { pool, dryRun = 'client' } = options;
-  if (pool === '' || !isLabel([marks.pool, pool])) throw new TypeError('runConductor: "pool" must be the name of one pool.');
-  if (dryRun !== 'client' && dryRun !== 'server') throw new TypeError('runConductor: "dryRun" must be "client" or "server".');
+  if (pool === '' || !isLabel([marks.pool, pool]))
+    throw new TypeError('runConductor: "pool" must be the name of one pool.');
+  if (dryRun !== 'client' && dryRun !== 'server')
+    throw new TypeError('runConductor: "dryRun" must be "client" or "server".');
   refuseTypos('runConductor', options.policy ?? {});
-  if (options.allowCommands !== true) refuseCommands('runConductor', options.policy ?? {}, 'use a url instead, or set "allowCommands"');
+  if (options.allowCommands !== true)
+    refuseCommands(
+      'runConductor',
+      options.policy ?? {},
+      'use a url instead, or set "allowCommands"',
+    );
   const unused = createUnusedMarks(options);
   const onPlan: ConductorOptions['onPlan'] = (plan, objectsOf) => {
     unused.begin();
     options.onPlan?.(plan, objectsOf);
   };
   try {
-    return await runNodePool(manualPool(options, unused), { ...options, onPlan, isFinal: afterDrains(options) }, signal);
+    return await runNodePool(
+      manualPool(options, unused),
+      { ...options, onPlan, isFinal: afterDrains(options) },
+      signal,
+    );
   } finally {
     await unused.withdraw();
   }
@@ -97,9 +133,15 @@ export async function runConductor(options: ConductorOptions, signal: AbortSigna
 function afterDrains({ isFinal }: ConductorOptions): (plan: ConductorPlan) => boolean {
   let awaited: readonly string[] | undefined;
   return (plan) => {
-    const isEnding = (node: string) => plan.writes.some(({ purpose, object }) => purpose === 'select' && object.name === node);
-    const draining = plan.record?.slots.flatMap(({ node, isDraining }) => (isDraining && !isEnding(node) ? node : [])) ?? [];
-    awaited = isFinal?.(plan) ? draining.filter((node) => awaited?.includes(node) ?? true) : undefined;
+    const isEnding = (node: string) =>
+      plan.writes.some(({ purpose, object }) => purpose === 'select' && object.name === node);
+    const draining =
+      plan.record?.slots.flatMap(({ node, isDraining }) =>
+        isDraining && !isEnding(node) ? node : [],
+      ) ?? [];
+    awaited = isFinal?.(plan)
+      ? draining.filter((node) => awaited?.includes(node) ?? true)
+      : undefined;
     return awaited?.length === 0;
   };
 }
@@ -123,13 +165,25 @@ function manualPool(
 ): NodePoolKind<ConductorPlan, ConductorSnapshot> {
   /** The limit holds only if the conductor stops at its first failed write. */
   function stepOf(write: ConductorWrite | (Write & { readonly purpose: 'drain' })): Step {
-    const step = { subject: `${write.resource.kind}/${write.object.name}`, writes: [write], isRequired: write.verb !== 'evict' };
-    if (write.purpose === 'drain') return { ...step, kind: 'drain', why: 'the node must be empty before it is selected' };
-    const refusal = (write.body as KubeObject).metadata?.annotations?.[marks.drainRefused]?.replace(/^\S+ /, '');
+    const step = {
+      subject: `${write.resource.kind}/${write.object.name}`,
+      writes: [write],
+      isRequired: write.verb !== 'evict',
+    };
+    if (write.purpose === 'drain')
+      return { ...step, kind: 'drain', why: 'the node must be empty before it is selected' };
+    const refusal = (write.body as KubeObject).metadata?.annotations?.[marks.drainRefused]?.replace(
+      /^\S+ /,
+      '',
+    );
     return {
       ...step,
       kind: refusal === undefined ? kinds[write.purpose] : 'give-up',
-      why: refusal ?? (write.purpose === 'select' ? `selected for the update of pool ${pool}` : write.purpose.replaceAll('-', ' ')),
+      why:
+        refusal ??
+        (write.purpose === 'select'
+          ? `selected for the update of pool ${pool}`
+          : write.purpose.replaceAll('-', ' ')),
       isRecord: write.purpose === 'record',
       onApplied: () => onWrite?.(write),
       doesWithout: (denial) => unused.isDenied(write, denial),
@@ -141,28 +195,76 @@ function manualPool(
     labels: { [marks.pool]: pool },
     lease: conductorLease(pool),
     storedIn: (lease) => ({ lease }),
-    async plan(objects, { now, isFirst, isAfterGap, unwritable, answers, evictions, heartbeats, otherNodes, replicas }) {
-      const facts = { isAfterGap, unwritable, answers: dryRun === undefined ? answers : undefined, replicas: await replicas(objects) };
-      const snapshot = { ...objects, pool, ...facts, heartbeats, otherNodes: otherNodes(), isStagingDenied: unused.wasDenied('stage') };
+    async plan(
+      objects,
+      {
+        now,
+        isFirst,
+        isAfterGap,
+        unwritable,
+        answers,
+        evictions,
+        heartbeats,
+        otherNodes,
+        replicas,
+      },
+    ) {
+      const facts = {
+        isAfterGap,
+        unwritable,
+        answers: dryRun === undefined ? answers : undefined,
+        replicas: await replicas(objects),
+      };
+      const snapshot = {
+        ...objects,
+        pool,
+        ...facts,
+        heartbeats,
+        otherNodes: otherNodes(),
+        isStagingDenied: unused.wasDenied('stage'),
+      };
       const mayDrain = await unused.mayDrain(evictions);
-      const found = planConductor({ ...snapshot, evictions: mayDrain ? evictions : undefined }, policy, now);
+      const found = planConductor(
+        { ...snapshot, evictions: mayDrain ? evictions : undefined },
+        policy,
+        now,
+      );
       const forPolicy = isFirst ? runningPolicyWrites(snapshot, found, policy) : [];
       // The plan still waits for the checks and hooks that this write takes out of the record.
       const isStale = forPolicy.length > 0 && found.blocker?.code === 'CHECK_MISSING';
-      const writes = [...forPolicy, ...(isStale ? [] : found.writes.filter(({ purpose }) => !unused.wasDenied(purpose)))];
+      const writes = [
+        ...forPolicy,
+        ...(isStale ? [] : found.writes.filter(({ purpose }) => !unused.wasDenied(purpose))),
+      ];
       const plan = {
         ...found,
         writes: writes.filter((write) => write.purpose !== 'drain'),
-        ...(isStale && { blocker: undefined, requeueAt: now.toISOString(), poolStatus: unblocked(found.poolStatus) }),
+        ...(isStale && {
+          blocker: undefined,
+          requeueAt: now.toISOString(),
+          poolStatus: unblocked(found.poolStatus),
+        }),
       };
       unused.note(snapshot, plan);
       const requeueAt = plan.requeueAt === undefined ? Infinity : Date.parse(plan.requeueAt);
-      return { plan, snapshot, steps: writes.map(stepOf), requeueAt, stored: () => storedIn(objects), isReleasedByOthers: true };
+      return {
+        plan,
+        snapshot,
+        steps: writes.map(stepOf),
+        requeueAt,
+        stored: () => storedIn(objects),
+        isReleasedByOthers: true,
+      };
     },
   };
 }
 
-const unblocked = (status: PoolStatus): PoolStatus => ({ ...status, state: 'waiting', blocker: undefined, needsPerson: undefined });
+const unblocked = (status: PoolStatus): PoolStatus => ({
+  ...status,
+  state: 'waiting',
+  blocker: undefined,
+  needsPerson: undefined,
+});
 
 function storedIn({ lease }: Pick<ConductorSnapshot, 'lease'>) {
   const stored = readConductorRecord(lease);

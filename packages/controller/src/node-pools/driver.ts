@@ -2,7 +2,15 @@
 import { type Node, resources } from '@gardener-inplace/api';
 import { type KubeObject, systemClock } from '@gardener-inplace/kube-runtime';
 import type { ConductorPlan } from '@gardener-inplace/rollout';
-import { type LoopDriver, type Facts, nothingToDo, type Pass, type Plan, type PoolView, type Step } from '../loop/driver.js';
+import {
+  type LoopDriver,
+  type Facts,
+  nothingToDo,
+  type Pass,
+  type Plan,
+  type PoolView,
+  type Step,
+} from '../loop/driver.js';
 import { deletionWarnings, workOf } from '../loop/events.js';
 import { find } from '../loop/live-nodes.js';
 import type { Loop } from '../loop/loop.js';
@@ -61,7 +69,11 @@ const resyncMilliseconds = 30_000;
 /** Longer without a pass, the conductor may have missed a canary's death. The wall clock also runs while a laptop sleeps. */
 const gapMilliseconds = 45_000;
 
-export function createNodePoolDriver<P extends NodePoolPlan, S>(loop: Loop, kind: NodePoolKind<P, S>, hooks: Hooks<P, S>): LoopDriver {
+export function createNodePoolDriver<P extends NodePoolPlan, S>(
+  loop: Loop,
+  kind: NodePoolKind<P, S>,
+  hooks: Hooks<P, S>,
+): LoopDriver {
   const { target, clock } = loop;
   const { pool, lease } = kind;
   const { isFinal } = hooks;
@@ -91,19 +103,33 @@ export function createNodePoolDriver<P extends NodePoolPlan, S>(loop: Loop, kind
     const leaseVersion = polled.lease?.metadata?.resourceVersion;
     const version = JSON.stringify([leaseVersion, polled.shootInfo, kind.settings?.()]);
     const isAfterGap = systemClock.now() - (lastApplied ?? 0) >= gapMilliseconds;
-    const same = loop.takeChange(pool) || isAfterGap || current?.polled !== version ? undefined : current;
-    if (same !== undefined && clock.now() < same.until && !isFinal(same.plan)) return nothingToDo(nextPoll(same.until));
+    const same =
+      loop.takeChange(pool) || isAfterGap || current?.polled !== version ? undefined : current;
+    if (same !== undefined && clock.now() < same.until && !isFinal(same.plan))
+      return nothingToDo(nextPoll(same.until));
     current = undefined;
     const cached = reader.cached(polled);
     // The time is taken before the pods are read, so that they prove a soak up to then even if the process is suspended.
-    const given = { ...facts(), replicas, isFirst: lastApplied === undefined, isAfterGap, otherNodes: reader.otherNodes };
+    const given = {
+      ...facts(),
+      replicas,
+      isFirst: lastApplied === undefined,
+      isAfterGap,
+      otherNodes: reader.otherNodes,
+    };
 
-    const planOf = ({ plan, snapshot, steps, requeueAt, ...view }: Planned<P, S>, isLive: boolean): Plan => ({
+    const planOf = (
+      { plan, snapshot, steps, requeueAt, ...view }: Planned<P, S>,
+      isLive: boolean,
+    ): Plan => ({
       work: workOf(plan.poolStatus),
       view: () => ({
         ...view,
         status: plan.poolStatus,
-        warnings: [...deletionWarnings(kind.policy), ...namespaceWarnings(loop.caches, kind.policy)],
+        warnings: [
+          ...deletionWarnings(kind.policy),
+          ...namespaceWarnings(loop.caches, kind.policy),
+        ],
         regarding: leaseReference(polled.lease),
       }),
       calls: () => (hooks.isDryRun ? undefined : (plan.calls ?? [])),
@@ -115,18 +141,25 @@ export function createNodePoolDriver<P extends NodePoolPlan, S>(loop: Loop, kind
         hooks.onApplied(plan, snapshot);
         if (isRefused) return undefined;
         const isStored = applied.some(({ isRecord }) => isRecord);
-        if (isLive && isFinal(plan) && (isStored || (await isLeaseUnchanged()))) hooks.onFinal(plan);
+        if (isLive && isFinal(plan) && (isStored || (await isLeaseUnchanged())))
+          hooks.onFinal(plan);
         // A refused eviction changes no object, but the next plan has to see it. A hook is called only once it is due in the stored record.
-        if (applied.some(({ isRequired }) => !isRequired) || (isStored && kind.policy.hooks?.length)) return 0;
+        if (
+          applied.some(({ isRequired }) => !isRequired) ||
+          (isStored && kind.policy.hooks?.length)
+        )
+          return 0;
         // A status report frees the slot of a skipped node, but does not count as a change.
-        const lifetime = Object.keys(given.unwritable).length > 0 ? pollMilliseconds : resyncMilliseconds;
+        const lifetime =
+          Object.keys(given.unwritable).length > 0 ? pollMilliseconds : resyncMilliseconds;
         current = { plan, polled: version, until: Math.min(clock.now() + lifetime, requeueAt) };
         return nextPoll(current.until);
       },
     });
     /** A plan that writes no record has no precondition. Another conductor may have started a node, and lost it, between the two reads. */
     const isLeaseUnchanged = async (): Promise<boolean> =>
-      (await find(target, resources.leases, lease, signal))?.metadata?.resourceVersion === leaseVersion;
+      (await find(target, resources.leases, lease, signal))?.metadata?.resourceVersion ===
+      leaseVersion;
 
     if (!isStarted) {
       const { plan } = await kind.plan(cached, given);
@@ -142,7 +175,11 @@ export function createNodePoolDriver<P extends NodePoolPlan, S>(loop: Loop, kind
       ...planOf(listed, true),
       reliesOn: {
         nodes: listed.plan.reliesOn ?? [],
-        replan: async (live) => planOf(await kind.plan({ ...objects, pods: (await live.pods(objects.pods)).pods }, given), true),
+        replan: async (live) =>
+          planOf(
+            await kind.plan({ ...objects, pods: (await live.pods(objects.pods)).pods }, given),
+            true,
+          ),
       },
     };
   }

@@ -1,7 +1,13 @@
 import { isRecord, marks, nearMisses, type Node, requireOptions } from '@gardener-inplace/api';
 import { sameContent } from '@gardener-inplace/api/helpers';
 import type { KubeClient } from '@gardener-inplace/kube-runtime';
-import type { Gate, NodesOptions, NodesPlan, NodesSnapshot, PoolPolicy } from '@gardener-inplace/rollout';
+import type {
+  Gate,
+  NodesOptions,
+  NodesPlan,
+  NodesSnapshot,
+  PoolPolicy,
+} from '@gardener-inplace/rollout';
 import { policySchema } from '@gardener-inplace/rollout/policy';
 import { refuseCommands, refuseTypos } from '../calls/policy.js';
 import type { ConductorOptions } from './conductor.js';
@@ -35,13 +41,19 @@ export interface NodeRolloutOptions<N = unknown> extends Pick<
    * own signal does, and for no other reason. Default: agents update the nodes.
    */
   readonly update?:
-    | ((node: Node & N & { readonly metadata: { readonly name: string } }, target: string, signal: AbortSignal) => unknown)
+    | ((
+        node: Node & N & { readonly metadata: { readonly name: string } },
+        target: string,
+        signal: AbortSignal,
+      ) => unknown)
     | undefined;
   /**
    * Who selects the next node. With `ManualInPlaceUpdate` a person does, with `kubectl inplace select` or the label
    * `node.machine.sapcloud.io/selected-for-update`. A function is asked as often as `target`. Default: `AutoInPlaceUpdate`.
    */
-  readonly updateStrategy?: NodesOptions['updateStrategy'] | (() => NonNullable<NodesOptions['updateStrategy']>);
+  readonly updateStrategy?:
+    | NodesOptions['updateStrategy']
+    | (() => NonNullable<NodesOptions['updateStrategy']>);
   /** The limit and the rollout policy, such as `{ maxUnavailable: 2, window: 'Mon-Thu 22:00-04:00' }`. Default: one node at a time. */
   readonly policy?: PoolPolicy | undefined;
   /** Your own reasons to keep a node from starting. They are asked at least every 30 seconds. Default: none. */
@@ -79,7 +91,15 @@ const optionNames = Object.keys({
   onAnswer: true,
 } satisfies Record<keyof NodeRolloutOptions, true>);
 
-const callbackNames = ['isUpdated', 'setAside', 'isFinal', 'onApplied', 'onWarning', 'onWatching', 'onAnswer'] as const;
+const callbackNames = [
+  'isUpdated',
+  'setAside',
+  'isFinal',
+  'onApplied',
+  'onWarning',
+  'onWatching',
+  'onAnswer',
+] as const;
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -91,16 +111,23 @@ export function requireValidOptions(options: NodeRolloutOptions, signal: unknown
   const { labels, lease, update } = options;
   requireOptions('runNodeRollout: lease', lease, ['namespace', 'name']);
   if (!isRecord(labels) || !Object.entries(labels).every(isLabel))
-    throw new TypeError('runNodeRollout: "labels" must map label keys to label values, such as { pool: "metal" }.');
-  if (Object.keys(labels).length === 0) throw new TypeError('runNodeRollout: "labels" is empty, which would select every node.');
-  if (Object.hasOwn(labels, marks.pool)) throw new TypeError(`runNodeRollout: Gardener updates ${marks.pool} pools; use runConductor.`);
+    throw new TypeError(
+      'runNodeRollout: "labels" must map label keys to label values, such as { pool: "metal" }.',
+    );
+  if (Object.keys(labels).length === 0)
+    throw new TypeError('runNodeRollout: "labels" is empty, which would select every node.');
+  if (Object.hasOwn(labels, marks.pool))
+    throw new TypeError(`runNodeRollout: Gardener updates ${marks.pool} pools; use runConductor.`);
   refuseCommands('runNodeRollout', options.policy ?? {});
   refuseTypos('runNodeRollout', options.policy ?? {});
-  if (update !== undefined && typeof update !== 'function') throw new TypeError('runNodeRollout: "update" must be a function.');
+  if (update !== undefined && typeof update !== 'function')
+    throw new TypeError('runNodeRollout: "update" must be a function.');
   const wrong = callbackNames.find((name) => options[name] && typeof options[name] !== 'function');
   if (wrong !== undefined) throw new TypeError(`runNodeRollout: "${wrong}" must be a function.`);
   if (signal !== undefined && !(isRecord(signal) && 'aborted' in signal))
-    throw new TypeError('runNodeRollout: the second argument must be an AbortSignal, such as the "signal" of an AbortController.');
+    throw new TypeError(
+      'runNodeRollout: the second argument must be an AbortSignal, such as the "signal" of an AbortController.',
+    );
 }
 
 /**
@@ -110,16 +137,23 @@ export function requireValidOptions(options: NodeRolloutOptions, signal: unknown
 function* ignoredOptions(options: Fields, signal: unknown): Generator<string> {
   const policy = isRecord(options['policy']) ? options['policy'] : {};
   const policyKeys = Object.keys(policySchema.properties);
-  if (options['signal'] !== undefined && signal === undefined) yield '"signal" is not an option; pass it as the second argument.';
-  if (policy['updateStrategy'] !== undefined) yield '"updateStrategy" is not a key of the policy; write it beside "policy".';
-  const stated = Object.entries(options).filter(([key, value]) => value !== undefined && !optionNames.includes(key));
+  if (options['signal'] !== undefined && signal === undefined)
+    yield '"signal" is not an option; pass it as the second argument.';
+  if (policy['updateStrategy'] !== undefined)
+    yield '"updateStrategy" is not a key of the policy; write it beside "policy".';
+  const stated = Object.entries(options).filter(
+    ([key, value]) => value !== undefined && !optionNames.includes(key),
+  );
   for (const [key, value] of stated) {
-    const isDryRun = key === 'dryRun' || nearMisses({ [key]: value }, ['dryRun'], 'option').length > 0;
-    if (isDryRun && value) yield `there is no "${key}", so the nodes would be updated. To see a plan without applying it, call planNodes.`;
+    const isDryRun =
+      key === 'dryRun' || nearMisses({ [key]: value }, ['dryRun'], 'option').length > 0;
+    if (isDryRun && value)
+      yield `there is no "${key}", so the nodes would be updated. To see a plan without applying it, call planNodes.`;
     const [asOption] = nearMisses({ [key]: value }, optionNames, 'option');
     const [asPolicyKey] = nearMisses({ [key]: value }, policyKeys, 'option');
     if (policyKeys.includes(key)) {
-      if (!sameContent(value, policy[key])) yield `"${key}" is a key of the policy; write policy: { ${key}: … }.`;
+      if (!sameContent(value, policy[key]))
+        yield `"${key}" is a key of the policy; write policy: { ${key}: … }.`;
     } else if (asOption !== undefined) yield asOption;
     else if (asPolicyKey !== undefined) yield `${asPolicyKey} That is a key of "policy".`;
   }

@@ -18,7 +18,12 @@ import { createCallbackGuard, refusingPromises } from './callbacks.js';
 import type { NodePoolKind } from './driver.js';
 import { type NodeRolloutOptions, requireValidOptions } from './node-rollout-options.js';
 import { hasLabels } from './reader.js';
-import { createRivalTargets, rivalAnnotation, type RivalTargets, targetAnnotation } from './rival-targets.js';
+import {
+  createRivalTargets,
+  rivalAnnotation,
+  type RivalTargets,
+  targetAnnotation,
+} from './rival-targets.js';
 import { runNodePool } from './run.js';
 import { startUpdates, type Update } from './updates.js';
 import { describeError, warnOnStandardError } from './warnings.js';
@@ -41,18 +46,27 @@ const resignMilliseconds = 5000;
  * @throws the errors of `runConductor`; TypeError if an option is misspelt, misplaced or invalid, or the target or the answer of a gate is.
  * @example await runNodeRollout({ client, labels: { pool: 'metal' }, lease: { namespace: 'ops', name: 'metal' }, target: 'v2', update });
  */
-export function runNodeRollout<N = unknown>(options: NodeRolloutOptions<N>, signal?: AbortSignal): Promise<NodesPlan | undefined>;
-export async function runNodeRollout(options: NodeRolloutOptions, signal?: AbortSignal): Promise<NodesPlan | undefined> {
+export function runNodeRollout<N = unknown>(
+  options: NodeRolloutOptions<N>,
+  signal?: AbortSignal,
+): Promise<NodesPlan | undefined>;
+export async function runNodeRollout(
+  options: NodeRolloutOptions,
+  signal?: AbortSignal,
+): Promise<NodesPlan | undefined> {
   requireValidOptions(options, signal);
   const { client, lease, clock = systemClock, recorder, metrics, update } = options;
   const guard = createCallbackGuard();
   const onWatching = guard.withRejections(options.onWatching);
   const onAnswer = guard.withRejections(options.onAnswer);
   const tellApplied = guard.withRejections(options.onApplied?.bind(options));
-  const onWarning = guard.withRejections(options.onWarning) ?? warnOnStandardError(lease.name, clock);
+  const onWarning =
+    guard.withRejections(options.onWarning) ?? warnOnStandardError(lease.name, clock);
   const isFinal = options.isFinal && refusingPromises(options.isFinal);
   const stop = signal ?? new AbortController().signal;
-  const { updateTimeoutMilliseconds: timeoutMilliseconds, drainPodSelector } = resolvePolicy(options.policy ?? {});
+  const { updateTimeoutMilliseconds: timeoutMilliseconds, drainPodSelector } = resolvePolicy(
+    options.policy ?? {},
+  );
   const rivals = createRivalTargets(clock, timeoutMilliseconds, onWarning);
   const { isStandingBy } = rivals;
   function warnOfUpdate(text: string): void {
@@ -62,7 +76,15 @@ export async function runNodeRollout(options: NodeRolloutOptions, signal?: Abort
       guard.fail(error);
     }
   }
-  const forUpdates = { client, lease, timeoutMilliseconds, drainPodSelector, clock, onWarning: warnOfUpdate, isStandingBy };
+  const forUpdates = {
+    client,
+    lease,
+    timeoutMilliseconds,
+    drainPodSelector,
+    clock,
+    onWarning: warnOfUpdate,
+    isStandingBy,
+  };
   const updates = update && startUpdates({ ...forUpdates, update: update as Update }, stop);
 
   let lastAlarm: string | undefined;
@@ -70,7 +92,8 @@ export async function runNodeRollout(options: NodeRolloutOptions, signal?: Abort
     if (plan.record !== snapshot.record && !isStandingBy()) rivals.stored(snapshot.target);
     updates?.follow(snapshot.target, snapshot.nodes as readonly Node[]);
     // The policy cannot change, so `runNodePool` warns of deletions once.
-    for (const { code, detail, help } of plan.warnings) if (code !== 'DELETES_PROTECTED_PODS') onWarning(`${detail}; ${help}`);
+    for (const { code, detail, help } of plan.warnings)
+      if (code !== 'DELETES_PROTECTED_PODS') onWarning(`${detail}; ${help}`);
     const alarm = plan.poolStatus.needsPerson ?? (isEmpty(plan) ? plan.blocker : undefined);
     const subject = alarm && `${alarm.code} ${alarm.action?.node}`;
     if (alarm !== undefined && subject !== lastAlarm) onWarning(alarm.detail);
@@ -78,13 +101,31 @@ export async function runNodeRollout(options: NodeRolloutOptions, signal?: Abort
     tellApplied?.(plan, snapshot);
   };
   const isBusy = updates?.isBusy;
-  const shared = { target: client, clock, recorder, metrics, onWatching, onAnswer, onWarning, isFinal, onApplied, isBusy };
+  const shared = {
+    target: client,
+    clock,
+    recorder,
+    metrics,
+    onWatching,
+    onAnswer,
+    onWarning,
+    isFinal,
+    onApplied,
+    isBusy,
+  };
   let plan: NodesPlan | undefined;
   try {
-    plan = await runNodePool(labelledPool(options, rivals), shared, AbortSignal.any([stop, guard.signal]));
+    plan = await runNodePool(
+      labelledPool(options, rivals),
+      shared,
+      AbortSignal.any([stop, guard.signal]),
+    );
     guard.signal.throwIfAborted();
   } catch (error) {
-    if (isBusy?.()) warnOfUpdate(`the rollout ends once its running updates have finished: ${describeError(error)}`);
+    if (isBusy?.())
+      warnOfUpdate(
+        `the rollout ends once its running updates have finished: ${describeError(error)}`,
+      );
     throw error;
   } finally {
     await updates?.close();
@@ -96,14 +137,22 @@ export async function runNodeRollout(options: NodeRolloutOptions, signal?: Abort
 }
 
 /** Tells other replicas that this one has stopped. If that fails, they only wait longer. */
-async function resign({ client, lease: { namespace, name } }: NodeRolloutOptions, annotations: object | undefined): Promise<void> {
+async function resign(
+  { client, lease: { namespace, name } }: NodeRolloutOptions,
+  annotations: object | undefined,
+): Promise<void> {
   if (annotations === undefined) return;
   const body = { metadata: { annotations } };
   const signal = AbortSignal.timeout(resignMilliseconds);
-  await client.patch(resources.leases, { namespace, name }, { type: 'merge', body }, { signal }).catch(() => undefined);
+  await client
+    .patch(resources.leases, { namespace, name }, { type: 'merge', body }, { signal })
+    .catch(() => undefined);
 }
 
-function labelledPool(options: NodeRolloutOptions, rivals: RivalTargets): NodePoolKind<NodesPlan, NodesSnapshot> {
+function labelledPool(
+  options: NodeRolloutOptions,
+  rivals: RivalTargets,
+): NodePoolKind<NodesPlan, NodesSnapshot> {
   const { labels, policy = {}, gates = [], isUpdated } = options;
   const address = { namespace: options.lease.namespace, name: options.lease.name };
   const settings = () => ({
@@ -120,22 +169,46 @@ function labelledPool(options: NodeRolloutOptions, rivals: RivalTargets): NodePo
     followsLeavers: true,
     standBy(lease) {
       const { target } = settings();
-      const next = rivals.decide(lease, target, annotationOf(lease, updatingAnnotation) !== undefined);
+      const next = rivals.decide(
+        lease,
+        target,
+        annotationOf(lease, updatingAnnotation) !== undefined,
+      );
       if (next !== 'ask') return next === 'wait' ? [] : undefined;
       const question = leaseStep(address, lease, { annotations: { [rivalAnnotation]: target } });
       return [{ ...question, isRecord: false, onApplied: () => rivals.asked(target) }];
     },
-    async plan({ lease, ...objects }, { now, unwritable, evictions, answers, heartbeats, otherNodes, replicas }) {
+    async plan(
+      { lease, ...objects },
+      { now, unwritable, evictions, answers, heartbeats, otherNodes, replicas },
+    ) {
       const matched = objects.nodes.filter((node) => hasLabels(node, labels));
       const nodes = matched.filter((node) => !isGardeners(node));
-      const others = new Map([...otherNodes(), ...objects.nodes].map((node) => [nameOf(node), node]));
+      const others = new Map(
+        [...otherNodes(), ...objects.nodes].map((node) => [nameOf(node), node]),
+      );
       const stored = { record: annotationOf(lease, recordAnnotation), pods: objects.pods };
       const steering = lease?.metadata?.annotations ?? {};
-      const facts = { unwritable, evictions, answers, heartbeats, steering, replicas: await replicas(stored) };
+      const facts = {
+        unwritable,
+        evictions,
+        answers,
+        heartbeats,
+        steering,
+        replicas: await replicas(stored),
+      };
       const { updateStrategy, setAside, target: own } = settings();
       const abandoned = rivals.abandonedTarget();
       const target = abandoned ?? own;
-      const snapshot = { ...objects, ...stored, target, setAside, ...facts, nodes, otherNodes: [...others.values()] };
+      const snapshot = {
+        ...objects,
+        ...stored,
+        target,
+        setAside,
+        ...facts,
+        nodes,
+        otherNodes: [...others.values()],
+      };
       const refusals: Refusals = new Map();
       const asked = {
         gates: gates.map((gate) => noting(gate, refusals)),
@@ -145,8 +218,17 @@ function labelledPool(options: NodeRolloutOptions, rivals: RivalTargets): NodePo
       const found = planNodes(snapshot, policy, now, asked);
       const reported = () => ({ isRunning: annotationOf(lease, updatingAnnotation) !== undefined });
       if (abandoned !== undefined)
-        return { plan: asAbandoned(found, snapshot, own), snapshot, steps: [], requeueAt: Infinity, stored: reported };
-      const explained = withGardenersNodes(withHelpForLabels(found, labels), matched.filter(isGardeners));
+        return {
+          plan: asAbandoned(found, snapshot, own),
+          snapshot,
+          steps: [],
+          requeueAt: Infinity,
+          stored: reported,
+        };
+      const explained = withGardenersNodes(
+        withHelpForLabels(found, labels),
+        matched.filter(isGardeners),
+      );
       const plan = options.update === undefined ? explained : forOwnUpdates(explained);
       // Null removes the annotation in a patch, but would be stored as an empty string in a new Lease.
       const updating = isOver(plan.poolStatus) ? lease && null : awayAfter(plan).join();
@@ -158,13 +240,24 @@ function labelledPool(options: NodeRolloutOptions, rivals: RivalTargets): NodePo
         }),
         ...rivals.annotationsFor(lease, target),
       };
-      const described = describeNodesLease(lease, { ...snapshot, labels, policy, options: asked, refusals });
+      const described = describeNodesLease(lease, {
+        ...snapshot,
+        labels,
+        policy,
+        options: asked,
+        refusals,
+      });
       const metadata =
-        Object.keys(annotations).length === 0 ? described : { ...described, annotations: { ...described?.annotations, ...annotations } };
+        Object.keys(annotations).length === 0
+          ? described
+          : { ...described, annotations: { ...described?.annotations, ...annotations } };
       return {
         plan,
         snapshot,
-        steps: [...(metadata === undefined ? [] : [leaseStep(address, lease, metadata)]), ...plan.decisions],
+        steps: [
+          ...(metadata === undefined ? [] : [leaseStep(address, lease, metadata)]),
+          ...plan.decisions,
+        ],
         requeueAt: now.getTime() + (plan.requeueAfter ?? Infinity),
         stored: reported,
       };
@@ -177,7 +270,10 @@ function labelledPool(options: NodeRolloutOptions, rivals: RivalTargets): NodePo
 function strategyOf({ updateStrategy }: NodeRolloutOptions): NodesOptions['updateStrategy'] {
   if (typeof updateStrategy !== 'function') return updateStrategy;
   const answer: NodesOptions['updateStrategy'] = updateStrategy();
-  if (answer === undefined) throw new TypeError('runNodeRollout: "updateStrategy" must return AutoInPlaceUpdate or ManualInPlaceUpdate.');
+  if (answer === undefined)
+    throw new TypeError(
+      'runNodeRollout: "updateStrategy" must return AutoInPlaceUpdate or ManualInPlaceUpdate.',
+    );
   return answer;
 }
 
@@ -193,16 +289,33 @@ function noting(gate: Gate, refusals: Refusals): Gate {
   };
 }
 
-const annotationOf = (lease: KubeObject | undefined, key: string): string | undefined => lease?.metadata?.annotations?.[key];
+const annotationOf = (lease: KubeObject | undefined, key: string): string | undefined =>
+  lease?.metadata?.annotations?.[key];
 
 /** Of two replicas that read the same Lease, or none, only one succeeds. */
-function leaseStep(object: NodeRolloutOptions['lease'], lease: KubeObject | undefined, metadata: object): Step {
+function leaseStep(
+  object: NodeRolloutOptions['lease'],
+  lease: KubeObject | undefined,
+  metadata: object,
+): Step {
   const address = { store: 'target', resource: resources.leases, object } as const;
   const write: Write =
     lease === undefined
       ? { ...address, verb: 'create', body: { metadata: { ...object, ...metadata } } }
-      : { ...address, verb: 'patch', type: 'merge', body: { metadata: { resourceVersion: lease.metadata?.resourceVersion, ...metadata } } };
-  return { kind: 'record', subject: `Lease/${object.name}`, why: write.verb, writes: [write], isRequired: true, isRecord: true };
+      : {
+          ...address,
+          verb: 'patch',
+          type: 'merge',
+          body: { metadata: { resourceVersion: lease.metadata?.resourceVersion, ...metadata } },
+        };
+  return {
+    kind: 'record',
+    subject: `Lease/${object.name}`,
+    why: write.verb,
+    writes: [write],
+    isRequired: true,
+    isRecord: true,
+  };
 }
 
 /**
@@ -212,12 +325,16 @@ function leaseStep(object: NodeRolloutOptions['lease'], lease: KubeObject | unde
  */
 const forOwnUpdates = (plan: NodesPlan): NodesPlan => ({
   ...plan,
-  decisions: plan.decisions.filter(({ kind, writes }) => kind !== 'fail-overdue' && !writes.some(recordsAttempt)),
+  decisions: plan.decisions.filter(
+    ({ kind, writes }) => kind !== 'fail-overdue' && !writes.some(recordsAttempt),
+  ),
 });
 
-const recordsAttempt = (write: Write): boolean => write.verb === 'patch' && typeof annotationsOf(write.body)[marks.attempt] === 'string';
+const recordsAttempt = (write: Write): boolean =>
+  write.verb === 'patch' && typeof annotationsOf(write.body)[marks.attempt] === 'string';
 
-const isEmpty = ({ nodes, blocker }: NodesPlan): boolean => nodes.length === 0 && blocker?.code === 'NOTHING_TO_SELECT';
+const isEmpty = ({ nodes, blocker }: NodesPlan): boolean =>
+  nodes.length === 0 && blocker?.code === 'NOTHING_TO_SELECT';
 
 /** The planner's help for an empty pool names its own argument. */
 function withHelpForLabels(plan: NodesPlan, labels: NodeRolloutOptions['labels']): NodesPlan {
@@ -227,7 +344,11 @@ function withHelpForLabels(plan: NodesPlan, labels: NodeRolloutOptions['labels']
   const help = 'check the option "labels", or label the nodes';
   const blocker: Blocker = { ...plan.blocker!, cause, help, detail: `${cause}; ${help}` };
   const { poolStatus } = plan;
-  return { ...plan, blocker, poolStatus: { ...poolStatus, blocker, needsPerson: poolStatus.needsPerson && blocker } };
+  return {
+    ...plan,
+    blocker,
+    poolStatus: { ...poolStatus, blocker, needsPerson: poolStatus.needsPerson && blocker },
+  };
 }
 
 /** machine-controller-manager acts on the same marks, so it would update such a node a second time. */
@@ -241,22 +362,39 @@ function withGardenersNodes(plan: NodesPlan, nodes: readonly Node[]): NodesPlan 
 }
 
 /** What a replica on standby reports once the one in charge is gone. It writes nothing, and calls no check or hook. */
-function asAbandoned(plan: NodesPlan, { target, record = plan.record }: NodesSnapshot, own: string): NodesPlan {
+function asAbandoned(
+  plan: NodesPlan,
+  { target, record = plan.record }: NodesSnapshot,
+  own: string,
+): NodesPlan {
   const cause = `the replica with the target ${target} is gone, and the Lease does not show its rollout as finished`;
   const help = `start a replica with ${target} to finish it, or restart this one to return the pool to ${own}`;
-  return stoppedBy({ ...plan, record, decisions: [], calls: [], reliesOn: [], warnings: [] }, cause, help);
+  return stoppedBy(
+    { ...plan, record, decisions: [], calls: [], reliesOn: [], warnings: [] },
+    cause,
+    help,
+  );
 }
 
 function stoppedBy(plan: NodesPlan, cause: string, help: string): NodesPlan {
   const blocker: Blocker = { code: 'MANAGED_ELSEWHERE', cause, help, detail: `${cause}; ${help}` };
-  return { ...plan, isComplete: false, blocker, poolStatus: { ...plan.poolStatus, state: 'stopped', blocker, needsPerson: blocker } };
+  return {
+    ...plan,
+    isComplete: false,
+    blocker,
+    poolStatus: { ...plan.poolStatus, state: 'stopped', blocker, needsPerson: blocker },
+  };
 }
 
 /** The nodes that are not back once the plan is applied. At most as many as a pool has slots, so that they fit beside the record. */
 const awayAfter = ({ decisions, poolStatus }: NodesPlan): readonly string[] =>
   [
     ...new Set([
-      ...decisions.filter(({ kind }) => kind === 'select').map(({ subject }) => subject.replace('Node/', '')),
-      ...poolStatus.nodes.filter(({ state }) => state === 'updating' || state === 'failed').map(({ name }) => name),
+      ...decisions
+        .filter(({ kind }) => kind === 'select')
+        .map(({ subject }) => subject.replace('Node/', '')),
+      ...poolStatus.nodes
+        .filter(({ state }) => state === 'updating' || state === 'failed')
+        .map(({ name }) => name),
     ]),
   ].slice(0, 200);

@@ -62,7 +62,11 @@ function readLease(lease: KubeObject | undefined) {
 type Found = ReturnType<typeof readLease>;
 
 /** @param timeoutMilliseconds for how long a replica that has not said that it stopped may be silent */
-export function createRivalTargets(clock: Pick<Clock, 'monotonic'>, timeoutMilliseconds: number, onWarning: (text: string) => void) {
+export function createRivalTargets(
+  clock: Pick<Clock, 'monotonic'>,
+  timeoutMilliseconds: number,
+  onWarning: (text: string) => void,
+) {
   /** This replica's target, once it has had its turn: the Lease has held it, or the replica in charge has answered it. */
   let stated: string | undefined;
   let standby: Standby | undefined;
@@ -74,7 +78,13 @@ export function createRivalTargets(clock: Pick<Clock, 'monotonic'>, timeoutMilli
 
   function beginStandby(rival: string): Standby {
     const silenceOf = measureSilence(clock, answerMilliseconds);
-    return { rival, silenceOf, pause: shortestPauseMilliseconds, askAt: clock.monotonic(), hasWarned: false };
+    return {
+      rival,
+      silenceOf,
+      pause: shortestPauseMilliseconds,
+      askAt: clock.monotonic(),
+      hasWarned: false,
+    };
   }
 
   /** Whether this replica may plan for its target without asking. */
@@ -95,8 +105,13 @@ export function createRivalTargets(clock: Pick<Clock, 'monotonic'>, timeoutMilli
   function warnOnce(waiting: Standby, own: string): void {
     if (waiting.hasWarned) return;
     waiting.hasWarned = true;
-    const next = stated === own ? `. To return to ${own}, stop the other replica and restart this one` : ', and waits for its answer';
-    onWarning(`another replica has changed the target from ${own} to ${waiting.rival}; this one stands by${next}`);
+    const next =
+      stated === own
+        ? `. To return to ${own}, stop the other replica and restart this one`
+        : ', and waits for its answer';
+    onWarning(
+      `another replica has changed the target from ${own} to ${waiting.rival}; this one stands by${next}`,
+    );
   }
 
   return {
@@ -108,7 +123,9 @@ export function createRivalTargets(clock: Pick<Clock, 'monotonic'>, timeoutMilli
     /** What this replica changes in the Lease's annotations when it stops. */
     resignation(): Changes | undefined {
       if (!isInCharge || stated === undefined) return undefined;
-      return mayHaveRivals ? { [answeredAnnotation]: null, [stoppedAnnotation]: stated } : undefined;
+      return mayHaveRivals
+        ? { [answeredAnnotation]: null, [stoppedAnnotation]: stated }
+        : undefined;
     },
 
     /** Notes that this replica has written its target. */
@@ -127,22 +144,31 @@ export function createRivalTargets(clock: Pick<Clock, 'monotonic'>, timeoutMilli
       const { stored = own, question, answered, replaced, stopped } = readLease(lease);
       const answer = stored === own ? (question ?? answered) : undefined;
       const earlier = replaced.length > 0 ? replaced : remembered;
-      remembered = [...new Set([...earlier, stored])].filter((each) => each !== own).slice(-mostReplaced);
+      remembered = [...new Set([...earlier, stored])]
+        .filter((each) => each !== own)
+        .slice(-mostReplaced);
       mayHaveRivals = remembered.length > 0 || answer !== undefined;
       return {
         ...(question !== undefined && { [rivalAnnotation]: null }),
         ...(stopped !== undefined && { [stoppedAnnotation]: null }),
         ...(answer !== answered && { [answeredAnnotation]: answer ?? null }),
-        ...(remembered.join(' ') !== replaced.join(' ') && { [replacedAnnotation]: remembered.join(' ') || null }),
+        ...(remembered.join(' ') !== replaced.join(' ') && {
+          [replacedAnnotation]: remembered.join(' ') || null,
+        }),
       };
     },
 
     /** What to do after reading the Lease. With an `abandonedTarget`, the plan only reports. */
-    decide(lease: KubeObject | undefined, own: string, isUnfinished: boolean): 'plan' | 'ask' | 'wait' {
+    decide(
+      lease: KubeObject | undefined,
+      own: string,
+      isUnfinished: boolean,
+    ): 'plan' | 'ask' | 'wait' {
       const found = readLease(lease);
       const { stored, question, resourceVersion } = found;
       abandoned = undefined;
-      const hasAnswer = standby?.askedWith === own && question === undefined && stored !== undefined;
+      const hasAnswer =
+        standby?.askedWith === own && question === undefined && stored !== undefined;
       if (stored === own || hasAnswer) stated = own;
       if (mayPlan(found, own)) {
         standby = undefined;
@@ -157,14 +183,18 @@ export function createRivalTargets(clock: Pick<Clock, 'monotonic'>, timeoutMilli
       const isGone = silence >= patienceWith(found, own);
       const takesOver = isGone && stated !== own;
       if (takesOver && !isInCharge && standby.hasWarned)
-        onWarning(`the replica with the target ${stored} no longer answers; this one goes on with ${own}`);
+        onWarning(
+          `the replica with the target ${stored} no longer answers; this one goes on with ${own}`,
+        );
       isInCharge = takesOver;
       if (takesOver) return 'plan';
       if (stated === own || silence >= afterStopMilliseconds) warnOnce(standby, own);
       if (isGone && (isUnfinished || stored === undefined)) abandoned = standby.rival;
       if (abandoned !== undefined) return 'plan';
       if (isGone && !standby.isAlone)
-        onWarning(`the replica with the target ${stored} is gone, so none is active; start it again, or restart this one for ${own}`);
+        onWarning(
+          `the replica with the target ${stored} is gone, so none is active; start it again, or restart this one for ${own}`,
+        );
       standby.isAlone = isGone;
       return !isAwaited && clock.monotonic() >= standby.askAt ? 'ask' : 'wait';
     },

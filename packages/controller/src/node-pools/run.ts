@@ -31,7 +31,9 @@ interface NodePoolOptions<P extends NodePoolPlan, S> extends NonNullable<LoopOpt
   readonly clock?: Clock | undefined;
   readonly recorder?: EventRecorder | undefined;
   readonly metrics?: Metrics | undefined;
-  readonly onWatching?: ((checks: { readonly live: Check; readonly ready: Check }) => void) | undefined;
+  readonly onWatching?:
+    | ((checks: { readonly live: Check; readonly ready: Check }) => void)
+    | undefined;
   readonly onStart?: ((plan: P, objectsOf: ObjectsOf) => Promise<void> | void) | undefined;
   readonly onPlan?: ((plan: P, objectsOf: ObjectsOf) => void) | undefined;
   readonly onApplied?: ((plan: P, snapshot: S) => void) | undefined;
@@ -55,7 +57,14 @@ export async function runNodePool<P extends NodePoolPlan, S>(
   options: NodePoolOptions<P, S>,
   signal: AbortSignal,
 ): Promise<P | undefined> {
-  const { dryRun, clock = systemClock, metrics, allowCommands, describeTarget, onWarning = () => undefined } = options;
+  const {
+    dryRun,
+    clock = systemClock,
+    metrics,
+    allowCommands,
+    describeTarget,
+    onWarning = () => undefined,
+  } = options;
   for (const warning of deletionWarnings(kind.policy)) onWarning(warning);
   const stopping = new AbortController();
   const stop = (): void => stopping.abort();
@@ -78,7 +87,8 @@ export async function runNodePool<P extends NodePoolPlan, S>(
   function waitOut(error: KubeError | StartError, text: string, why: string): void {
     // The update may be the cause of the outage, as on a sole control plane node.
     if (options.isBusy?.()) outage.end();
-    if (stopping.signal.aborted || dryRun !== undefined || outage.failed() >= outageMilliseconds) return endWith({ error });
+    if (stopping.signal.aborted || dryRun !== undefined || outage.failed() >= outageMilliseconds)
+      return endWith({ error });
     unready = why;
     onWarning(`${text}; retrying`);
   }
@@ -100,21 +110,30 @@ export async function runNodePool<P extends NodePoolPlan, S>(
     if (dryRun !== undefined) return endWith({ error });
     if (error === undefined) return;
     // The loop goes on without a node that refuses every write.
-    if (!isRecord) return isOvertaken ? undefined : onWarning(`${subject.toLowerCase()}: ${error.message}; retrying`);
+    if (!isRecord)
+      return isOvertaken
+        ? undefined
+        : onWarning(`${subject.toLowerCase()}: ${error.message}; retrying`);
     const lease = `the Lease ${write.object.namespace}/${write.object.name}`;
     if (isOvertaken) {
       const why = `${lease} changes faster than it can be written to`;
-      if ((conflicts += 1) > toleratedConflicts) waitOut(error, `${why}; stop what keeps rewriting it`, why);
+      if ((conflicts += 1) > toleratedConflicts)
+        waitOut(error, `${why}; stop what keeps rewriting it`, why);
       return;
     }
     if (write.verb !== 'create' || error.code !== 403) return onFailure(error);
     const why = `${lease} ${hasSeenLease ? 'is gone' : 'does not exist'} and may not be created`;
     const detail = `${why} (${error.message})`;
     const { namespace, name } = write.object;
-    const emptyLease = JSON.stringify({ apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata: { namespace, name } });
+    const emptyLease = JSON.stringify({
+      apiVersion: 'coordination.k8s.io/v1',
+      kind: 'Lease',
+      metadata: { namespace, name },
+    });
     const help = `create it yourself (Argo CD does not sync Leases): echo '${emptyLease}' | kubectl create -f -`;
     const missing = new StartError('LEASE_MISSING', { where: `pool ${kind.pool}`, detail, help });
-    if (!hasSeenLease && creation.failed() >= neverAllowedMilliseconds) return endWith({ error: missing });
+    if (!hasSeenLease && creation.failed() >= neverAllowedMilliseconds)
+      return endWith({ error: missing });
     waitOut(missing, `${detail}; ${help}`, why);
   }
 
@@ -135,7 +154,12 @@ export async function runNodePool<P extends NodePoolPlan, S>(
     metrics,
     recorder: dryRun === undefined ? options.recorder : undefined,
     settleMilliseconds,
-    calling: { allowCommands, describeTarget, onAnswer, ending: { interrupted: signal, onWarning } },
+    calling: {
+      allowCommands,
+      describeTarget,
+      onAnswer,
+      ending: { interrupted: signal, onWarning },
+    },
     // The outage decides when to give up.
     syncTimeoutMilliseconds: Infinity,
     onRefused: (what, loss) => onWarning(`may not list ${what}, so ${loss}`),
@@ -185,8 +209,12 @@ export async function runNodePool<P extends NodePoolPlan, S>(
   });
 
   // The first lists of a large cluster may take longer than any limit, so the time counts from the first pass.
-  const isStuck = (): boolean => lastPass !== undefined && clock.monotonic() - lastPass > stuckMilliseconds;
-  options.onWatching?.({ live: () => (isStuck() ? 'no reconcile has finished for 10 minutes' : undefined), ready: () => unready });
+  const isStuck = (): boolean =>
+    lastPass !== undefined && clock.monotonic() - lastPass > stuckMilliseconds;
+  options.onWatching?.({
+    live: () => (isStuck() ? 'no reconcile has finished for 10 minutes' : undefined),
+    ready: () => unready,
+  });
   signal.addEventListener('abort', stop);
   try {
     if (!signal.aborted) await loop.run(driver, stopping.signal, stopping.signal);
@@ -212,8 +240,10 @@ function withCompleteWrites(client: KubeClient, mode: 'client' | 'server' | unde
       if (isReview(resource)) return client.create(resource, object, call);
       return skipped ?? client.create(resource, object, { ...call, signal: undefined, dryRun });
     },
-    patch: (resource, object, patch, call) => skipped ?? client.patch(resource, object, patch, { ...call, signal: undefined, dryRun }),
-    delete: (resource, object, call) => skipped ?? client.delete(resource, object, { ...call, signal: undefined, dryRun }),
+    patch: (resource, object, patch, call) =>
+      skipped ?? client.patch(resource, object, patch, { ...call, signal: undefined, dryRun }),
+    delete: (resource, object, call) =>
+      skipped ?? client.delete(resource, object, { ...call, signal: undefined, dryRun }),
     evict: (pod, call) => skipped ?? client.evict(pod, { ...call, dryRun }),
   };
 }

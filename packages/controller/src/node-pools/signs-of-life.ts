@@ -2,7 +2,13 @@
 // keeps a note in a Lease, under the node's name.
 import { createHash } from 'node:crypto';
 import { isRecord, resources } from '@gardener-inplace/api';
-import { type Clock, isKubeError, type KubeClient, type KubeObject, sleep } from '@gardener-inplace/kube-runtime';
+import {
+  type Clock,
+  isKubeError,
+  type KubeClient,
+  type KubeObject,
+  sleep,
+} from '@gardener-inplace/kube-runtime';
 import { measureSilence } from './silence.js';
 
 /** The outcome of an update whose Node was gone. */
@@ -53,15 +59,18 @@ const shortestSilenceMilliseconds = 20_000;
 /** Lease annotation, set by `runNodeRollout`. Followed by a hash of a node's name. Tells other replicas about that node's update. */
 const keyPrefix = 'inplace.gardener.cloud/update-';
 
-const keyOf = (node: string): string => `${keyPrefix}${createHash('sha256').update(node).digest('hex').slice(0, 32)}`;
+const keyOf = (node: string): string =>
+  `${keyPrefix}${createHash('sha256').update(node).digest('hex').slice(0, 32)}`;
 const isRunning = (note: Note | undefined): boolean => isRecord(note) && 'runningAt' in note;
 
 /** One that cannot be read may be that of a running call. */
 function parse(text: string | undefined): Note {
   try {
     const found: unknown = JSON.parse(text ?? 'null');
-    if (found === null || (isRecord(found) && ('stopped' in found || isRecord(found['carried'])))) return found;
-    const numberAt = (key: string): number => (isRecord(found) && typeof found[key] === 'number' ? found[key] : 0);
+    if (found === null || (isRecord(found) && ('stopped' in found || isRecord(found['carried']))))
+      return found;
+    const numberAt = (key: string): number =>
+      isRecord(found) && typeof found[key] === 'number' ? found[key] : 0;
     return { runningAt: 0, timeout: numberAt('timeout'), deaths: numberAt('deaths') };
   } catch {
     return { runningAt: 0 };
@@ -69,15 +78,22 @@ function parse(text: string | undefined): Note {
 }
 
 /** @param lease not the one with the record, whose writes would conflict with every renewal */
-export function createSignsOfLife(client: KubeClient, lease: { readonly namespace: string; readonly name: string }, clock: Clock) {
+export function createSignsOfLife(
+  client: KubeClient,
+  lease: { readonly namespace: string; readonly name: string },
+  clock: Clock,
+) {
   /** What is still to write, by node name. Running calls stay. */
   const notes = new Map<string, Note>();
   let changed = new AbortController();
   let lastWrite = -Infinity;
 
   async function write(entries: readonly (readonly [string, Note])[]): Promise<void> {
-    const textOf = (note: Note) => note && JSON.stringify(isRunning(note) ? { ...note, runningAt: clock.now() } : note);
-    const annotations = Object.fromEntries(entries.map(([node, note]) => [keyOf(node), textOf(note)]));
+    const textOf = (note: Note) =>
+      note && JSON.stringify(isRunning(note) ? { ...note, runningAt: clock.now() } : note);
+    const annotations = Object.fromEntries(
+      entries.map(([node, note]) => [keyOf(node), textOf(note)]),
+    );
     // A patch that changes nothing succeeds even if the server's store is full.
     const renewTime = new Date(clock.now()).toISOString().replace('Z', '000Z');
     const body = { metadata: { annotations }, spec: { renewTime } };
@@ -109,7 +125,10 @@ export function createSignsOfLife(client: KubeClient, lease: { readonly namespac
       changed.abort();
     },
     /** Writes the note of a call that is about to begin, and renews it from then on. */
-    async announce(node: string, call: Pick<NonNullable<Note>, 'timeout' | 'deaths'>): Promise<void> {
+    async announce(
+      node: string,
+      call: Pick<NonNullable<Note>, 'timeout' | 'deaths'>,
+    ): Promise<void> {
       const note = { runningAt: clock.now(), ...call };
       await write([[node, note]]);
       notes.set(node, note);
@@ -124,7 +143,8 @@ export function createSignsOfLife(client: KubeClient, lease: { readonly namespac
         const sent = [...notes];
         try {
           if (sent.length > 0) await write(sent);
-          for (const [node, note] of sent) if (!isRunning(note) && notes.get(node) === note) notes.delete(node);
+          for (const [node, note] of sent)
+            if (!isRunning(note) && notes.get(node) === note) notes.delete(node);
         } catch (error) {
           onFailure(error);
         }
@@ -143,7 +163,11 @@ export function createSignsOfLife(client: KubeClient, lease: { readonly namespac
       return async (last: string | undefined, isUpdating: boolean): Promise<Finding> => {
         const started = isUpdating ? last : undefined;
         // A server may answer reads and refuse writes, so silence counts only while this process can write.
-        if (silence >= 2 * renewalMilliseconds && clock.monotonic() - lastWrite >= renewalMilliseconds) await write([]);
+        if (
+          silence >= 2 * renewalMilliseconds &&
+          clock.monotonic() - lastWrite >= renewalMilliseconds
+        )
+          await write([]);
         const unwritten = notes.get(node);
         const text = (await read(signal)).metadata?.annotations?.[keyOf(node)];
         const note = unwritten === undefined ? parse(text) : unwritten;
@@ -155,7 +179,13 @@ export function createSignsOfLife(client: KubeClient, lease: { readonly namespac
         // The count outlasts the drain between two calls.
         const counted = last !== undefined && note?.stopped === last ? (note.deaths ?? 0) : 0;
         const deaths = isOver || started === undefined ? counted : (note?.deaths ?? 0) + 1;
-        return { isFree: isOver || silence >= limit, silenceLimit, carried: note?.carried, isSameAttempt, deaths };
+        return {
+          isFree: isOver || silence >= limit,
+          silenceLimit,
+          carried: note?.carried,
+          isSameAttempt,
+          deaths,
+        };
       };
     },
   };

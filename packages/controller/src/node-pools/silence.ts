@@ -7,7 +7,10 @@ import type { Clock } from '@gardener-inplace/kube-runtime';
  * The other process cannot write while the API server is away. So the time between two reads counts for at most a quarter of the limit,
  * and an outage never passes for a crash.
  */
-export function measureSilence(clock: Pick<Clock, 'monotonic'>, limitMilliseconds: number): (sign: string) => number {
+export function measureSilence(
+  clock: Pick<Clock, 'monotonic'>,
+  limitMilliseconds: number,
+): (sign: string) => number {
   let lastSign: string | undefined;
   let lastRead = 0;
   let silence = 0;

@@ -1,8 +1,24 @@
 import { marks, type Node, resources } from '@gardener-inplace/api';
 import { own } from '@gardener-inplace/api/helpers';
-import { type Clock, isKubeError, type KubeClient, listAll, missingAccess, systemClock } from '@gardener-inplace/kube-runtime';
-import type { ConductorPlan, ConductorSnapshot, ConductorWrite, EvictionAnswer } from '@gardener-inplace/rollout';
-import { conductorLease, readConductorRecord, withdrawalWrites } from '@gardener-inplace/rollout/conductor';
+import {
+  type Clock,
+  isKubeError,
+  type KubeClient,
+  listAll,
+  missingAccess,
+  systemClock,
+} from '@gardener-inplace/kube-runtime';
+import type {
+  ConductorPlan,
+  ConductorSnapshot,
+  ConductorWrite,
+  EvictionAnswer,
+} from '@gardener-inplace/rollout';
+import {
+  conductorLease,
+  readConductorRecord,
+  withdrawalWrites,
+} from '@gardener-inplace/rollout/conductor';
 import { find } from '../loop/live-nodes.js';
 import type { Refusal } from '../loop/perform.js';
 import { sendWrites } from '../send-writes.js';
@@ -34,11 +50,15 @@ interface Options {
 }
 
 /** What a conductor does without if it is denied, and what that is good for. */
-const optional: Readonly<Record<string, (node: string) => readonly [what: string, help: string]>> = {
-  close: (node) => [`taint node ${node} NoSchedule`, 'let its jobs finish'],
-  stage: (node) => [`ask node ${node} to stage its update`, 'let nodes download before their drain'],
-  cordon: (node) => [`cordon node ${node}`, 'drain nodes before they are selected'],
-};
+const optional: Readonly<Record<string, (node: string) => readonly [what: string, help: string]>> =
+  {
+    close: (node) => [`taint node ${node} NoSchedule`, 'let its jobs finish'],
+    stage: (node) => [
+      `ask node ${node} to stage its update`,
+      'let nodes download before their drain',
+    ],
+    cordon: (node) => [`cordon node ${node}`, 'drain nodes before they are selected'],
+  };
 
 const evictionRule = { apiGroups: [''], resources: ['pods/eviction'], verbs: ['create'] };
 
@@ -48,9 +68,17 @@ const withdrawMilliseconds = 10_000;
 /** Kubelets and other conductors write too. */
 const attempts = 5;
 
-export function createUnusedMarks({ target, pool, dryRun, clock = systemClock, onWrite, onWarning }: Options): UnusedMarks {
+export function createUnusedMarks({
+  target,
+  pool,
+  dryRun,
+  clock = systemClock,
+  onWrite,
+  onWarning,
+}: Options): UnusedMarks {
   const deniedAt = new Map<string, number>();
-  const wasDenied: UnusedMarks['wasDenied'] = (purpose) => clock.monotonic() - (deniedAt.get(purpose) ?? -Infinity) < retryMilliseconds;
+  const wasDenied: UnusedMarks['wasDenied'] = (purpose) =>
+    clock.monotonic() - (deniedAt.get(purpose) ?? -Infinity) < retryMilliseconds;
   let mayBeMarked = false;
   let mayBeCordoned = false;
   let hasBegun = false;
@@ -60,7 +88,10 @@ export function createUnusedMarks({ target, pool, dryRun, clock = systemClock, o
   /** Returns why marks may be left. */
   async function takeBack(signal: AbortSignal): Promise<string | undefined> {
     const lease = await find(target, resources.leases, conductorLease(pool), signal);
-    const { items: nodes } = await listAll<Node>(target, resources.nodes, { labelSelector: `${marks.pool}=${pool}`, signal });
+    const { items: nodes } = await listAll<Node>(target, resources.nodes, {
+      labelSelector: `${marks.pool}=${pool}`,
+      signal,
+    });
     let failure: string | undefined;
     for (const write of withdrawalWrites({ pool, lease, nodes })) {
       const result = await sendWrites([write], target, { signal });
@@ -90,16 +121,21 @@ export function createUnusedMarks({ target, pool, dryRun, clock = systemClock, o
     begin: () => void (hasBegun = true),
     isDenied({ purpose, object }, { error }) {
       // A drain cannot do without its marks: it would evict pods from a node that is still in its load balancers.
-      const isUnknownMark = error !== undefined && /the conductor may (change only the|exclude)/.test(error.message);
+      const isUnknownMark =
+        error !== undefined && /the conductor may (change only the|exclude)/.test(error.message);
       if (purpose === 'note' && isUnknownMark && !hasWarnedOfNote) {
         hasWarnedOfNote = true;
-        onWarning?.(`may not label or annotate node ${object.name} (${error.message}); apply the manifests again to let its drain go on`);
+        onWarning?.(
+          `may not label or annotate node ${object.name} (${error.message}); apply the manifests again to let its drain go on`,
+        );
       }
       const [what, help] = own(optional, purpose)?.(object.name) ?? [];
-      if (what === undefined || error === undefined || ![400, 403, 422].includes(error.code)) return false;
+      if (what === undefined || error === undefined || ![400, 403, 422].includes(error.code))
+        return false;
       // One node that refuses writes must not make the conductor hand over the others with their pods.
       if (purpose === 'cordon' && !error.message.includes('the conductor may')) return false;
-      if (!deniedAt.has(purpose)) onWarning?.(`may not ${what} (${error.message}); apply the manifests again to ${help}`);
+      if (!deniedAt.has(purpose))
+        onWarning?.(`may not ${what} (${error.message}); apply the manifests again to ${help}`);
       deniedAt.set(purpose, clock.monotonic());
       return true;
     },
@@ -110,9 +146,10 @@ export function createUnusedMarks({ target, pool, dryRun, clock = systemClock, o
       if ((isForbidden || !review.mayEvict) && clock.monotonic() - review.at >= retryMilliseconds) {
         // Without an answer the conductor tries, because a drain can be called off and a selection cannot.
         // A server that has just restarted denies everything for a moment, so a right that was there has to be denied twice.
-        const missing = await missingAccess(target, [evictionRule], { clock, patienceMilliseconds: review.mayEvict ? 1 : 0 }).catch(
-          () => [],
-        );
+        const missing = await missingAccess(target, [evictionRule], {
+          clock,
+          patienceMilliseconds: review.mayEvict ? 1 : 0,
+        }).catch(() => []);
         review = { at: clock.monotonic(), mayEvict: missing.length === 0 };
       }
       return review.mayEvict && !wasDenied('cordon');

@@ -46,13 +46,28 @@ const carriedMilliseconds = 30 * 60_000;
 const mostDeaths = 3;
 const tooLate = 'the update did not finish in time';
 
-const hostOf = ({ status }: Node): string | undefined => (status?.nodeInfo as { readonly systemUUID?: string } | undefined)?.systemUUID;
-const durationText = (milliseconds: number): string => formatDuration(BigInt(Math.round(milliseconds)) * 1_000_000n);
+const hostOf = ({ status }: Node): string | undefined =>
+  (status?.nodeInfo as { readonly systemUUID?: string } | undefined)?.systemUUID;
+const durationText = (milliseconds: number): string =>
+  formatDuration(BigInt(Math.round(milliseconds)) * 1_000_000n);
 const never = new AbortController().signal;
 
 export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
-  const { client, lease, update, timeoutMilliseconds, drainPodSelector, clock, onWarning, isStandingBy } = options;
-  const life = createSignsOfLife(client, { namespace: lease.namespace, name: `${lease.name}-updates` }, clock);
+  const {
+    client,
+    lease,
+    update,
+    timeoutMilliseconds,
+    drainPodSelector,
+    clock,
+    onWarning,
+    isStandingBy,
+  } = options;
+  const life = createSignsOfLife(
+    client,
+    { namespace: lease.namespace, name: `${lease.name}-updates` },
+    clock,
+  );
   const closing = new AbortController();
   const closed = new AbortController();
   const renewing = life.renew(closed.signal, (error) =>
@@ -62,18 +77,25 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
   /** The nodes whose call is running, or whose outcome is not recorded yet. */
   const busy = new Set<string>();
   let wantedTarget: string | undefined;
-  const read = (name: string, signal = never) => find<Node>(client, resources.nodes, { name }, signal);
-  const patch = (name: string, body: object) => client.patch<Node>(resources.nodes, { name }, { type: 'merge', body });
+  const read = (name: string, signal = never) =>
+    find<Node>(client, resources.nodes, { name }, signal);
+  const patch = (name: string, body: object) =>
+    client.patch<Node>(resources.nodes, { name }, { type: 'merge', body });
   const isStopping = (): boolean => stop.aborted || closing.signal.aborted;
 
   /** Repeats a step until it succeeds. Resolves to undefined if it gives up. */
-  async function persist<T>(name: string, step: () => Promise<T>, givesUp: (error: unknown) => boolean): Promise<T | undefined> {
+  async function persist<T>(
+    name: string,
+    step: () => Promise<T>,
+    givesUp: (error: unknown) => boolean,
+  ): Promise<T | undefined> {
     for (let round = 0; ; round += 1) {
       try {
         return await step();
       } catch (error) {
         if (givesUp(error)) return undefined;
-        if (!isKubeError(error) || error.code !== 409) onWarning(`node/${name}: ${describeError(error)}; retrying`);
+        if (!isKubeError(error) || error.code !== 409)
+          onWarning(`node/${name}: ${describeError(error)}; retrying`);
         await sleep(clock, Math.min(pollMilliseconds, 20 * 2 ** round));
       }
     }
@@ -100,7 +122,9 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
       const { phase } = decodeNode(node);
       try {
         if (own !== undefined && isAnnounced) return await ifStillDue({ ...own, node });
-        await (own === undefined ? life.prove() : life.announce(name, { timeout: timeoutMilliseconds, deaths: own.deaths }));
+        await (own === undefined
+          ? life.prove()
+          : life.announce(name, { timeout: timeoutMilliseconds, deaths: own.deaths }));
       } catch (error) {
         const isUntouched = own !== undefined || phase === 'Ready';
         if (timeOfFailures(phase) < timeoutMilliseconds || !isUntouched) throw error;
@@ -114,7 +138,10 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
       const { phase, marks } = decodeNode(node);
       // Once the Node has changed, a patch that is still on its way conflicts.
       if (node.metadata?.resourceVersion !== sent?.node.metadata?.resourceVersion) sent = undefined;
-      const { isFree, silenceLimit, carried, isSameAttempt, deaths } = await look(marks.attempt?.started, phase === 'Updating');
+      const { isFree, silenceLimit, carried, isSameAttempt, deaths } = await look(
+        marks.attempt?.started,
+        phase === 'Updating',
+      );
       if (silenceLimit !== undefined && !hasWarned)
         onWarning(
           `node/${name}: the process that updates it is silent; the update is repeated after ${durationText(silenceLimit)} of silence`,
@@ -133,7 +160,13 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
         if (deaths > 0) life.note(name, { stopped: marks.attempt.started, deaths });
         return undefined;
       }
-      sent ??= { ...orderFor(node, clock.now()), node, target, known: isKnown ? carried : undefined, deaths };
+      sent ??= {
+        ...orderFor(node, clock.now()),
+        node,
+        target,
+        known: isKnown ? carried : undefined,
+        deaths,
+      };
       const stored = await patch(name, attemptPatch(node, sent.attempt));
       return orderView(stored, sent).isRecorded ? tryOnce() : 'wait';
     }
@@ -146,21 +179,32 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
     }
     // If its patch was stored, other replicas need not wait for a call that was never made.
     if (sent !== undefined && (isStored || isStopping()))
-      life.note(name, { stopped: sent.attempt.started, ...(sent.known && { carried: sent.known }) });
+      life.note(name, {
+        stopped: sent.attempt.started,
+        ...(sent.known && { carried: sent.known }),
+      });
     return undefined;
   }
 
   /** The last look before a call. A node that has pods again, or is ready for a replaced target, goes back to its drain. */
   async function ifStillDue(run: Run): Promise<Run | undefined> {
     if (run.known !== undefined) return run;
-    if (run.target === wantedTarget && (await isStillDrained(client, run.node, drainPodSelector, stop))) return run;
+    if (
+      run.target === wantedTarget &&
+      (await isStillDrained(client, run.node, drainPodSelector, stop))
+    )
+      return run;
     await patch(nameOf(run.node), drainAgainPatch(run.node, run.attempt, clock.now()));
     return undefined;
   }
 
   /** Fails a node without ending its attempt, so a late success still counts. */
   async function fail(node: Node, message?: string): Promise<undefined> {
-    const next = transitionNode(node, 'deadline-passed', { now: new Date(clock.now()), vocabulary: readiness(node).vocabulary, message });
+    const next = transitionNode(node, 'deadline-passed', {
+      now: new Date(clock.now()),
+      vocabulary: readiness(node).vocabulary,
+      message,
+    });
     for (const { body } of next.ok ? next.patches : []) await patch(nameOf(node), body);
   }
 
@@ -199,7 +243,9 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
     let deadline = clock.startTimer(timeoutMilliseconds, onOverdue);
     function onOverdue(): void {
       if (overdue.signal.aborted)
-        onWarning(`node/${name}: the update to ${run.target} ignores its signal, and no other begins until it ends`);
+        onWarning(
+          `node/${name}: the update to ${run.target} ignores its signal, and no other begins until it ends`,
+        );
       overdue.abort(new Error(tooLate));
       const write = () => recordTimeout(run);
       recording = Promise.resolve(recording).then(() => persist(name, write, () => hasEnded));
@@ -235,10 +281,17 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
       if (stop.aborted || isHopeless) roundsLeft -= 1;
       return roundsLeft < 0;
     }
-    if (await persist(name, () => record(run, outcome.failure), givesUp)) return life.note(name, null);
+    if (await persist(name, () => record(run, outcome.failure), givesUp))
+      return life.note(name, null);
     const until = clock.now() + carriedMilliseconds;
     const { target, node } = run;
-    const carried = { target, failure: outcome.failure?.slice(0, 200), host: hostOf(node), uid: node.metadata?.uid, until };
+    const carried = {
+      target,
+      failure: outcome.failure?.slice(0, 200),
+      host: hostOf(node),
+      uid: node.metadata?.uid,
+      until,
+    };
     life.note(name, { stopped, carried });
   }
 

@@ -4,11 +4,15 @@ import type { Clock } from '@gardener-inplace/kube-runtime';
 const repeatMilliseconds = 5 * 60_000;
 
 /** Writes to standard error. Plans and retries repeat their warnings, so the same one is written only every five minutes. */
-export function warnOnStandardError(pool: string, clock: Pick<Clock, 'monotonic'>): (text: string) => void {
+export function warnOnStandardError(
+  pool: string,
+  clock: Pick<Clock, 'monotonic'>,
+): (text: string) => void {
   const written = new Map<string, number>();
   return (text) => {
     const now = clock.monotonic();
-    for (const [earlier, at] of written) if (now - at >= repeatMilliseconds) written.delete(earlier);
+    for (const [earlier, at] of written)
+      if (now - at >= repeatMilliseconds) written.delete(earlier);
     if (written.has(text)) return;
     written.set(text, now);
     process.stderr.write(`warning: pool ${pool}: ${text}\n`);
@@ -23,17 +27,20 @@ const secretKey = /pass|secret|token|key|auth|cookie|credential/i;
 export const describeError = (thrown: unknown): string => joined(chainOf(thrown).map(messageOf));
 
 /** For a Node, which many may read. A cause may quote a command line, so only its code is kept: `fetch failed: ECONNREFUSED`. */
-export const summarizeError = (thrown: unknown): string => joined([messageOf(thrown), ...chainOf(thrown).map(codeOf)]);
+export const summarizeError = (thrown: unknown): string =>
+  joined([messageOf(thrown), ...chainOf(thrown).map(codeOf)]);
 
 function chainOf(thrown: unknown): readonly unknown[] {
   const chain = new Set([thrown]);
-  for (const each of chain) for (const cause of causesOf(each)) if (chain.size < mostCauses) chain.add(cause);
+  for (const each of chain)
+    for (const cause of causesOf(each)) if (chain.size < mostCauses) chain.add(cause);
   return [...chain];
 }
 
 /** Leaves out what an earlier message has said already. */
 function joined(messages: readonly string[]): string {
-  const isNew = (message: string, index: number) => message !== '' && !messages.slice(0, index).some((each) => each.includes(message));
+  const isNew = (message: string, index: number) =>
+    message !== '' && !messages.slice(0, index).some((each) => each.includes(message));
   return messages.filter(isNew).join(': ') || 'no reason was given';
 }
 
@@ -53,14 +60,17 @@ function messageOf(thrown: unknown): string {
   if (typeof thrown !== 'object') return String(thrown as string);
   const { message, code } = thrown as { readonly message?: unknown; readonly code?: unknown };
   if (typeof message !== 'string') return fieldsOf(thrown);
-  return typeof code === 'string' && !message.includes(code) ? `${message} (${code})`.trim() : message;
+  return typeof code === 'string' && !message.includes(code)
+    ? `${message} (${code})`.trim()
+    : message;
 }
 
 /** The text is stored on the Node, so it leaves out what may be a credential. */
 function fieldsOf(thrown: object): string {
   if (thrown instanceof Response) return `HTTP ${thrown.status} ${thrown.statusText}`.trim();
   try {
-    const withoutSecrets = (key: string, value: unknown): unknown => (key === 'cause' || secretKey.test(key) ? undefined : value);
+    const withoutSecrets = (key: string, value: unknown): unknown =>
+      key === 'cause' || secretKey.test(key) ? undefined : value;
     return JSON.stringify(thrown, withoutSecrets).slice(0, longestObject);
   } catch {
     return 'an object that cannot be printed';

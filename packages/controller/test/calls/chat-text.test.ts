@@ -16,7 +16,8 @@ describe.each([
   ['quay.io/os@sha256:0a1b', 'quay.io/os@sha256:0a1b'],
   ['https://example.com/os?v=1.2+b&arch=x86_64', 'https://example.com/os?v=1.2+b&arch=x86_64'],
 ])('%s', (target, shown) => {
-  const hook = (action: Parameters<typeof checkOf>[0] = {}) => checkOf(action, { kind: 'hook', target });
+  const hook = (action: Parameters<typeof checkOf>[0] = {}) =>
+    checkOf(action, { kind: 'hook', target });
   const text = expect.stringContaining(` to ${shown} is about to start`);
 
   it('is plain text in the default message, and exact in its data', () => {
@@ -24,13 +25,26 @@ describe.each([
   });
 
   it('is plain text when a host or a pod has reported it', () => {
-    expect(bodyOf({ ...hook(), cause: target })).toMatchObject({ text: `Pool gpu needs manual action: ${shown}.` });
+    expect(bodyOf({ ...hook(), cause: target })).toMatchObject({
+      text: `Pool gpu needs manual action: ${shown}.`,
+    });
   });
 
-  it.each(['text', 'blocks', 'attachments', 'cardsV2', 'content'])("is plain text below %s, beside the author's own mention", (key) => {
-    const body = { [key]: [{ value: '<!here> $(TARGET)' }], summary: '$(TEXT)', version: '$(TARGET)' };
-    expect(bodyOf(hook({ body, notification: true }))).toEqual({ [key]: [{ value: `<!here> ${shown}` }], summary: text, version: target });
-  });
+  it.each(['text', 'blocks', 'attachments', 'cardsV2', 'content'])(
+    "is plain text below %s, beside the author's own mention",
+    (key) => {
+      const body = {
+        [key]: [{ value: '<!here> $(TARGET)' }],
+        summary: '$(TEXT)',
+        version: '$(TARGET)',
+      };
+      expect(bodyOf(hook({ body, notification: true }))).toEqual({
+        [key]: [{ value: `<!here> ${shown}` }],
+        summary: text,
+        version: target,
+      });
+    },
+  );
 
   it('is exact in the data for a program', () => {
     const body = { content: '$(TARGET)', inputs: { text: 'os=$(TARGET)' } };

@@ -8,15 +8,33 @@ import type { PoolCall } from '../../src/calls/variables.js';
 import { checkOf, never, withSecret } from './call.js';
 
 const caller = { ...withSecret(), allowCommands: true };
-const script = (code: string, ...args: readonly string[]) => ({ command: [process.execPath, '-e', code, ...args] });
+const script = (code: string, ...args: readonly string[]) => ({
+  command: [process.execPath, '-e', code, ...args],
+});
 
 it.each<[string, Parameters<typeof checkOf>[0], object]>([
   ['succeeds', script('console.log("fine")'), { isOk: true, detail: 'exited with 0' }],
   ['reads its input', script('process.stdin.resume()'), { isOk: true, detail: 'exited with 0' }],
-  ['fails', script('console.error("no"); process.exit(3)'), { isOk: false, detail: 'exited with 3', output: 'no\n' }],
-  ['is killed', script('process.kill(process.pid)'), { isOk: false, detail: 'was ended by SIGTERM' }],
-  ['does not exist', { command: ['./no-such-program'] }, { isOk: false, detail: 'could not be started (ENOENT)' }],
-  ['cannot be passed on', script('\0'), { isOk: false, detail: 'could not be started (ERR_INVALID_ARG_VALUE)' }],
+  [
+    'fails',
+    script('console.error("no"); process.exit(3)'),
+    { isOk: false, detail: 'exited with 3', output: 'no\n' },
+  ],
+  [
+    'is killed',
+    script('process.kill(process.pid)'),
+    { isOk: false, detail: 'was ended by SIGTERM' },
+  ],
+  [
+    'does not exist',
+    { command: ['./no-such-program'] },
+    { isOk: false, detail: 'could not be started (ENOENT)' },
+  ],
+  [
+    'cannot be passed on',
+    script('\0'),
+    { isOk: false, detail: 'could not be started (ERR_INVALID_ARG_VALUE)' },
+  ],
   [
     'prints much',
     script('process.stdout.write("x".repeat(5e6)); process.exitCode = 1'),
@@ -27,8 +45,10 @@ it.each<[string, Parameters<typeof checkOf>[0], object]>([
 });
 
 it('keeps the output of a command although this process stalls after its exit', async () => {
-  const stall = (milliseconds: number): void => void Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, milliseconds);
-  const echo = (onOutput: (text: string) => void) => runCommand({ words: ['echo', 'said'], env: {}, onOutput }, never);
+  const stall = (milliseconds: number): void =>
+    void Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, milliseconds);
+  const echo = (onOutput: (text: string) => void) =>
+    runCommand({ words: ['echo', 'said'], env: {}, onOutput }, never);
   let output = '';
   let second: Promise<void> | undefined;
   // Node notices both exits at once, before it has read what the second has written.
@@ -50,7 +70,10 @@ it('runs no command unless that is allowed', async () => {
 
 it.each<[Partial<PoolCall>, string]>([
   [{}, 'NODE=node-1.lab POOL=gpu TARGET=OS 2 WHEN=before OUTCOME= OTHERS_AWAY=0'],
-  [{ kind: 'hook', target: 'v2' }, 'NODE=node-1.lab POOL=gpu TARGET=v2 WHEN=before OUTCOME= OTHERS_AWAY=0'],
+  [
+    { kind: 'hook', target: 'v2' },
+    'NODE=node-1.lab POOL=gpu TARGET=v2 WHEN=before OUTCOME= OTHERS_AWAY=0',
+  ],
   [
     { kind: 'hook', when: 'after', outcome: 'failed', othersAway: 2 },
     'NODE=node-1.lab POOL=gpu TARGET=OS 2 WHEN=after OUTCOME=failed OTHERS_AWAY=2',
@@ -60,7 +83,11 @@ it.each<[Partial<PoolCall>, string]>([
     console.log(JSON.stringify([process.argv.slice(1), ours.map((pair) => pair.join('=').slice(8)).join(' '), 'PATH' in process.env]));
     process.exitCode = 1`;
   const call = checkOf(script(print, 'node=$(NODE)', '$(POOL); echo $HOME *'), facts);
-  const { output = '' } = await makeCall(call, { ...caller, describeTarget: async () => 'OS 2' }, never);
+  const { output = '' } = await makeCall(
+    call,
+    { ...caller, describeTarget: async () => 'OS 2' },
+    never,
+  );
   expect(JSON.parse(output)).toEqual([['node=node-1.lab', 'gpu; echo $HOME *'], variables, true]);
 });
 
@@ -77,10 +104,18 @@ it.each([
       .on('message', () => ${moment === 'when it ends'} && process.exit(0))`;
   const shutdown = new AbortController();
   const clock = createManualClock();
-  jest.spyOn(systemClock, 'startTimer').mockImplementationOnce((...timer) => clock.startTimer(...timer));
-  const answer = makeCall(checkOf(script(child, grandchild), { timeoutMilliseconds: 8000 }), caller, shutdown.signal);
+  jest
+    .spyOn(systemClock, 'startTimer')
+    .mockImplementationOnce((...timer) => clock.startTimer(...timer));
+  const answer = makeCall(
+    checkOf(script(child, grandchild), { timeoutMilliseconds: 8000 }),
+    caller,
+    shutdown.signal,
+  );
   const [socket] = (await once(server, 'connection')) as [Socket];
-  const closed = new Promise((resolve) => socket.on('error', resolve).on('close', resolve).resume());
+  const closed = new Promise((resolve) =>
+    socket.on('error', resolve).on('close', resolve).resume(),
+  );
   if (moment === 'at the timeout') await clock.advance(8000);
   if (moment === 'at a shutdown') shutdown.abort();
   expect(await answer).toMatchObject({ detail });

@@ -15,15 +15,30 @@ export type Respond = (response: http.ServerResponse, request: Received) => unkn
 export type Endpoint = Awaited<ReturnType<typeof startEndpoint>>;
 
 /** A server on the loopback interface that keeps what it receives. */
-export async function startEndpoint(respond: Respond = (response) => response.end(), tls?: https.ServerOptions) {
+export async function startEndpoint(
+  respond: Respond = (response) => response.end(),
+  tls?: https.ServerOptions,
+) {
   const received: Received[] = [];
   const server = tls === undefined ? http.createServer() : https.createServer(tls);
-  async function receive(request: http.IncomingMessage, response: http.ServerResponse): Promise<void> {
-    const found = { method: request.method, path: request.url ?? '', headers: request.headers, body: await text(request) };
+  async function receive(
+    request: http.IncomingMessage,
+    response: http.ServerResponse,
+  ): Promise<void> {
+    const found = {
+      method: request.method,
+      path: request.url ?? '',
+      headers: request.headers,
+      body: await text(request),
+    };
     received.push(found);
     endpoint.respond(response, found);
   }
-  server.on('request', (request: http.IncomingMessage, response: http.ServerResponse) => void receive(request, response));
+  server.on(
+    'request',
+    (request: http.IncomingMessage, response: http.ServerResponse) =>
+      void receive(request, response),
+  );
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const endpoint = {
     url: `${tls === undefined ? 'http' : 'https'}://127.0.0.1:${(server.address() as AddressInfo).port}`,

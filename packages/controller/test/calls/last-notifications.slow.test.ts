@@ -7,11 +7,16 @@ import { never } from './call.js';
 import { startEndpoint } from './endpoint.js';
 
 it('a rollout that ends by itself waits longer than a shutdown would for a chat that has asked it to', async () => {
-  const chat = await startEndpoint((response) => response.writeHead(chat.received.length === 1 ? 429 : 200, { 'retry-after': '20' }).end());
+  const chat = await startEndpoint((response) =>
+    response.writeHead(chat.received.length === 1 ? 429 : 200, { 'retry-after': '20' }).end(),
+  );
   const cluster = await startTestCluster();
   const client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'test' });
   const labels = { pool: 'pool' };
-  cluster.store.put(resources.nodes, { metadata: { name: 'a', labels }, status: { conditions: [{ type: 'Ready', status: 'True' }] } });
+  cluster.store.put(resources.nodes, {
+    metadata: { name: 'a', labels },
+    status: { conditions: [{ type: 'Ready', status: 'True' }] },
+  });
   const answers: string[] = [];
   try {
     await runNodeRollout(

@@ -7,15 +7,27 @@ import { checkOf, withSecret } from './call.js';
 
 const ok: CallResult = { isOk: true, detail: 'answered 200' };
 const broken: CallResult = { isOk: false, detail: 'answered 500' };
-const throttled = (seconds: number): CallResult => ({ isOk: false, detail: 'answered 429', retryAfterMilliseconds: seconds * 1000 });
+const throttled = (seconds: number): CallResult => ({
+  isOk: false,
+  detail: 'answered 429',
+  retryAfterMilliseconds: seconds * 1000,
+});
 const unsent = 'was not sent before the program ended';
 
 /** A notifier whose chats give these answers in turn, and then repeat the last one. */
 function start(answers: readonly (CallResult | 'hangs')[], endsWithRollout = false) {
   const clock = createManualClock();
   const interrupt = new AbortController();
-  const seen = { requests: [] as string[], delivered: [] as string[], lost: [] as string[], warnings: [] as string[] };
-  const ending = { interrupted: interrupt.signal, onWarning: (text: string) => void seen.warnings.push(text) };
+  const seen = {
+    requests: [] as string[],
+    delivered: [] as string[],
+    lost: [] as string[],
+    warnings: [] as string[],
+  };
+  const ending = {
+    interrupted: interrupt.signal,
+    onWarning: (text: string) => void seen.warnings.push(text),
+  };
   const notifier = createNotifier(clock, endsWithRollout ? ending : undefined, clock);
   const seconds = (): number => clock.monotonic() / 1000;
 
@@ -27,7 +39,12 @@ function start(answers: readonly (CallResult | 'hangs')[], endsWithRollout = fal
       await sleep(clock, 1_800_000, signal);
       return { isOk: false, detail: 'was cancelled' };
     }
-    notifier.send(chat, make, ({ isOk, detail }) => void (isOk ? seen.delivered.push(text) : seen.lost.push(`${text} ${detail}`)));
+    notifier.send(
+      chat,
+      make,
+      ({ isOk, detail }) =>
+        void (isOk ? seen.delivered.push(text) : seen.lost.push(`${text} ${detail}`)),
+    );
   }
 
   return {
@@ -48,8 +65,16 @@ function start(answers: readonly (CallResult | 'hangs')[], endsWithRollout = fal
 it.each<[string, readonly CallResult[], readonly string[]]>([
   ['one message a second', [ok], ['a at 0', 'b at 1']],
   ['nothing before the time that it names', [throttled(30), ok], ['a at 0', 'a at 30', 'b at 31']],
-  ['nothing for five minutes if it names a day', [throttled(86_400), ok], ['a at 0', 'a at 300', 'b at 301']],
-  ['fewer requests if it names no time', [throttled(0), throttled(0), ok], ['a at 0', 'a at 1', 'a at 3', 'b at 4']],
+  [
+    'nothing for five minutes if it names a day',
+    [throttled(86_400), ok],
+    ['a at 0', 'a at 300', 'b at 301'],
+  ],
+  [
+    'fewer requests if it names no time',
+    [throttled(0), throttled(0), ok],
+    ['a at 0', 'a at 1', 'a at 3', 'b at 4'],
+  ],
   ['its messages in order after a failure', [broken, ok], ['a at 0', 'a at 5', 'b at 6']],
 ])('a chat gets %s', async (_, answers, requests) => {
   const { clock, seen, send } = start(answers);
@@ -73,13 +98,20 @@ it('keeps the rate when the queue has just run empty', async () => {
 it.each([
   [broken, 4, 'b at 66'],
   [throttled(100), 10, 'b at 1000'],
-])('gives a message up after %j for %i times, and goes on with the next', async (answer, tries, next) => {
-  const { clock, seen, send } = start([...Array.from({ length: tries }, () => answer), ok]);
-  send('a');
-  send('b');
-  await clock.advance(3_600_000);
-  expect([seen.lost, seen.delivered, seen.requests.at(-1)]).toEqual([[`a ${answer.detail}`], ['b'], next]);
-});
+])(
+  'gives a message up after %j for %i times, and goes on with the next',
+  async (answer, tries, next) => {
+    const { clock, seen, send } = start([...Array.from({ length: tries }, () => answer), ok]);
+    send('a');
+    send('b');
+    await clock.advance(3_600_000);
+    expect([seen.lost, seen.delivered, seen.requests.at(-1)]).toEqual([
+      [`a ${answer.detail}`],
+      ['b'],
+      next,
+    ]);
+  },
+);
 
 it('lets no chat wait for another', async () => {
   const { clock, seen, send } = start(['hangs', ok]);
@@ -94,7 +126,9 @@ it('lets 10,000 messages wait, and reports the oldest when another one comes', (
   sendMany(10_001);
   expect(seen.lost).toEqual([]);
   send('one more');
-  expect(seen.lost).toEqual(['1 was not sent, because 10000 newer messages wait for the same chat']);
+  expect(seen.lost).toEqual([
+    '1 was not sent, because 10000 newer messages wait for the same chat',
+  ]);
 });
 
 it('counts the hooks of all pools with the same Secret as one chat', async () => {
@@ -103,10 +137,23 @@ it('counts the hooks of all pools with the same Secret as one chat', async () =>
   const { target } = withSecret();
   const ignore = (): void => undefined;
   const calls = createPoolCalls({
-    ...{ clock, log: silentLogger, enqueue: ignore, count: ignore, onUndelivered: ignore, describeTarget: async () => undefined },
-    target: { get: (resource, reference) => (asked.push(reference.name), target.get(resource, reference)) },
+    ...{
+      clock,
+      log: silentLogger,
+      enqueue: ignore,
+      count: ignore,
+      onUndelivered: ignore,
+      describeTarget: async () => undefined,
+    },
+    target: {
+      get: (resource, reference) => (asked.push(reference.name), target.get(resource, reference)),
+    },
   });
-  for (const [pool, secret] of Object.entries({ gpu: 'ops/slack', cpu: 'ops/slack', arm: 'ops/teams' }))
+  for (const [pool, secret] of Object.entries({
+    gpu: 'ops/slack',
+    cpu: 'ops/slack',
+    arm: 'ops/teams',
+  }))
     calls.follow(pool, [checkOf({ secret, notification: true }, { kind: 'hook', name: pool })], {});
   await clock.advance(0);
   expect(asked).toEqual(['slack', 'teams']);
@@ -124,7 +171,11 @@ describe('a program that ends', () => {
     const { clock, seen, send, stop } = start([broken]);
     send('a');
     await clock.advance(2000);
-    expect([await stop(), seen.requests, seen.lost]).toEqual([2, ['a at 0', 'a at 2'], ['a answered 500']]);
+    expect([await stop(), seen.requests, seen.lost]).toEqual([
+      2,
+      ['a at 0', 'a at 2'],
+      ['a answered 500'],
+    ]);
   });
 
   it('sends all messages at once at a shutdown, to a receiver without a limit', async () => {
@@ -136,11 +187,17 @@ describe('a program that ends', () => {
   it('sends for ten seconds at a shutdown to a chat with a limit, and reports each other message', async () => {
     const { seen, sendMany, stop } = start([throttled(1), ok]);
     sendMany(11);
-    expect([await stop(), seen.delivered.length, seen.lost]).toEqual([10, 9, [`9 ${unsent}`, `10 ${unsent}`]]);
+    expect([await stop(), seen.delivered.length, seen.lost]).toEqual([
+      10,
+      9,
+      [`9 ${unsent}`, `10 ${unsent}`],
+    ]);
   });
 
-  const waiting = (count: number): string => `waiting for up to 5 minutes to send ${count} notifications`;
-  const gaveUp = (count: number): string => `gave up ${count} notifications that could not be delivered`;
+  const waiting = (count: number): string =>
+    `waiting for up to 5 minutes to send ${count} notifications`;
+  const gaveUp = (count: number): string =>
+    `gave up ${count} notifications that could not be delivered`;
   it.each<[string, readonly (CallResult | 'hangs')[], number, number, number, readonly string[]]>([
     ['sends a few messages without a word', [ok], 5, 4, 0, []],
     ['sends all messages', [ok], 40, 39, 0, [waiting(30)]],
@@ -148,12 +205,23 @@ describe('a program that ends', () => {
     ['gives up after five minutes', [ok], 400, 300, 100, [waiting(390), gaveUp(100)]],
     ['gives up on a chat that hangs', ['hangs'], 40, 10, 40, [gaveUp(40)]],
     ['gives up on a chat that is down', [broken], 40, 10, 40, [gaveUp(40)]],
-    ['gives up on a chat that stays closed', [throttled(30)], 40, 70, 40, [waiting(40), gaveUp(40)]],
+    [
+      'gives up on a chat that stays closed',
+      [throttled(30)],
+      40,
+      70,
+      40,
+      [waiting(40), gaveUp(40)],
+    ],
   ])('with its rollout %s', async (_, answers, count, second, lost, warnings) => {
     const { seen, sendMany, stop } = start(answers, true);
     sendMany(count);
     expect(await stop()).toBe(second);
-    expect([seen.delivered.length, seen.lost.length, seen.warnings]).toEqual([count - lost, lost, warnings]);
+    expect([seen.delivered.length, seen.lost.length, seen.warnings]).toEqual([
+      count - lost,
+      lost,
+      warnings,
+    ]);
   });
 
   it('with its rollout stops waiting when it is interrupted', async () => {

@@ -3,7 +3,13 @@ import { createMetrics, type Occurrence, silentLogger } from '@gardener-inplace/
 import type { PoolPolicy } from '@gardener-inplace/rollout';
 import type { TestCluster } from '@gardener-inplace/test-cluster';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import { controllerManifests, parseControllerConfig, runConductor, runNodeRollout, runPoolController } from '../../src/index.js';
+import {
+  controllerManifests,
+  parseControllerConfig,
+  runConductor,
+  runNodeRollout,
+  runPoolController,
+} from '../../src/index.js';
 import { type ManualPool, startManualPool } from '../manual-pool.js';
 import { namespace, startVirtualPool, type VirtualPool } from '../virtual-pool.js';
 import { never } from './call.js';
@@ -14,7 +20,9 @@ let endpoint: Endpoint;
 let statuses: Record<string, number>;
 beforeEach(async () => {
   statuses = {};
-  endpoint = await startEndpoint((response, { path }) => response.writeHead(statuses[path] ?? 200).end('hidden-body'));
+  endpoint = await startEndpoint((response, { path }) =>
+    response.writeHead(statuses[path] ?? 200).end('hidden-body'),
+  );
 });
 afterEach(() => endpoint.stop());
 
@@ -29,9 +37,14 @@ function putSecret({ store }: TestCluster): void {
   store.put(resources.secrets, { metadata: { namespace: 'ops', name: 'calls' }, data } as never);
 }
 
-const requestsTo = (path: string): number => endpoint.received.filter((each) => each.path === path).length;
-const payloads = () => endpoint.received.flatMap(({ body }) => (body === '' ? [] : [JSON.parse(body) as Record<string, string>]));
-const hooks = (): readonly string[] => payloads().map(({ pool, node, when, outcome }) => `${pool} ${node} ${outcome ?? when}`);
+const requestsTo = (path: string): number =>
+  endpoint.received.filter((each) => each.path === path).length;
+const payloads = () =>
+  endpoint.received.flatMap(({ body }) =>
+    body === '' ? [] : [JSON.parse(body) as Record<string, string>],
+  );
+const hooks = (): readonly string[] =>
+  payloads().map(({ pool, node, when, outcome }) => `${pool} ${node} ${outcome ?? when}`);
 
 describe('a controller', () => {
   let pool: VirtualPool;
@@ -42,9 +55,14 @@ describe('a controller', () => {
     putSecret(pool.cluster);
     const [shown, logged]: [unknown[], string[]] = [[], []];
     pool.cluster.onWrite(({ after }) => void shown.push(after));
-    const write = (fields: object, message: string): void => void [shown.push(fields), logged.push(message)];
+    const write = (fields: object, message: string): void =>
+      void [shown.push(fields), logged.push(message)];
     const log = { ...silentLogger, debug: write, info: write, warn: write };
-    const recorder = { record: (event: Occurrence) => void shown.push(event), flush: async () => undefined, stop: async () => undefined };
+    const recorder = {
+      record: (event: Occurrence) => void shown.push(event),
+      flush: async () => undefined,
+      stop: async () => undefined,
+    };
     const metrics = createMetrics({ program: 'test', version: '1' });
     pool.startController(undefined, { policy: policyOf(), log, recorder, metrics });
     await pool.time.runUntil(() => pool.isRolled('metal-v1'));
@@ -57,33 +75,61 @@ describe('a controller', () => {
     expect(JSON.stringify(pool.deployment())).toContain('answered 503');
 
     statuses = {};
-    await pool.time.runUntil(() => pool.isRolled('metal-v2') && logged.filter((line) => line === 'Hook called').length === 4);
-    expect(hooks()).toEqual(['pool node-0 before', 'pool node-0 updated', 'pool node-1 before', 'pool node-1 updated']);
+    await pool.time.runUntil(
+      () =>
+        pool.isRolled('metal-v2') && logged.filter((line) => line === 'Hook called').length === 4,
+    );
+    expect(hooks()).toEqual([
+      'pool node-0 before',
+      'pool node-0 updated',
+      'pool node-1 before',
+      'pool node-1 updated',
+    ]);
     expect(payloads()[0]).not.toHaveProperty('target');
-    expect(logged.filter((line) => line.startsWith('Check'))).toEqual(['Check failed', 'Check passes again']);
+    expect(logged.filter((line) => line.startsWith('Check'))).toEqual([
+      'Check failed',
+      'Check passes again',
+    ]);
     const exposed = await metrics.text();
-    expect(exposed).toContain(`gardener_inplace_calls_total{pool="${namespace}/pool",kind="hook",name="chat",result="success"} 4`);
+    expect(exposed).toContain(
+      `gardener_inplace_calls_total{pool="${namespace}/pool",kind="hook",name="chat",result="success"} 4`,
+    );
     expect(JSON.stringify([shown, exposed])).not.toMatch(new RegExp(`hidden|${endpoint.url}`));
   });
 
   it("fails a check about the target until the agents' Secret names the versions", async () => {
     pool = await startVirtualPool({ replicas: 1, maxUnavailable: 1, rebootMilliseconds: [60_000] });
-    pool.startController(undefined, { policy: { checks: [{ name: 'released', url: `${endpoint.url}/$(TARGET)` }] } });
+    pool.startController(undefined, {
+      policy: { checks: [{ name: 'released', url: `${endpoint.url}/$(TARGET)` }] },
+    });
     await pool.time.runUntil(() => pool.isRolled('metal-v1'));
     await pool.useClass('metal-v2');
     await pool.time.runUntil(
-      () => endpoint.received.length > 0 || JSON.stringify(pool.deployment()).includes('has no value for $(TARGET)'),
+      () =>
+        endpoint.received.length > 0 ||
+        JSON.stringify(pool.deployment()).includes('has no value for $(TARGET)'),
     );
-    expect([endpoint.received, pool.nodes().filter(({ spec }) => spec?.unschedulable)]).toEqual([[], []]);
+    expect([endpoint.received, pool.nodes().filter(({ spec }) => spec?.unschedulable)]).toEqual([
+      [],
+      [],
+    ]);
 
     const { store } = pool.cluster;
-    const config = { spec: { inPlaceUpdates: { kubelet: '1.36.2', operatingSystemVersion: '1592.4.0' } } };
+    const config = {
+      spec: { inPlaceUpdates: { kubelet: '1.36.2', operatingSystemVersion: '1592.4.0' } },
+    };
     const data = { 'osc.yaml': btoa(JSON.stringify(config)) };
-    store.put(resources.secrets, { metadata: { namespace: 'kube-system', name: 'agents' }, data } as never);
+    store.put(resources.secrets, {
+      metadata: { namespace: 'kube-system', name: 'agents' },
+      data,
+    } as never);
     for (const { metadata, ...node } of pool.nodes())
       store.put(resources.nodes, {
         ...node,
-        metadata: { ...metadata, labels: { ...metadata?.labels, [marks.nodeAgentSecretName]: 'agents' } },
+        metadata: {
+          ...metadata,
+          labels: { ...metadata?.labels, [marks.nodeAgentSecretName]: 'agents' },
+        },
       });
     await pool.time.runUntil(() => pool.isRolled('metal-v2'));
     expect(endpoint.received[0]?.path).toBe('/kubelet%201.36.2%2C%20OS%201592.4.0');
@@ -101,7 +147,12 @@ describe('a controller', () => {
       ...pool.client,
       patch: ((resource, object, patch, options) =>
         JSON.stringify(patch.body).includes('chat') && (refusals += 1) <= 3
-          ? pool.client.patch(resource, object, { type: 'merge', body: { metadata: { resourceVersion: '1' } } }, options)
+          ? pool.client.patch(
+              resource,
+              object,
+              { type: 'merge', body: { metadata: { resourceVersion: '1' } } },
+              options,
+            )
           : pool.client.patch(resource, object, patch, options)) as VirtualPool['client']['patch'],
     };
     const [stopping, lost] = [new AbortController(), new AbortController()];
@@ -112,12 +163,18 @@ describe('a controller', () => {
       lost.signal,
     );
     await pool.time.runUntil(() => endpoint.received.length > 0);
-    expect([refusals > 3, JSON.stringify(pool.deployment())]).toEqual([true, expect.stringContaining('chat')]);
+    expect([refusals > 3, JSON.stringify(pool.deployment())]).toEqual([
+      true,
+      expect.stringContaining('chat'),
+    ]);
     lost.abort();
     await pool.time.runUntil(() => isClosed);
     stopping.abort();
     await running;
-    expect([endpoint.received.length, pool.nodes().filter(({ spec }) => spec?.unschedulable)]).toEqual([1, []]);
+    expect([
+      endpoint.received.length,
+      pool.nodes().filter(({ spec }) => spec?.unschedulable),
+    ]).toEqual([1, []]);
   });
 });
 
@@ -132,13 +189,22 @@ describe('a pool without Machines', () => {
   it('is not finished by a conductor before the last hook has succeeded', async () => {
     const answers: string[] = [];
     const finish = pool.onSelected;
-    pool.onSelected = (name) => [(statuses['/hidden-hook'] = name === 'b' ? 500 : 200), finish(name)];
-    await pool.start({ policy: policyOf(), onAnswer: ({ name, node }, { detail }) => void answers.push(`${name} ${node} ${detail}`) });
+    pool.onSelected = (name) => [
+      (statuses['/hidden-hook'] = name === 'b' ? 500 : 200),
+      finish(name),
+    ];
+    await pool.start({
+      policy: policyOf(),
+      onAnswer: ({ name, node }, { detail }) => void answers.push(`${name} ${node} ${detail}`),
+    });
     await pool.until(() => answers.length === 5);
     expect([pool.end, pool.applied.at(-1)?.plan.blocker?.code]).toEqual([undefined, 'HOOK_DUE']);
     statuses = {};
     await pool.until(() => pool.end !== undefined);
-    expect([pool.end, [...new Set(hooks())]]).toEqual(['done', ['gpu a before', 'gpu a updated', 'gpu b before', 'gpu b updated']]);
+    expect([pool.end, [...new Set(hooks())]]).toEqual([
+      'done',
+      ['gpu a before', 'gpu a updated', 'gpu b before', 'gpu b updated'],
+    ]);
     expect(answers.slice(2, 4)).toEqual(['chat b answered 200', 'chat b answered 500']);
   });
 
@@ -146,38 +212,71 @@ describe('a pool without Machines', () => {
     const onAnswer = (): never => {
       throw new Error('mine');
     };
-    await expect(runConductor({ target: pool.client, pool: 'gpu', policy: policyOf(), onAnswer }, never)).rejects.toThrow('mine');
+    await expect(
+      runConductor({ target: pool.client, pool: 'gpu', policy: policyOf(), onAnswer }, never),
+    ).rejects.toThrow('mine');
   });
 
-  it.each(['client', 'server'] as const)('gets no call from a dry run on the %s', async (dryRun) => {
-    await runConductor({ target: pool.client, pool: 'gpu', policy: policyOf(), dryRun }, never);
-    expect([endpoint.received, pool.selections]).toEqual([[], []]);
-  });
+  it.each(['client', 'server'] as const)(
+    'gets no call from a dry run on the %s',
+    async (dryRun) => {
+      await runConductor({ target: pool.client, pool: 'gpu', policy: policyOf(), dryRun }, never);
+      expect([endpoint.received, pool.selections]).toEqual([[], []]);
+    },
+  );
 
   it('is drained by runNodeRollout only after its check and its hook', async () => {
     const status = { conditions: [{ type: 'Ready', status: 'True' }] };
-    pool.cluster.store.put(resources.nodes, { metadata: { name: 'plain', uid: 'plain', labels: { pool: 'metal' } }, status } as never);
+    pool.cluster.store.put(resources.nodes, {
+      metadata: { name: 'plain', uid: 'plain', labels: { pool: 'metal' } },
+      status,
+    } as never);
     const stopping = new AbortController();
     let before: readonly string[] = [];
     pool.cluster.onWrite(({ after }) => {
-      if (stopping.signal.aborted || !JSON.stringify(after).includes('"unschedulable":true')) return;
+      if (stopping.signal.aborted || !JSON.stringify(after).includes('"unschedulable":true'))
+        return;
       before = [...new Set(endpoint.received.map(({ path }) => path))];
       stopping.abort();
     });
     const lease = { namespace: 'kube-system', name: 'metal' };
-    await runNodeRollout({ client: pool.client, labels: { pool: 'metal' }, lease, target: 'v2', policy: policyOf() }, stopping.signal);
-    expect([before, payloads()]).toMatchObject([['/hidden-check', '/hidden-hook'], [{ pool: 'metal', node: 'plain', target: 'v2' }]]);
+    await runNodeRollout(
+      { client: pool.client, labels: { pool: 'metal' }, lease, target: 'v2', policy: policyOf() },
+      stopping.signal,
+    );
+    expect([before, payloads()]).toMatchObject([
+      ['/hidden-check', '/hidden-hook'],
+      [{ pool: 'metal', node: 'plain', target: 'v2' }],
+    ]);
   });
 });
 
 const policy = { hooks: [{ name: 'noout', command: ['ceph', 'osd', 'set', 'noout'] }] };
 const client = {} as never;
 it.each<[string, () => unknown]>([
-  ['runPoolController', () => runPoolController({ control: client, namespace, policy, log: silentLogger }, never)],
+  [
+    'runPoolController',
+    () => runPoolController({ control: client, namespace, policy, log: silentLogger }, never),
+  ],
   ['runConductor', () => runConductor({ target: client, pool: 'gpu', policy }, never)],
-  ['runNodeRollout', () => runNodeRollout({ client, labels: { a: 'b' }, lease: { namespace, name: 'a' }, target: 'v2', policy }, never)],
-  ['the configuration', () => parseControllerConfig(JSON.stringify({ namespace, policy }), 'config.yaml')],
-  ['controllerManifests', () => controllerManifests({ image: 'inplace:1', config: { namespace, policy } })],
+  [
+    'runNodeRollout',
+    () =>
+      runNodeRollout(
+        { client, labels: { a: 'b' }, lease: { namespace, name: 'a' }, target: 'v2', policy },
+        never,
+      ),
+  ],
+  [
+    'the configuration',
+    () => parseControllerConfig(JSON.stringify({ namespace, policy }), 'config.yaml'),
+  ],
+  [
+    'controllerManifests',
+    () => controllerManifests({ image: 'inplace:1', config: { namespace, policy } }),
+  ],
 ])('%s refuses a command', async (_, start) => {
-  await expect(async () => start()).rejects.toThrow(/policy\.hooks\[0\]\.command:? is allowed only for kubectl inplace roll/);
+  await expect(async () => start()).rejects.toThrow(
+    /policy\.hooks\[0\]\.command:? is allowed only for kubectl inplace roll/,
+  );
 });

@@ -4,23 +4,33 @@ import { expect, it } from '@jest/globals';
 import { createCallRunner } from '../../src/calls/runner.js';
 import { checkOf } from './call.js';
 
-const check = (node: string, url = 'https://checks.invalid/$(NODE)'): Call => checkOf({ url }, { id: node, node });
+const check = (node: string, url = 'https://checks.invalid/$(NODE)'): Call =>
+  checkOf({ url }, { id: node, node });
 const hook = (id: string): Call => checkOf({ url: 'https://hooks.invalid' }, { id, kind: 'hook' });
 
 /** A runner whose calls end when the test says so. */
 function start() {
   const clock = createManualClock();
-  const made: { readonly id: string; readonly signal: AbortSignal; readonly end: (isOk: boolean, detail?: string) => Promise<void> }[] = [];
+  const made: {
+    readonly id: string;
+    readonly signal: AbortSignal;
+    readonly end: (isOk: boolean, detail?: string) => Promise<void>;
+  }[] = [];
   const seen = { plansAsked: 0, news: [] as string[] };
   const runner = createCallRunner({
     notify: () => undefined,
     clock,
     enqueue: () => void (seen.plansAsked += 1),
-    onAnswer: ({ id }, { detail }, { isNews }) => void (isNews && seen.news.push(`${id} ${detail}`)),
+    onAnswer: ({ id }, { detail }, { isNews }) =>
+      void (isNews && seen.news.push(`${id} ${detail}`)),
     make: ({ id }, signal) =>
       new Promise((resolve) => {
         signal.addEventListener('abort', () => resolve({ isOk: false, detail: 'was cancelled' }));
-        made.push({ id, signal, end: (isOk, detail = String(isOk)) => (resolve({ isOk, detail }), clock.advance(0)) });
+        made.push({
+          id,
+          signal,
+          end: (isOk, detail = String(isOk)) => (resolve({ isOk, detail }), clock.advance(0)),
+        });
       }),
   });
   const plan = (...calls: readonly Call[]): void => runner.follow(calls, runner.answers());
@@ -42,17 +52,20 @@ it('repeats a check 10 seconds after its answer, which stays until the next one'
   expect([ids(), seen.plansAsked, runner.answers()]).toEqual([['a', 'a'], 2, first]);
 });
 
-it.each([check('a'), hook('a')])('repeats no $kind until a plan that had its answer is stored', async (call) => {
-  const { clock, runner, made, plan, ids } = start();
-  plan(call);
-  const earlier = runner.answers();
-  await made[0]!.end(false);
-  await clock.advance(3_600_000);
-  runner.follow([call], earlier);
-  expect(ids()).toEqual(['a']);
-  plan(call);
-  expect(ids()).toEqual(['a', 'a']);
-});
+it.each([check('a'), hook('a')])(
+  'repeats no $kind until a plan that had its answer is stored',
+  async (call) => {
+    const { clock, runner, made, plan, ids } = start();
+    plan(call);
+    const earlier = runner.answers();
+    await made[0]!.end(false);
+    await clock.advance(3_600_000);
+    runner.follow([call], earlier);
+    expect(ids()).toEqual(['a']);
+    plan(call);
+    expect(ids()).toEqual(['a', 'a']);
+  },
+);
 
 it('repeats a failed hook after 10 seconds to 5 minutes, and never one that succeeded', async () => {
   const { clock, made, plan } = start();
@@ -62,7 +75,8 @@ it('repeats a failed hook after 10 seconds to 5 minutes, and never one that succ
     const { length } = made;
     await made.at(-1)!.end(isOk);
     let seconds = 0;
-    for (; made.length === length && seconds < 1000; seconds += 10) await clock.advance(10_000).then(() => plan(hook('a')));
+    for (; made.length === length && seconds < 1000; seconds += 10)
+      await clock.advance(10_000).then(() => plan(hook('a')));
     waits.push(seconds);
   }
   expect(waits).toEqual([10, 20, 40, 80, 160, 300, 300, 1000]);
@@ -74,7 +88,12 @@ it('aborts and forgets checks that are no longer listed, or have changed', async
   await Promise.all([made[0]!.end(true), made[2]!.end(true)]);
   plan(check('c', 'https://other.invalid'));
   await clock.advance(0);
-  expect([runner.answers(), made[1]!.signal.aborted, ids(), seen.news]).toEqual([{}, true, ['a', 'b', 'c', 'c'], []]);
+  expect([runner.answers(), made[1]!.signal.aborted, ids(), seen.news]).toEqual([
+    {},
+    true,
+    ['a', 'b', 'c', 'c'],
+    [],
+  ]);
 });
 
 it('lets a hook finish that is no longer listed, and starts no other meanwhile', async () => {
@@ -84,26 +103,33 @@ it('lets a hook finish that is no longer listed, and starts no other meanwhile',
   expect([ids(), made[0]!.signal.aborted]).toEqual([['before', 'a'], false]);
   await made[0]!.end(true);
   plan(hook('after'));
-  expect([ids(), runner.answers(), seen]).toEqual([['before', 'a', 'after'], {}, { plansAsked: 1, news: ['before true'] }]);
+  expect([ids(), runner.answers(), seen]).toEqual([
+    ['before', 'a', 'after'],
+    {},
+    { plansAsked: 1, news: ['before true'] },
+  ]);
 });
 
 it('sends one request for checks that start together, but lets none join a running one', async () => {
   const { runner, made, plan } = start();
-  const [a, b, c] = ['a', 'b', 'c'].map((node) => check(node, 'https://checks.invalid/$(POOL)')) as [Call, Call, Call];
+  const [a, b, c] = ['a', 'b', 'c'].map((node) =>
+    check(node, 'https://checks.invalid/$(POOL)'),
+  ) as [Call, Call, Call];
   plan(a, b);
   plan(a, c);
   await made[0]!.end(true);
   expect([made.length, Object.keys(runner.answers())]).toEqual([2, ['a']]);
 });
 
-it.each([{ command: ['true'] }, { secret: 'ops/address' }, { url: 'https://checks.invalid', query: 'up{node="$(NODE)"}' }])(
-  'shares nothing that may depend on the node: %j',
-  (action) => {
-    const { plan, ids } = start();
-    plan(...['a', 'b'].map((node) => checkOf(action, { id: node, node })));
-    expect(ids()).toEqual(['a', 'b']);
-  },
-);
+it.each([
+  { command: ['true'] },
+  { secret: 'ops/address' },
+  { url: 'https://checks.invalid', query: 'up{node="$(NODE)"}' },
+])('shares nothing that may depend on the node: %j', (action) => {
+  const { plan, ids } = start();
+  plan(...['a', 'b'].map((node) => checkOf(action, { id: node, node })));
+  expect(ids()).toEqual(['a', 'b']);
+});
 
 it('makes 16 checks at once, which hold up no hook', async () => {
   const { made, plan, ids } = start();
@@ -130,5 +156,9 @@ it('aborts all calls when it is stopped, and takes none of that for an answer', 
   plan(check('a'), hook('b'));
   await runner.stop();
   plan(check('a'), hook('b'), check('c'));
-  expect([made.map(({ signal }) => signal.aborted), runner.answers(), seen]).toEqual([[true, true], {}, { plansAsked: 0, news: [] }]);
+  expect([made.map(({ signal }) => signal.aborted), runner.answers(), seen]).toEqual([
+    [true, true],
+    {},
+    { plansAsked: 0, news: [] },
+  ]);
 });

@@ -13,13 +13,21 @@ let endpoint: Endpoint;
 beforeEach(async () => void (endpoint = await startEndpoint()));
 afterEach(() => endpoint.stop());
 
-const ask = async (call: PoolCall, url = endpoint.url): Promise<string> => (await makeCall(call, withSecret({ url }), never)).detail;
-const noSeries = (more = {}): string => JSON.stringify({ status: 'success', data: { resultType: 'vector', result: [] }, ...more });
+const ask = async (call: PoolCall, url = endpoint.url): Promise<string> =>
+  (await makeCall(call, withSecret({ url }), never)).detail;
+const noSeries = (more = {}): string =>
+  JSON.stringify({ status: 'success', data: { resultType: 'vector', result: [] }, ...more });
 
 /** https://developers.google.com/workspace/chat/quickstart/webhooks: the body is a Message, and an unknown field is an error. */
 const googleChat: Respond = (response, { body }) =>
   response
-    .writeHead(Object.keys(JSON.parse(body) as object).every((key) => ['text', 'thread', 'cardsV2'].includes(key)) ? 200 : 400)
+    .writeHead(
+      Object.keys(JSON.parse(body) as object).every((key) =>
+        ['text', 'thread', 'cardsV2'].includes(key),
+      )
+        ? 200
+        : 400,
+    )
     .end('{}');
 
 /** https://learn.microsoft.com/connectors/teams/#microsoft-teams-webhook: a message with Adaptive Cards. */
@@ -29,7 +37,8 @@ const teams: Respond = (response, { body }) => {
     attachments?: { contentType: string; content: { type: string } }[];
   };
   const areCards = attachments.every(
-    ({ contentType, content }) => contentType === 'application/vnd.microsoft.card.adaptive' && content.type === 'AdaptiveCard',
+    ({ contentType, content }) =>
+      contentType === 'application/vnd.microsoft.card.adaptive' && content.type === 'AdaptiveCard',
   );
   response.writeHead(type === 'message' && attachments.length > 0 && areCards ? 202 : 400).end();
 };
@@ -52,62 +61,113 @@ describe('examples/notifications.yaml', () => {
   ])('reaches %s, which refuses the default body', async (name, service, answer) => {
     endpoint.respond = service;
     const { body, ...plain } = hooks.find((hook) => hook.name === name)!;
-    const details = [await ask(checkOf({ ...plain, body: body! }, { kind: 'hook', target })), await ask(checkOf(plain, { kind: 'hook' }))];
+    const details = [
+      await ask(checkOf({ ...plain, body: body! }, { kind: 'hook', target })),
+      await ask(checkOf(plain, { kind: 'hook' })),
+    ];
     expect(details).toEqual([answer, 'answered 400']);
     expect(endpoint.received[0]?.body).toContain(
-      JSON.stringify(`The update of node node-1.lab in pool gpu to ${target} is about to start. No other node is out of service.`),
+      JSON.stringify(
+        `The update of node node-1.lab in pool gpu to ${target} is about to start. No other node is out of service.`,
+      ),
     );
   });
 
   it('names its tenant to Mimir', async () => {
     endpoint.respond = mimir;
     const check = { ...checks[0]!, url: `${endpoint.url}/prometheus` };
-    expect([await ask(checkOf(check)), await ask(checkOf({ ...check, headers: {} }))]).toEqual(['returned no series', 'answered 401']);
-    expect(decodeURIComponent(endpoint.received[0]!.path)).toMatch(/^\/prometheus\/api\/v1\/query.*node="node-1.lab"/);
+    expect([await ask(checkOf(check)), await ask(checkOf({ ...check, headers: {} }))]).toEqual([
+      'returned no series',
+      'answered 401',
+    ]);
+    expect(decodeURIComponent(endpoint.received[0]!.path)).toMatch(
+      /^\/prometheus\/api\/v1\/query.*node="node-1.lab"/,
+    );
   });
 });
 
-const hint = 'PromQL info: metric might not be a counter, name does not end in _total/_sum/_count/_bucket: "oom" (1:10)';
+const hint =
+  'PromQL info: metric might not be a counter, name does not end in _total/_sum/_count/_bucket: "oom" (1:10)';
 
 it.each([
   [{ warnings: [hint] }, true],
   [{ infos: [hint], warnings: [] }, true],
   [{ warnings: [hint, 'receive series from store-1: connection refused'] }, false],
-  [{ warnings: ['PromQL warning: encountered a mix of histograms and floats for metric name "a"'] }, false],
+  [
+    {
+      warnings: ['PromQL warning: encountered a mix of histograms and floats for metric name "a"'],
+    },
+    false,
+  ],
   [{ warnings: [hint], isPartial: true }, false],
   [{ warnings: [{}] }, false],
 ])('takes the answer %j of Thanos for complete: %s', async (more, isComplete) => {
   endpoint.respond = (response) => response.end(noSeries(more));
-  expect((await ask(checkOf({ url: endpoint.url, query: 'up' }))) === 'returned no series').toBe(isComplete);
+  expect((await ask(checkOf({ url: endpoint.url, query: 'up' }))) === 'returned no series').toBe(
+    isComplete,
+  );
 });
 
 describe('variables', () => {
   it('are escaped in an address, and stay text in a header', async () => {
-    const check = { url: `${endpoint.url}/$(NODE_NAME)?to=$(TARGET)&v=$(KUBERNETES_VERSION)`, headers: { 'X-Target': '$(TARGET)' } };
+    const check = {
+      url: `${endpoint.url}/$(NODE_NAME)?to=$(TARGET)&v=$(KUBERNETES_VERSION)`,
+      headers: { 'X-Target': '$(TARGET)' },
+    };
     await ask(checkOf(check, { target: 'kubelet 1.36.2, OS a&b' }));
     expect(endpoint.received).toMatchObject([
-      { path: '/node-1.lab?to=kubelet%201.36.2%2C%20OS%20a%26b&v=1.36.2', headers: { 'x-target': 'kubelet 1.36.2, OS a&b' } },
+      {
+        path: '/node-1.lab?to=kubelet%201.36.2%2C%20OS%20a%26b&v=1.36.2',
+        headers: { 'x-target': 'kubelet 1.36.2, OS a&b' },
+      },
     ]);
   });
 
   it.each([
-    [{ query: 'up{node="$NODE_NAME"}' }, 'v2', 'its query has $NODE_NAME, which is not replaced; write $(NODE_NAME)'],
-    [{ query: 'up{node="$NODE_ID"}' }, 'v2', 'its query has $NODE_ID, which is not replaced; write $(NODE_NAME)'],
-    [{ query: 'up{version="$(KUBERNETES_VERSION)"}' }, 'kubelet flags', 'has no value for $(KUBERNETES_VERSION)'],
+    [
+      { query: 'up{node="$NODE_NAME"}' },
+      'v2',
+      'its query has $NODE_NAME, which is not replaced; write $(NODE_NAME)',
+    ],
+    [
+      { query: 'up{node="$NODE_ID"}' },
+      'v2',
+      'its query has $NODE_ID, which is not replaced; write $(NODE_NAME)',
+    ],
+    [
+      { query: 'up{version="$(KUBERNETES_VERSION)"}' },
+      'kubelet flags',
+      'has no value for $(KUBERNETES_VERSION)',
+    ],
     [{ query: 'up{version="$(TARGET)"}' }, undefined, 'has no value for $(TARGET)'],
-    [{ query: 'up{version="$(TARGET)"}' }, 'a"} and up{a="', 'cannot use the value of $(TARGET) in its query'],
-    [{ query: 'up{version=~"v$(TARGET)"}' }, '1.34.3+k3s1', 'cannot use the value of $(TARGET) inside a pattern'],
+    [
+      { query: 'up{version="$(TARGET)"}' },
+      'a"} and up{a="',
+      'cannot use the value of $(TARGET) in its query',
+    ],
+    [
+      { query: 'up{version=~"v$(TARGET)"}' },
+      '1.34.3+k3s1',
+      'cannot use the value of $(TARGET) inside a pattern',
+    ],
     [{ headers: { a: '$(TARGET)' } }, 'a\nb', 'cannot use the value of $(TARGET) in its header'],
   ])('fail the check %j for the target %j before any request', async (check, target, detail) => {
-    expect([await ask(checkOf({ url: endpoint.url, ...check }, { target })), endpoint.received]).toEqual([detail, []]);
+    expect([
+      await ask(checkOf({ url: endpoint.url, ...check }, { target })),
+      endpoint.received,
+    ]).toEqual([detail, []]);
   });
 
   it('fail a check if they are misspelt in the address of its Secret', async () => {
-    expect(await ask(checkOf({ secret: 'a/b' }), `${endpoint.url}/$NODE`)).toMatch(/^the url of its credentials has \$NODE,/);
+    expect(await ask(checkOf({ secret: 'a/b' }), `${endpoint.url}/$NODE`)).toMatch(
+      /^the url of its credentials has \$NODE,/,
+    );
   });
 
   it('fail a check if the address of its Secret has an unknown one, which is not quoted', async () => {
-    expect(await ask(checkOf({ secret: 'a/b' }), `${endpoint.url}/$HIDDEN`)).toMatch(/^the url of its credentials has a variable, which/);
+    expect(await ask(checkOf({ secret: 'a/b' }), `${endpoint.url}/$HIDDEN`)).toMatch(
+      /^the url of its credentials has a variable, which/,
+    );
   });
 
   it('of another tool do not keep a notification from being sent', async () => {
@@ -116,19 +176,27 @@ describe('variables', () => {
   });
 
   it('get the target in the address of a Secret too', async () => {
-    const caller = { ...withSecret({ url: `${endpoint.url}/$(KUBERNETES_VERSION)` }), describeTarget: async () => 'kubelet 1.36.2' };
+    const caller = {
+      ...withSecret({ url: `${endpoint.url}/$(KUBERNETES_VERSION)` }),
+      describeTarget: async () => 'kubelet 1.36.2',
+    };
     await makeCall(checkOf({ secret: 'a/b' }), caller, never);
     expect(endpoint.received).toMatchObject([{ path: '/1.36.2' }]);
   });
 
   it('are not pasted into what may be the script of another program', async () => {
     const call = checkOf({ command: ['./remote', 'flash $(TARGET)'] }, { target: '1; reboot' });
-    expect((await makeCall(call, { ...withSecret(), allowCommands: true }, never)).detail).toMatch(/where it may be read as code$/);
+    expect((await makeCall(call, { ...withSecret(), allowCommands: true }, never)).detail).toMatch(
+      /where it may be read as code$/,
+    );
   });
 
   it('reach a script only through its environment and its arguments', async () => {
     const script = 'printf "%s|" "$TARGET" "$INPLACE_TARGET" "$1" "$NODE_NAME" $(NODE); exit 1';
-    const call = checkOf({ command: ['sh', '-c', script, 'sh', '$(TARGET)'] }, { target: '$(exit 2); "a' });
+    const call = checkOf(
+      { command: ['sh', '-c', script, 'sh', '$(TARGET)'] },
+      { target: '$(exit 2); "a' },
+    );
     const { output } = await makeCall(call, { ...withSecret(), allowCommands: true }, never);
     expect(output).toBe(`${'$(exit 2); "a|'.repeat(3)}node-1.lab|node-1.lab|`);
   });

@@ -28,7 +28,9 @@ const updated = { osImage: 'Garden Linux 1592.4.0', kubeletVersion: '1.36.2' };
 
 /** What runs on a machine of that class. */
 export const systemOf = (className: string | undefined) =>
-  className === 'metal-v1' ? { osImage: 'Garden Linux 1443.8.0', kubeletVersion: '1.35.4' } : updated;
+  className === 'metal-v1'
+    ? { osImage: 'Garden Linux 1443.8.0', kubeletVersion: '1.35.4' }
+    : updated;
 
 export interface FleetOptions {
   readonly policy: PoolPolicy;
@@ -60,12 +62,23 @@ export interface Fleet {
 }
 
 /** Starts the pool: from nothing, or where a saved cluster stands. */
-export async function startFleet({ policy, servers, now, saved, failure = () => undefined }: FleetOptions): Promise<Fleet> {
+export async function startFleet({
+  policy,
+  servers,
+  now,
+  saved,
+  failure = () => undefined,
+}: FleetOptions): Promise<Fleet> {
   const time = createVirtualTime({ now: Date.parse(now) });
   const cluster = await startTestCluster({ now: () => new Date(time.clock.now()) });
   if (saved !== undefined) cluster.load(saved);
-  const list = <T>(resource: (typeof resources)[keyof typeof resources]) => cluster.store.list(resource) as unknown as readonly T[];
-  const connection = await createKubeClient({ server: { url: cluster.url }, userAgent: 'fleet', maximumRequestsInFlight: 50 });
+  const list = <T>(resource: (typeof resources)[keyof typeof resources]) =>
+    cluster.store.list(resource) as unknown as readonly T[];
+  const connection = await createKubeClient({
+    server: { url: cluster.url },
+    userAgent: 'fleet',
+    maximumRequestsInFlight: 50,
+  });
   const client = time.observe(connection);
   const surroundings = { client, log: silentLogger, clock: time.clock };
   const stopping = new AbortController();
@@ -75,11 +88,15 @@ export async function startFleet({ policy, servers, now, saved, failure = () => 
   const reboots = new Map<string, number>();
   const hosts = new Map<string, MemoryHost>();
   const kubelets = startKubelets({ ...surroundings, leases: 'none' }, signal);
-  const wantedClass = () => list<MachineDeployment>(resources.machineDeployments)[0]?.spec.template.spec.class.name;
+  const wantedClass = () =>
+    list<MachineDeployment>(resources.machineDeployments)[0]?.spec.template.spec.class.name;
   const switchOn = (name: string, manifest: Node, node?: Node): void => {
-    const host = countReboots(memoryHost(node === undefined ? systemOf(wantedClass()) : factsOf(node)), () => {
-      reboots.set(name, (reboots.get(name) ?? 0) + 1);
-    });
+    const host = countReboots(
+      memoryHost(node === undefined ? systemOf(wantedClass()) : factsOf(node)),
+      () => {
+        reboots.set(name, (reboots.get(name) ?? 0) + 1);
+      },
+    );
     hosts.set(name, host);
     kubelets.join(manifest, host);
   };
@@ -101,7 +118,10 @@ export async function startFleet({ policy, servers, now, saved, failure = () => 
     kubelets.stopped,
     startScheduler({ ...surroundings, features: { version: '1.36.2' } }, signal).stopped,
     startWorkloads(surroundings, signal).stopped,
-    startMachineProvider({ ...surroundings, control: client, target: client, namespace, inventory }, signal).stopped,
+    startMachineProvider(
+      { ...surroundings, control: client, target: client, namespace, inventory },
+      signal,
+    ).stopped,
     startAgents({ ...surroundings, hosts: (name) => hosts.get(name), update }, signal).stopped,
     runPoolController(
       {
@@ -146,20 +166,33 @@ const countReboots = (host: MemoryHost, count: () => void): MemoryHost => ({
 /** A server as its node last told; one that was away for its update comes back updated. */
 function factsOf({ status }: Node) {
   const { bootID = 'boot-1', osImage = '', kubeletVersion = '' } = status?.nodeInfo ?? {};
-  const isUp = status?.conditions?.some((condition) => condition.type === 'Ready' && condition.status === 'True') === true;
+  const isUp =
+    status?.conditions?.some(
+      (condition) => condition.type === 'Ready' && condition.status === 'True',
+    ) === true;
   return isUp || bootID !== 'boot-1'
     ? { bootID, osImage, kubeletVersion: kubeletVersion.replace(/^v/, '') }
     : { bootID: 'boot-2', ...updated };
 }
 
 /** Creates the classes, the deployments and what runs on the nodes. */
-export async function createPool(client: KubeClient, deployments: readonly MachineDeployment[]): Promise<void> {
+export async function createPool(
+  client: KubeClient,
+  deployments: readonly MachineDeployment[],
+): Promise<void> {
   for (const name of ['metal-v1', 'metal-v2', 'metal-v3'])
-    await client.create<MachineClass>(resources.machineClasses, { metadata: { name, namespace }, nodeTemplate: {} });
-  const template = { metadata: { labels: { app: 'web' } }, spec: { containers: [{ name: 'main', image: 'registry.example/web:1' }] } };
+    await client.create<MachineClass>(resources.machineClasses, {
+      metadata: { name, namespace },
+      nodeTemplate: {},
+    });
+  const template = {
+    metadata: { labels: { app: 'web' } },
+    spec: { containers: [{ name: 'main', image: 'registry.example/web:1' }] },
+  };
   await client.create(resources.deployments, {
     metadata: { name: 'web', namespace: 'default' },
     spec: { replicas: 2, selector: { matchLabels: { app: 'web' } }, template },
   });
-  for (const deployment of deployments) await client.create(resources.machineDeployments, deployment);
+  for (const deployment of deployments)
+    await client.create(resources.machineDeployments, deployment);
 }

@@ -14,14 +14,20 @@ import { readStates, savedCluster, type StoredState } from './stored-states.js';
 
 export const minute = 60_000;
 
-export const statesOf = (release: string, course: string) => readStates({ release, name: `pool-${course}` });
+export const statesOf = (release: string, course: string) =>
+  readStates({ release, name: `pool-${course}` });
 export const nodesOf = ({ objects }: StoredState) =>
   Object.values(objects).filter(({ kind }) => kind === 'Node') as unknown as readonly Node[];
 export const phaseOf = (node: Node) => decodeNode(node).phase;
-export const isRequested = ({ metadata }: Node): boolean => metadata?.annotations?.[marks.updateRequest] !== undefined;
+export const isRequested = ({ metadata }: Node): boolean =>
+  metadata?.annotations?.[marks.updateRequest] !== undefined;
 export const isCordoned = ({ spec }: Node): boolean => spec?.unschedulable === true;
 
-export const snapshotOf = (pool: InPlacePool, nodes: readonly Node[], pods: readonly Pod[] = []) => ({
+export const snapshotOf = (
+  pool: InPlacePool,
+  nodes: readonly Node[],
+  pods: readonly Pod[] = [],
+) => ({
   pool,
   pools: [pool],
   nodes,
@@ -55,13 +61,19 @@ export async function goOnFrom(state: StoredState) {
   const nodes = () => cluster.store.list(resources.nodes) as readonly Node[];
   const pool = () => cluster.store.list(resources.inPlacePools)[0] as unknown as InPlacePool;
   const seen = { started: [] as string[], mostAway: 0 };
-  cluster.onWrite(() => void (seen.mostAway = Math.max(seen.mostAway, nodes().filter(isCordoned).length)));
+  cluster.onWrite(
+    () => void (seen.mostAway = Math.max(seen.mostAway, nodes().filter(isCordoned).length)),
+  );
 
-  const patch = (node: Node, body: object): void => void cluster.store.put(resources.nodes, mergePatch(node, body) as Node);
+  const patch = (node: Node, body: object): void =>
+    void cluster.store.put(resources.nodes, mergePatch(node, body) as Node);
   const note = (node: Node, key: string, value: object): void =>
     patch(node, { metadata: { annotations: { [key]: JSON.stringify(value) } } });
   async function send(node: Node, event: NodeEvent): Promise<boolean> {
-    const next = transitionNode(node, event, { now: now(), target: node.metadata!.annotations![marks.target]! });
+    const next = transitionNode(node, event, {
+      now: now(),
+      target: node.metadata!.annotations![marks.target]!,
+    });
     if (!next.ok) throw new Error(next.error.detail);
     return (await sendWrites(next.patches, client)).applied;
   }
@@ -69,7 +81,8 @@ export async function goOnFrom(state: StoredState) {
     const [{ revision }, { request, report }] = [assignmentOf(node, [pool()]), stagingOf(node)];
     const { target } = pool().spec;
     const onRequest = isRequested(node) || undefined;
-    const answer = node.status?.nodeInfo?.osImage === target && !onRequest ? 'up-to-date' : 'outdated';
+    const answer =
+      node.status?.nodeInfo?.osImage === target && !onRequest ? 'up-to-date' : 'outdated';
     const last = hostReportOf(node);
     const heard = last?.heard === undefined ? undefined : latestClaimOf(node);
     const isReported = last?.state === answer && last.revision === revision && last.heard === heard;
@@ -77,16 +90,28 @@ export async function goOnFrom(state: StoredState) {
       metadata: { annotations: { [marks.updateRequest]: null } },
       status: { nodeInfo: { osImage: target, bootID: 'new' } },
     };
-    if (!isReported) note(node, marks.hostReport, { revision, state: answer, at: now(), heard, onRequest, agentLevel: last?.agentLevel });
+    if (!isReported)
+      note(node, marks.hostReport, {
+        revision,
+        state: answer,
+        at: now(),
+        heard,
+        onRequest,
+        agentLevel: last?.agentLevel,
+      });
     else if (request !== undefined && (report?.state !== 'staged' || report.checksum !== revision))
       note(node, marks.staging, { state: 'staged', checksum: revision });
-    else if (phaseOf(node) === 'Ready' && (await send(node, 'attempt-started'))) seen.started.push(nameOf(node));
+    else if (phaseOf(node) === 'Ready' && (await send(node, 'attempt-started')))
+      seen.started.push(nameOf(node));
     else if (phaseOf(node) === 'Updating' && answer === 'outdated') patch(node, updated);
     else if (phaseOf(node) === 'Updating') await send(node, 'update-succeeded');
   }
 
   const stopping = new AbortController();
-  const running = runInPlacePools({ client, namespace: 'default', log: silentLogger, clock: time.clock }, stopping.signal);
+  const running = runInPlacePools(
+    { client, namespace: 'default', log: silentLogger, clock: time.clock },
+    stopping.signal,
+  );
   stop = async () => {
     stopping.abort();
     await running;
@@ -99,10 +124,16 @@ export async function goOnFrom(state: StoredState) {
   async function pass(milliseconds: number): Promise<void> {
     for (const end = time.clock.now() + milliseconds; time.clock.now() < end && !isComplete();) {
       for (const { metadata } of cluster.store.list(resources.pods))
-        if (metadata.deletionTimestamp !== undefined) cluster.store.remove(resources.pods, { namespace: 'default', name: metadata.name });
-      for (const name of nodes().map(nameOf)) await actAsAgent(nodes().find((node) => nameOf(node) === name)!);
+        if (metadata.deletionTimestamp !== undefined)
+          cluster.store.remove(resources.pods, { namespace: 'default', name: metadata.name });
+      for (const name of nodes().map(nameOf))
+        await actAsAgent(nodes().find((node) => nameOf(node) === name)!);
       const next = nodes().find((node) => phaseOf(node) === 'Candidate');
-      if (pool().spec.orchestrationType === 'Manual' && next && nodes().every((node) => ['Idle', 'Candidate'].includes(phaseOf(node))))
+      if (
+        pool().spec.orchestrationType === 'Manual' &&
+        next &&
+        nodes().every((node) => ['Idle', 'Candidate'].includes(phaseOf(node)))
+      )
         patch(next, { metadata: { labels: { [marks.selected]: 'true' } } });
       let isOver = false;
       time.clock.startTimer(20_000, () => (isOver = true));
@@ -115,13 +146,18 @@ export async function goOnFrom(state: StoredState) {
     await pass(45 * minute);
     expect(pool().status).toMatchObject({ nodes: 3, updatedNodes: 3, failedNodes: 0 });
     expect([isComplete(), seen.mostAway]).toEqual([true, 1]);
-    expect(nodes().map((node) => [node.metadata?.labels, node.spec?.taints ?? [], isCordoned(node)])).toEqual(
-      nodes().map(() => [{ pool: 'metal' }, [], false]),
-    );
+    expect(
+      nodes().map((node) => [node.metadata?.labels, node.spec?.taints ?? [], isCordoned(node)]),
+    ).toEqual(nodes().map(() => [{ pool: 'metal' }, [], false]));
   }
 
   async function accept(workload: string): Promise<void> {
-    const write = setAsideWrite(snapshotOf(pool(), nodes()), workload, { as: 'accepted' }, { now: now() });
+    const write = setAsideWrite(
+      snapshotOf(pool(), nodes()),
+      workload,
+      { as: 'accepted' },
+      { now: now() },
+    );
     if (!write.ok) throw new Error(write.error.detail);
     expect(await sendWrites([write.value!], client)).toMatchObject({ applied: true });
   }
@@ -145,7 +181,11 @@ export async function goOnFrom(state: StoredState) {
 
 /** The last state for each combination of phases, in which the record is furthest ahead of the nodes. */
 export const landmarks = (release: string, course: string) =>
-  [...new Map(statesOf(release, course).map((state) => [nodesOf(state).map(phaseOf).join(), state]))].map(([phases, state]) => ({
+  [
+    ...new Map(
+      statesOf(release, course).map((state) => [nodesOf(state).map(phaseOf).join(), state]),
+    ),
+  ].map(([phases, state]) => ({
     course,
     phases,
     state,

@@ -17,28 +17,47 @@ const objectsOf = (cluster: TestCluster): Objects => {
   return Object.fromEntries(
     items
       .filter(({ kind }) => !leftOut.has(kind))
-      .map((object) => [[object.kind, object.metadata.namespace, object.metadata.name].filter(Boolean).join(' '), object]),
+      .map((object) => [
+        [object.kind, object.metadata.namespace, object.metadata.name].filter(Boolean).join(' '),
+        object,
+      ]),
   );
 };
 
 /** Two states are the same when a controller that starts there could not tell them apart but by times, versions and names. */
 function signatureOf(objects: Objects): string {
-  const told = Object.values(objects).flatMap(({ kind, metadata, spec, status }): readonly unknown[] => {
-    const { labels, annotations, ownerReferences } = metadata;
-    const all = { kind, labels, annotations, owner: ownerReferences?.[0]?.name };
-    if (kind === 'Node')
-      return [{ ...all, name: metadata.name, spec, conditions: status?.conditions?.map(({ type, reason }) => [type, reason]) }];
-    if (kind === 'Machine') return [{ ...all, spec, phase: status?.currentStatus?.phase }];
-    if (kind === 'Pod') return [{ kind, node: spec?.nodeName, isLeaving: metadata.deletionTimestamp !== undefined }];
-    return kind === 'MachineSet' || kind === 'MachineDeployment' ? [{ ...all, spec }] : [];
-  });
+  const told = Object.values(objects).flatMap(
+    ({ kind, metadata, spec, status }): readonly unknown[] => {
+      const { labels, annotations, ownerReferences } = metadata;
+      const all = { kind, labels, annotations, owner: ownerReferences?.[0]?.name };
+      if (kind === 'Node')
+        return [
+          {
+            ...all,
+            name: metadata.name,
+            spec,
+            conditions: status?.conditions?.map(({ type, reason }) => [type, reason]),
+          },
+        ];
+      if (kind === 'Machine') return [{ ...all, spec, phase: status?.currentStatus?.phase }];
+      if (kind === 'Pod')
+        return [
+          { kind, node: spec?.nodeName, isLeaving: metadata.deletionTimestamp !== undefined },
+        ];
+      return kind === 'MachineSet' || kind === 'MachineDeployment' ? [{ ...all, spec }] : [];
+    },
+  );
   return JSON.stringify(told).replaceAll(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, 'time');
 }
 
 /** Plays a scenario; the answer holds the first state whole and of every other one what it changes. */
-async function record(scenario: Scenario, keep: (yaml: string) => Promise<void>): Promise<readonly string[]> {
+async function record(
+  scenario: Scenario,
+  keep: (yaml: string) => Promise<void>,
+): Promise<readonly string[]> {
   let isToFail = scenario.failsOnce === true;
-  const failure = (node: string): string | undefined => (node === 'node-0' && isToFail ? 'OS_UPDATE_FAILED: no space left' : undefined);
+  const failure = (node: string): string | undefined =>
+    node === 'node-0' && isToFail ? 'OS_UPDATE_FAILED: no space left' : undefined;
   const fleet = await startFleet({ ...scenario, now: start, failure });
   await createPool(fleet.client, scenario.deployments);
   await fleet.runUntil(() => isComplete(fleet) && fleet.nodes().length === fleet.machines().length);
@@ -59,14 +78,20 @@ async function record(scenario: Scenario, keep: (yaml: string) => Promise<void>)
   const end = fleet.cluster.onWrite(note);
   await useClass(fleet, 'metal-v2');
   if (scenario.changesItsMind === true) {
-    await fleet.runUntil(() => fleet.nodes().some(({ metadata }) => metadata?.annotations?.[marks.target] !== undefined));
+    await fleet.runUntil(() =>
+      fleet.nodes().some(({ metadata }) => metadata?.annotations?.[marks.target] !== undefined),
+    );
     await useClass(fleet, 'metal-v1');
     await useClass(fleet, 'metal-v2');
-    await fleet.runUntil(() => fleet.nodes().some(({ metadata }) => metadata?.annotations?.[marks.attempt] !== undefined));
+    await fleet.runUntil(() =>
+      fleet.nodes().some(({ metadata }) => metadata?.annotations?.[marks.attempt] !== undefined),
+    );
     await useClass(fleet, 'metal-v3');
   }
   if (scenario === scenarios[0]) {
-    await fleet.runUntil(() => fleet.nodes().some(({ metadata }) => metadata?.annotations?.[marks.attempt] !== undefined));
+    await fleet.runUntil(() =>
+      fleet.nodes().some(({ metadata }) => metadata?.annotations?.[marks.attempt] !== undefined),
+    );
     await keep(fleet.cluster.save());
   }
   await rollOut(fleet, scenario);
@@ -83,7 +108,9 @@ const directory = process.argv[2];
 if (directory === undefined) throw new Error('usage: record.js DIRECTORY');
 await mkdir(directory, { recursive: true });
 for (const scenario of scenarios.filter(({ release }) => release === basename(directory))) {
-  const lines = await record(scenario, async (yaml) => writeFile(join(directory, 'saved-cluster.golden.yaml'), yaml));
+  const lines = await record(scenario, async (yaml) =>
+    writeFile(join(directory, 'saved-cluster.golden.yaml'), yaml),
+  );
   await writeFile(join(directory, `${scenario.name}.golden.jsonl`), `${lines.join('\n')}\n`);
   console.log(`${scenario.name}: ${lines.length} states`);
 }

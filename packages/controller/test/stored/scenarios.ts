@@ -1,4 +1,10 @@
-import { type Machine, type MachineDeployment, marks, type Node, resources } from '@gardener-inplace/api';
+import {
+  type Machine,
+  type MachineDeployment,
+  marks,
+  type Node,
+  resources,
+} from '@gardener-inplace/api';
 import type { PoolPolicy } from '@gardener-inplace/rollout';
 import { type Fleet, namespace } from './fleet.js';
 
@@ -23,7 +29,13 @@ interface Shape {
   readonly type?: 'Auto' | 'Manual';
 }
 
-const deploymentsOf = ({ zones = ['z1'], replicas = 2, surge = 0, unavailable = 1, type = 'Auto' }: Shape): readonly MachineDeployment[] =>
+const deploymentsOf = ({
+  zones = ['z1'],
+  replicas = 2,
+  surge = 0,
+  unavailable = 1,
+  type = 'Auto',
+}: Shape): readonly MachineDeployment[] =>
   zones.map((zone) => ({
     apiVersion: 'machine.sapcloud.io/v1alpha1',
     kind: 'MachineDeployment',
@@ -32,7 +44,10 @@ const deploymentsOf = ({ zones = ['z1'], replicas = 2, surge = 0, unavailable = 
       replicas,
       revisionHistoryLimit: 0,
       selector: { matchLabels: { name: `pool-${zone}` } },
-      strategy: { type: 'InPlaceUpdate', inPlaceUpdate: { maxSurge: surge, maxUnavailable: unavailable, orchestrationType: type } },
+      strategy: {
+        type: 'InPlaceUpdate',
+        inPlaceUpdate: { maxSurge: surge, maxUnavailable: unavailable, orchestrationType: type },
+      },
       template: {
         metadata: { labels: { name: `pool-${zone}`, [marks.pool]: 'pool' } },
         spec: { class: { kind: 'MachineClass', name: 'metal-v1' } },
@@ -43,23 +58,44 @@ const deploymentsOf = ({ zones = ['z1'], replicas = 2, surge = 0, unavailable = 
 const courses: readonly Omit<Scenario, 'policy' | 'release'>[] = [
   { name: 'automatic', servers: ['node-0', 'node-1'], deployments: deploymentsOf({}) },
   { name: 'manual', servers: ['node-0', 'node-1'], deployments: deploymentsOf({ type: 'Manual' }) },
-  { name: 'failed', servers: ['node-0', 'node-1'], deployments: deploymentsOf({}), failsOnce: true },
-  { name: 'retargeted', servers: ['node-0', 'node-1'], deployments: deploymentsOf({}), changesItsMind: true },
-  { name: 'surge', servers: ['node-0', 'node-1', 'node-2'], deployments: deploymentsOf({ surge: 1 }) },
-  { name: 'zones', servers: ['node-0', 'node-1'], deployments: deploymentsOf({ zones: ['z1', 'z2'], replicas: 1 }) },
+  {
+    name: 'failed',
+    servers: ['node-0', 'node-1'],
+    deployments: deploymentsOf({}),
+    failsOnce: true,
+  },
+  {
+    name: 'retargeted',
+    servers: ['node-0', 'node-1'],
+    deployments: deploymentsOf({}),
+    changesItsMind: true,
+  },
+  {
+    name: 'surge',
+    servers: ['node-0', 'node-1', 'node-2'],
+    deployments: deploymentsOf({ surge: 1 }),
+  },
+  {
+    name: 'zones',
+    servers: ['node-0', 'node-1'],
+    deployments: deploymentsOf({ zones: ['z1', 'z2'], replicas: 1 }),
+  },
 ];
 
 /** How nodes are marked matters to one node's way, not to the sizes of sets. */
-const isToldByMachines = ({ name }: { readonly name: string }): boolean => name === 'surge' || name === 'zones';
+const isToldByMachines = ({ name }: { readonly name: string }): boolean =>
+  name === 'surge' || name === 'zones';
 
 /** Every course of a rollout, in the vocabulary of Gardener's components and in that of GEP-0031. */
 const firstScenarios: readonly Scenario[] = courses.flatMap((course) =>
-  (isToldByMachines(course) ? (['shipped'] as const) : (['shipped', 'gep'] as const)).map((vocabulary) => ({
-    ...course,
-    name: `${course.name}-${vocabulary}`,
-    release: '58ec471',
-    policy: { vocabulary },
-  })),
+  (isToldByMachines(course) ? (['shipped'] as const) : (['shipped', 'gep'] as const)).map(
+    (vocabulary) => ({
+      ...course,
+      name: `${course.name}-${vocabulary}`,
+      release: '58ec471',
+      policy: { vocabulary },
+    }),
+  ),
 );
 
 export const soakMinutes = 10;
@@ -67,7 +103,13 @@ export const soakMinutes = 10;
 const withCanary: Scenario = {
   name: 'canary-shipped',
   release: '1330c7a',
-  policy: { vocabulary: 'shipped', canary: 1, soak: `${soakMinutes}m`, maxUnavailable: 2, pauseBetweenWaves: '1m' },
+  policy: {
+    vocabulary: 'shipped',
+    canary: 1,
+    soak: `${soakMinutes}m`,
+    maxUnavailable: 2,
+    pauseBetweenWaves: '1m',
+  },
   servers: ['node-0', 'node-1', 'node-2', 'node-3'],
   deployments: deploymentsOf({ replicas: 4, unavailable: 2 }),
 };
@@ -81,7 +123,9 @@ export const scenarios: readonly Scenario[] = [
   ...firstScenarios,
   withCanary,
   ...['417bbd0', '0d44562', '91cee8a'].flatMap((release) =>
-    ['canary-shipped', 'failed-gep', 'manual-shipped', 'retargeted-shipped'].map((name) => again(name, release)),
+    ['canary-shipped', 'failed-gep', 'manual-shipped', 'retargeted-shipped'].map((name) =>
+      again(name, release),
+    ),
   ),
 ];
 
@@ -89,22 +133,36 @@ export const scenarios: readonly Scenario[] = [
 export async function useClass({ client, deployments }: Fleet, name: string): Promise<void> {
   const body = { spec: { template: { spec: { class: { name } } } } };
   for (const { metadata } of deployments())
-    await client.patch(resources.machineDeployments, { namespace, name: metadata?.name ?? '' }, { type: 'merge', body });
+    await client.patch(
+      resources.machineDeployments,
+      { namespace, name: metadata?.name ?? '' },
+      { type: 'merge', body },
+    );
 }
 
 export const isComplete = ({ deployments }: Fleet): boolean =>
-  deployments().every(({ spec, status }) => status?.availableReplicas === spec.replicas && status?.replicas === spec.replicas);
+  deployments().every(
+    ({ spec, status }) =>
+      status?.availableReplicas === spec.replicas && status?.replicas === spec.replicas,
+  );
 
 const labelsOf = ({ metadata }: Node): Readonly<Record<string, string>> => metadata?.labels ?? {};
-export const hasFailed = (node: Node): boolean => labelsOf(node)[marks.updateResult] === 'failed' || marks.updateFailed in labelsOf(node);
+export const hasFailed = (node: Node): boolean =>
+  labelsOf(node)[marks.updateResult] === 'failed' || marks.updateFailed in labelsOf(node);
 
 /** Class of every machine, in order. */
 export const classesOf = (machines: readonly Machine[]): readonly (string | undefined)[] =>
   machines.map(({ spec }) => spec.class.name).toSorted();
 
 /** The class that every machine is to have. */
-export const wantedClasses = (deployments: readonly MachineDeployment[]): readonly (string | undefined)[] =>
-  deployments.flatMap(({ spec }) => Array.from({ length: spec.replicas ?? 0 }, () => spec.template.spec.class.name)).toSorted();
+export const wantedClasses = (
+  deployments: readonly MachineDeployment[],
+): readonly (string | undefined)[] =>
+  deployments
+    .flatMap(({ spec }) =>
+      Array.from({ length: spec.replicas ?? 0 }, () => spec.template.spec.class.name),
+    )
+    .toSorted();
 
 /** Records of what is over; they stay. */
 const remains: ReadonlySet<string> = new Set([marks.lastUpdate, marks.attempt]);
@@ -113,7 +171,9 @@ const remains: ReadonlySet<string> = new Set([marks.lastUpdate, marks.attempt]);
 export const isClean = ({ metadata, spec }: Node): boolean =>
   spec?.unschedulable !== true &&
   Object.keys({ ...metadata?.labels, ...metadata?.annotations }).every(
-    (key) => !/^(node\.machine\.sapcloud\.io|inplace\.gardener\.cloud|cluster-autoscaler)/.test(key) || remains.has(key),
+    (key) =>
+      !/^(node\.machine\.sapcloud\.io|inplace\.gardener\.cloud|cluster-autoscaler)/.test(key) ||
+      remains.has(key),
   );
 
 const isRolledOut = (fleet: Fleet): boolean =>
@@ -128,10 +188,15 @@ const isManual = ({ deployments }: Scenario): boolean =>
 
 /** Whether only a person can bring the node forward: by selecting it, or by taking its failure away. */
 export const isWaitingForPerson = (node: Node, scenario: Scenario): boolean =>
-  hasFailed(node) || (isManual(scenario) && marks.candidate in labelsOf(node) && !(marks.selected in labelsOf(node)));
+  hasFailed(node) ||
+  (isManual(scenario) && marks.candidate in labelsOf(node) && !(marks.selected in labelsOf(node)));
 
 export const helpFrom = (node: Node): object => ({
-  metadata: { labels: hasFailed(node) ? { [marks.updateResult]: null, [marks.updateFailed]: null } : { [marks.selected]: 'true' } },
+  metadata: {
+    labels: hasFailed(node)
+      ? { [marks.updateResult]: null, [marks.updateFailed]: null }
+      : { [marks.selected]: 'true' },
+  },
 });
 
 /** Lets the rollout go on to its end, with the help of a person. */
@@ -141,6 +206,10 @@ export async function rollOut(fleet: Fleet, scenario: Scenario): Promise<void> {
     await fleet.runUntil(() => fleet.nodes().some(isWaiting) || isRolledOut(fleet));
     const node = fleet.nodes().find(isWaiting);
     if (node === undefined) return;
-    await fleet.client.patch(resources.nodes, { name: node.metadata?.name ?? '' }, { type: 'merge', body: helpFrom(node) });
+    await fleet.client.patch(
+      resources.nodes,
+      { name: node.metadata?.name ?? '' },
+      { type: 'merge', body: helpFrom(node) },
+    );
   }
 }

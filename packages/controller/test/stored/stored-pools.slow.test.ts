@@ -3,7 +3,18 @@ import { type InPlacePool, marks, type Pod } from '@gardener-inplace/api';
 import { findCondition, nameOf } from '@gardener-inplace/api/helpers';
 import { holdOf } from '@gardener-inplace/rollout';
 import { planInPlacePool } from '@gardener-inplace/rollout/nodes';
-import { goOnFrom, isCordoned, isRequested, landmarks, minute, nodesOf, phaseOf, snapshotOf, statesOf, stopPool } from './pool-cluster.js';
+import {
+  goOnFrom,
+  isCordoned,
+  isRequested,
+  landmarks,
+  minute,
+  nodesOf,
+  phaseOf,
+  snapshotOf,
+  statesOf,
+  stopPool,
+} from './pool-cluster.js';
 import { sampleOf } from './sample.js';
 import type { StoredState } from './stored-states.js';
 
@@ -15,24 +26,32 @@ const later = (state: StoredState, minutes: number): StoredState => ({
 });
 
 const poolOf = ({ objects }: StoredState) => objects['InPlacePool metal'] as unknown as InPlacePool;
-const podsOf = ({ objects }: StoredState) => Object.values(objects).filter(({ kind }) => kind === 'Pod') as unknown as readonly Pod[];
-const planOf = (state: StoredState) => planInPlacePool(snapshotOf(poolOf(state), nodesOf(state), podsOf(state)), state.now);
-const recordOf = ({ status }: Pick<InPlacePool, 'status'>) => JSON.parse(status?.record ?? '{}') as Record<string, unknown>;
+const podsOf = ({ objects }: StoredState) =>
+  Object.values(objects).filter(({ kind }) => kind === 'Pod') as unknown as readonly Pod[];
+const planOf = (state: StoredState) =>
+  planInPlacePool(snapshotOf(poolOf(state), nodesOf(state), podsOf(state)), state.now);
+const recordOf = ({ status }: Pick<InPlacePool, 'status'>) =>
+  JSON.parse(status?.record ?? '{}') as Record<string, unknown>;
 
 // f2acea1 stores these courses as 91cee8a does, so it has no copies of them.
 const releases = ['19d03a0', '417bbd0', '0d44562', '91cee8a'];
 
 describe.each(releases)('an InPlacePool that %s left half way', (release) => {
-  const moments = [...landmarks(release, 'automatic'), ...landmarks(release, 'manual')].filter(({ phases }) =>
-    /Selected|Draining|Ready|Updating|Succ/.test(phases),
+  const moments = [...landmarks(release, 'automatic'), ...landmarks(release, 'manual')].filter(
+    ({ phases }) => /Selected|Draining|Ready|Updating|Succ/.test(phases),
   );
 
-  it.each(sampleOf(moments, releases.indexOf(release)))('$course: goes on from $phases, and starts no update twice', async ({ state }) => {
-    const waiting = nodesOf(state).filter((node) => node.status?.nodeInfo?.osImage === 'v1' && phaseOf(node) !== 'Updating');
-    const { seen, finish } = await goOnFrom(state);
-    await finish();
-    expect(seen.started.toSorted()).toEqual(waiting.map(nameOf));
-  });
+  it.each(sampleOf(moments, releases.indexOf(release)))(
+    '$course: goes on from $phases, and starts no update twice',
+    async ({ state }) => {
+      const waiting = nodesOf(state).filter(
+        (node) => node.status?.nodeInfo?.osImage === 'v1' && phaseOf(node) !== 'Updating',
+      );
+      const { seen, finish } = await goOnFrom(state);
+      await finish();
+      expect(seen.started.toSorted()).toEqual(waiting.map(nameOf));
+    },
+  );
 
   it('lets its canary soak to the end, and takes no second one', async () => {
     const state = statesOf(release, 'soaking').at(-1)!;
@@ -44,7 +63,9 @@ describe.each(releases)('an InPlacePool that %s left half way', (release) => {
   });
 
   it('stays stopped by its failed node until that is retried', async () => {
-    const { seen, nodes, pool, send, pass, finish } = await goOnFrom(statesOf(release, 'failed').at(-1)!);
+    const { seen, nodes, pool, send, pass, finish } = await goOnFrom(
+      statesOf(release, 'failed').at(-1)!,
+    );
     await pass(10 * minute);
     expect(nodes().map(phaseOf)).toEqual(['Failed', 'Candidate', 'Candidate']);
     expect(findCondition(pool(), 'Blocked')?.status).toBe('True');
@@ -59,7 +80,9 @@ describe.each([
   { release: '91cee8a', exclusion: 'true' },
 ])('an InPlacePool that $release left', ({ release, exclusion }) => {
   const isExcluded = ({ state }: { readonly state: StoredState }): boolean =>
-    nodesOf(state).some(({ metadata }) => metadata?.labels?.[marks.excludeFromLoadBalancers] === exclusion);
+    nodesOf(state).some(
+      ({ metadata }) => metadata?.labels?.[marks.excludeFromLoadBalancers] === exclusion,
+    );
 
   it.each(landmarks(release, 'load-balancers').filter(isExcluded))(
     'under loadBalancerDelay: goes on from $phases, and returns every node to its load balancers',
@@ -71,53 +94,68 @@ describe.each([
   );
 });
 
-describe.each(['0d44562', '91cee8a', 'f2acea1'])('an InPlacePool that %s left with a verdict', (release) => {
-  it('stays stopped although the failing pod is gone, until the failure is accepted', async () => {
-    const { seen, pool, accept, pass, finish } = await goOnFrom(statesOf(release, 'verdict').at(-1)!);
-    await pass(60 * minute);
-    expect(seen.started).toEqual([]);
-    expect(findCondition(pool(), 'Blocked')).toMatchObject({ status: 'True', message: expect.stringContaining('default/web') });
-    await accept('default/web');
-    await finish();
-    expect(seen.started.toSorted()).toEqual(['node-2', 'node-3']);
-  });
-});
+describe.each(['0d44562', '91cee8a', 'f2acea1'])(
+  'an InPlacePool that %s left with a verdict',
+  (release) => {
+    it('stays stopped although the failing pod is gone, until the failure is accepted', async () => {
+      const { seen, pool, accept, pass, finish } = await goOnFrom(
+        statesOf(release, 'verdict').at(-1)!,
+      );
+      await pass(60 * minute);
+      expect(seen.started).toEqual([]);
+      expect(findCondition(pool(), 'Blocked')).toMatchObject({
+        status: 'True',
+        message: expect.stringContaining('default/web'),
+      });
+      await accept('default/web');
+      await finish();
+      expect(seen.started.toSorted()).toEqual(['node-2', 'node-3']);
+    });
+  },
+);
 
-describe.each(['91cee8a', 'f2acea1'])('an InPlacePool that %s left with a verdict on v2 that has lapsed for v3', (release) => {
-  const soaking = statesOf(release, 'lapsed').at(-1)!;
-  const lapsedAt = /"lapsedAt":"[^"]+"/.exec(poolOf(soaking).status!.record!)![0];
-  const warning = { code: 'WORKLOAD_GONE', detail: expect.stringContaining('default/web'), nodes: ['node-1'] };
+describe.each(['91cee8a', 'f2acea1'])(
+  'an InPlacePool that %s left with a verdict on v2 that has lapsed for v3',
+  (release) => {
+    const soaking = statesOf(release, 'lapsed').at(-1)!;
+    const lapsedAt = /"lapsedAt":"[^"]+"/.exec(poolOf(soaking).status!.record!)![0];
+    const warning = {
+      code: 'WORKLOAD_GONE',
+      detail: expect.stringContaining('default/web'),
+      nodes: ['node-1'],
+    };
 
-  it('opens the record whole, and warns', () => {
-    const plan = planOf(soaking);
-    expect(recordOf(plan)).toEqual(recordOf(poolOf(soaking)));
-    expect(plan.warnings).toMatchObject([warning]);
-  });
+    it('opens the record whole, and warns', () => {
+      const plan = planOf(soaking);
+      expect(recordOf(plan)).toEqual(recordOf(poolOf(soaking)));
+      expect(plan.warnings).toMatchObject([warning]);
+    });
 
-  it('finishes v3 after the soak, and the verdict stays lapsed', async () => {
-    const { seen, nodes, pool, now, pass, finish } = await goOnFrom(later(soaking, 57));
-    await pass(2 * minute);
-    expect(seen.started).toEqual([]);
-    await finish();
-    expect(seen.started).toEqual(['node-2', 'node-3']);
-    expect(pool().status?.record).toContain(lapsedAt);
-    expect(planInPlacePool(snapshotOf(pool(), nodes()), now()).warnings).toMatchObject([warning]);
-  });
+    it('finishes v3 after the soak, and the verdict stays lapsed', async () => {
+      const { seen, nodes, pool, now, pass, finish } = await goOnFrom(later(soaking, 57));
+      await pass(2 * minute);
+      expect(seen.started).toEqual([]);
+      await finish();
+      expect(seen.started).toEqual(['node-2', 'node-3']);
+      expect(pool().status?.record).toContain(lapsedAt);
+      expect(planInPlacePool(snapshotOf(pool(), nodes()), now()).warnings).toMatchObject([warning]);
+    });
 
-  it.each([
-    { target: 'v2', verdict: 'stands again', stands: true },
-    { target: 'v4', verdict: 'stays lapsed', stands: false },
-  ])('when the target becomes $target, the verdict $verdict', async ({ target, stands }) => {
-    const { seen, pool, setTarget, pass } = await goOnFrom(soaking);
-    setTarget(target);
-    await pass(10 * minute);
-    expect({
-      isLapsed: pool().status?.record?.includes(lapsedAt),
-      isBlamed: findCondition(pool(), 'Complete')?.message?.includes('default/web'),
-    }).toEqual({ isLapsed: !stands, isBlamed: stands });
-    expect(seen.started).toEqual(['node-1']);
-  });
-});
+    it.each([
+      { target: 'v2', verdict: 'stands again', stands: true },
+      { target: 'v4', verdict: 'stays lapsed', stands: false },
+    ])('when the target becomes $target, the verdict $verdict', async ({ target, stands }) => {
+      const { seen, pool, setTarget, pass } = await goOnFrom(soaking);
+      setTarget(target);
+      await pass(10 * minute);
+      expect({
+        isLapsed: pool().status?.record?.includes(lapsedAt),
+        isBlamed: findCondition(pool(), 'Complete')?.message?.includes('default/web'),
+      }).toEqual({ isLapsed: !stands, isBlamed: stands });
+      expect(seen.started).toEqual(['node-1']);
+    });
+  },
+);
 
 describe.each(['91cee8a'])('an InPlacePool that %s left with requests for two nodes', (release) => {
   const moments = landmarks(release, 'requested');
@@ -127,12 +165,18 @@ describe.each(['91cee8a'])('an InPlacePool that %s left with requests for two no
     const plan = planOf(state);
     expect(recordOf(plan)).toEqual(recordOf(poolOf(state)));
     expect(plan.warnings).toMatchObject(
-      ['node-1', 'node-2'].map((name) => ({ code: 'UPDATE_REQUESTED', detail: expect.stringContaining('GPU error'), nodes: [name] })),
+      ['node-1', 'node-2'].map((name) => ({
+        code: 'UPDATE_REQUESTED',
+        detail: expect.stringContaining('GPU error'),
+        nodes: [name],
+      })),
     );
   });
 
   it.each(moments)('goes on from $phases, and carries out each request once', async ({ state }) => {
-    const waiting = nodesOf(state).filter((node) => isRequested(node) && phaseOf(node) !== 'Updating');
+    const waiting = nodesOf(state).filter(
+      (node) => isRequested(node) && phaseOf(node) !== 'Updating',
+    );
     const { seen, nodes, finish } = await goOnFrom(state);
     await finish();
     expect(seen.started).toEqual(waiting.map(nameOf));
@@ -141,7 +185,8 @@ describe.each(['91cee8a'])('an InPlacePool that %s left with requests for two no
 });
 
 describe.each(['f2acea1'])('an InPlacePool that %s left with a canceled drain', (release) => {
-  const isHeld = (state: StoredState): boolean => holdOf(nodesOf(state)[0]!, state.now) !== undefined;
+  const isHeld = (state: StoredState): boolean =>
+    holdOf(nodesOf(state)[0]!, state.now) !== undefined;
   const moments = statesOf(release, 'canceled-drain')
     .filter(isHeld)
     .map((state, index) => ({ index, phases: nodesOf(state).map(phaseOf).join(), state }));
@@ -153,67 +198,91 @@ describe.each(['f2acea1'])('an InPlacePool that %s left with a canceled drain', 
     expect(holdOf(node, state.now)).toEqual({ reason: 'long job', cancelDrain: true });
   });
 
-  it.each(moments)('goes on from state $index, $phases, and updates the held node only after its release', async ({ state }) => {
-    const { seen, nodes, releaseHold, pass, finish } = await goOnFrom(state);
-    await pass(20 * minute);
-    expect(seen.started).toEqual(['node-2', 'node-3']);
-    expect(nodes().filter(isCordoned)).toEqual([]);
-    releaseHold('node-1');
-    await finish();
-    expect(seen.started).toEqual(['node-2', 'node-3', 'node-1']);
-  });
+  it.each(moments)(
+    'goes on from state $index, $phases, and updates the held node only after its release',
+    async ({ state }) => {
+      const { seen, nodes, releaseHold, pass, finish } = await goOnFrom(state);
+      await pass(20 * minute);
+      expect(seen.started).toEqual(['node-2', 'node-3']);
+      expect(nodes().filter(isCordoned)).toEqual([]);
+      releaseHold('node-1');
+      await finish();
+      expect(seen.started).toEqual(['node-2', 'node-3', 'node-1']);
+    },
+  );
 });
 
-describe.each(['f2acea1'])('an InPlacePool that %s left stopped by one of two pods on its canary', (release) => {
-  const states = statesOf(release, 'failed-pods');
-  const stillFailing = states.at(-2)!;
-  const stopped = states.at(-1)!;
-  const podNamed = (state: StoredState, name: string): Pod => podsOf(state).find((pod) => nameOf(pod) === name)!;
-  const unaffectedPod = podNamed(stopped, 'web-bystander');
+describe.each(['f2acea1'])(
+  'an InPlacePool that %s left stopped by one of two pods on its canary',
+  (release) => {
+    const states = statesOf(release, 'failed-pods');
+    const stillFailing = states.at(-2)!;
+    const stopped = states.at(-1)!;
+    const podNamed = (state: StoredState, name: string): Pod =>
+      podsOf(state).find((pod) => nameOf(pod) === name)!;
+    const unaffectedPod = podNamed(stopped, 'web-bystander');
 
-  it('opens the record whole, with the failed pod', () => {
-    const { progress } = recordOf(planOf(stillFailing));
-    expect(progress).toEqual(recordOf(poolOf(stillFailing))['progress']);
-    expect(progress).toMatchObject({ failedWorkloads: [{ failedPods: [expect.any(String)], bystandersUntil: expect.any(Number) }] });
-  });
+    it('opens the record whole, with the failed pod', () => {
+      const { progress } = recordOf(planOf(stillFailing));
+      expect(progress).toEqual(recordOf(poolOf(stillFailing))['progress']);
+      expect(progress).toMatchObject({
+        failedWorkloads: [
+          { failedPods: [expect.any(String)], bystandersUntil: expect.any(Number) },
+        ],
+      });
+    });
 
-  it('stays stopped although the other pod is ready, and finishes with a fixed version', async () => {
-    const { seen, pool, now, setTarget, putPod, pass, finish } = await goOnFrom(stopped);
-    await pass(60 * minute);
-    expect(seen.started).toEqual([]);
-    expect(findCondition(pool(), 'Blocked')).toMatchObject({ status: 'True', message: expect.stringContaining('default/web') });
+    it('stays stopped although the other pod is ready, and finishes with a fixed version', async () => {
+      const { seen, pool, now, setTarget, putPod, pass, finish } = await goOnFrom(stopped);
+      await pass(60 * minute);
+      expect(seen.started).toEqual([]);
+      expect(findCondition(pool(), 'Blocked')).toMatchObject({
+        status: 'True',
+        message: expect.stringContaining('default/web'),
+      });
 
-    setTarget('v3');
-    await pass(3 * minute);
-    expect(seen.started).toEqual(['node-1']);
-    const metadata = { ...unaffectedPod.metadata, name: 'web-new', uid: 'web-new', creationTimestamp: now().toISOString() };
-    putPod({ ...unaffectedPod, metadata });
-    await finish();
-    expect(seen.started).toEqual(['node-1', 'node-2', 'node-3']);
-  });
+      setTarget('v3');
+      await pass(3 * minute);
+      expect(seen.started).toEqual(['node-1']);
+      const metadata = {
+        ...unaffectedPod.metadata,
+        name: 'web-new',
+        uid: 'web-new',
+        creationTimestamp: now().toISOString(),
+      };
+      putPod({ ...unaffectedPod, metadata });
+      await finish();
+      expect(seen.started).toEqual(['node-1', 'node-2', 'node-3']);
+    });
 
-  it('finishes once the pod that failed has recovered', async () => {
-    const { seen, putPod, finish } = await goOnFrom(stillFailing);
-    putPod({ ...podNamed(stillFailing, 'web-node-1'), status: unaffectedPod.status! });
-    await finish();
-    expect(seen.started).toEqual(['node-2', 'node-3']);
-  });
-});
+    it('finishes once the pod that failed has recovered', async () => {
+      const { seen, putPod, finish } = await goOnFrom(stillFailing);
+      putPod({ ...podNamed(stillFailing, 'web-node-1'), status: unaffectedPod.status! });
+      await finish();
+      expect(seen.started).toEqual(['node-2', 'node-3']);
+    });
+  },
+);
 
-describe.each(['f2acea1'])('an InPlacePool that %s left with a workload that was broken before the rollout', (release) => {
-  const soaking = statesOf(release, 'broken-before').at(-1)!;
+describe.each(['f2acea1'])(
+  'an InPlacePool that %s left with a workload that was broken before the rollout',
+  (release) => {
+    const soaking = statesOf(release, 'broken-before').at(-1)!;
 
-  it('opens the record whole, with the number of healthy pods', () => {
-    const record = recordOf(planOf(soaking));
-    expect(record).toEqual(recordOf(poolOf(soaking)));
-    expect(record).toMatchObject({ progress: { broken: ['default/cache fails 1', 'default/cache unready 1'] } });
-  });
+    it('opens the record whole, with the number of healthy pods', () => {
+      const record = recordOf(planOf(soaking));
+      expect(record).toEqual(recordOf(poolOf(soaking)));
+      expect(record).toMatchObject({
+        progress: { broken: ['default/cache fails 1', 'default/cache unready 1'] },
+      });
+    });
 
-  it('finishes although that workload fails on the canary too', async () => {
-    const failingPod = podsOf(soaking).find((pod) => nameOf(pod) === 'cache-node-2')!;
-    const { seen, putPod, finish } = await goOnFrom(later(soaking, 50));
-    putPod({ ...failingPod, spec: { nodeName: 'node-1' } });
-    await finish();
-    expect(seen.started).toEqual(['node-2', 'node-3']);
-  });
-});
+    it('finishes although that workload fails on the canary too', async () => {
+      const failingPod = podsOf(soaking).find((pod) => nameOf(pod) === 'cache-node-2')!;
+      const { seen, putPod, finish } = await goOnFrom(later(soaking, 50));
+      putPod({ ...failingPod, spec: { nodeName: 'node-1' } });
+      await finish();
+      expect(seen.started).toEqual(['node-2', 'node-3']);
+    });
+  },
+);

@@ -1,14 +1,28 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from '@jest/globals';
-import { type Machine, type MachineDeployment, type MachineSet, marks, type Node } from '@gardener-inplace/api';
+import {
+  type Machine,
+  type MachineDeployment,
+  type MachineSet,
+  marks,
+  type Node,
+} from '@gardener-inplace/api';
 import { decodeNode } from '@gardener-inplace/node-state';
 import { startTestCluster } from '@gardener-inplace/test-cluster';
 import { parse } from 'yaml';
 import { type Fleet, startFleet, systemOf } from './fleet.js';
 import { rehearseFrom } from './rehearsed.js';
 import { sampleOf } from './sample.js';
-import { classesOf, isClean, rollOut, type Scenario, scenarios, soakMinutes, wantedClasses } from './scenarios.js';
+import {
+  classesOf,
+  isClean,
+  rollOut,
+  type Scenario,
+  scenarios,
+  soakMinutes,
+  wantedClasses,
+} from './scenarios.js';
 import { readStates, savedCluster, type StoredState } from './stored-states.js';
 
 interface Pool {
@@ -22,7 +36,9 @@ interface Pool {
 const ending = ({ machines, machineSets, nodes }: Pool) => ({
   classes: classesOf(machines),
   sets: machineSets.map(({ spec }) => spec.replicas),
-  owners: new Set(machines.map(({ metadata }) => metadata?.ownerReferences?.map(({ uid }) => uid).join())).size,
+  owners: new Set(
+    machines.map(({ metadata }) => metadata?.ownerReferences?.map(({ uid }) => uid).join()),
+  ).size,
   systems: nodes.map(({ status }) => status?.nodeInfo?.osImage).toSorted(),
   marked: nodes.filter((node) => !isClean(node)).map(({ metadata }) => metadata),
 });
@@ -40,7 +56,9 @@ function goodEnding({ deployments }: Pool): ReturnType<typeof ending> {
 }
 
 const uidsOf = ({ objects }: StoredState, kind: string): readonly string[] =>
-  Object.values(objects).flatMap((object) => (object.kind === kind ? [object.metadata.uid ?? ''] : []));
+  Object.values(objects).flatMap((object) =>
+    object.kind === kind ? [object.metadata.uid ?? ''] : [],
+  );
 
 const releases = [...new Set(scenarios.map(({ release }) => release))];
 const turnOf = ({ release }: Scenario): number => releases.indexOf(release);
@@ -56,7 +74,9 @@ describe('a rollout that an earlier release left half way', () => {
       expect({ index, ...ending(snapshot) }).toEqual({ index, ...goodEnding(snapshot) });
       expect({ index, updatedTwice }).toEqual({ index, updatedTwice: [] });
       if (keepsMachines(scenario))
-        expect(snapshot.machines.map(({ metadata }) => metadata?.uid).toSorted()).toEqual(uidsOf(state, 'Machine').toSorted());
+        expect(snapshot.machines.map(({ metadata }) => metadata?.uid).toSorted()).toEqual(
+          uidsOf(state, 'Machine').toSorted(),
+        );
     }
   });
 });
@@ -67,7 +87,9 @@ function landmarks(release: string) {
   const ofRelease = scenarios.filter((scenario) => scenario.release === release);
   return ofRelease.flatMap((scenario) =>
     readStates(scenario).flatMap((state) => {
-      const nodes = Object.values(state.objects).filter(({ kind }) => kind === 'Node') as unknown as readonly Node[];
+      const nodes = Object.values(state.objects).filter(
+        ({ kind }) => kind === 'Node',
+      ) as unknown as readonly Node[];
       return nodes.flatMap((node) => {
         const { phase } = decodeNode(node);
         const landmark = `${scenario.policy.vocabulary} ${phase}`;
@@ -83,7 +105,10 @@ describe('the controller on a saved cluster of an earlier release', () => {
   let fleet: Fleet;
   afterEach(() => fleet.stop());
   it('opens the file whole, and goes on', async () => {
-    const saved = readFileSync(join(import.meta.dirname, '58ec471/saved-cluster.golden.yaml'), 'utf8');
+    const saved = readFileSync(
+      join(import.meta.dirname, '58ec471/saved-cluster.golden.yaml'),
+      'utf8',
+    );
     const [scenario] = scenarios;
     const cluster = await startTestCluster();
     cluster.load(saved);
@@ -92,39 +117,59 @@ describe('the controller on a saved cluster of an earlier release', () => {
     fleet = await startFleet({ ...scenario!, now: '2026-12-01T08:10:01Z', saved });
     expect(reopened).toEqual(parse(saved));
     await rollOut(fleet, scenario!);
-    const pool = { deployments: fleet.deployments(), machineSets: fleet.sets(), machines: fleet.machines(), nodes: fleet.nodes() };
+    const pool = {
+      deployments: fleet.deployments(),
+      machineSets: fleet.sets(),
+      machines: fleet.machines(),
+      nodes: fleet.nodes(),
+    };
     expect(ending(pool)).toEqual(goodEnding(pool));
   });
 
   const canaries = scenarios.filter(({ policy }) => policy.canary !== undefined);
 
-  it.each(canaries)('lets the canary of $release soak to its end, and takes no second one', async (withCanary) => {
-    const states = readStates(withCanary);
-    const isBack = ({ objects }: StoredState): boolean => objects['Node node-0']?.metadata.annotations?.[marks.lastUpdate] !== undefined;
-    const back = states.find(isBack)!;
-    const soaking = states.findLast(({ now }) => Date.parse(now) < Date.parse(back.now) + 60_000)!;
-    const minutesSoaked = (): number => (Date.parse(fleet.now()) - Date.parse(back.now)) / 60_000;
-    const selected = (): number => fleet.nodes().filter(({ metadata }) => metadata?.annotations?.[marks.target] !== undefined).length;
-    const halfWay = new Date(Date.parse(back.now) + soakMinutes * 30_000).toISOString();
-    fleet = await startFleet({ ...withCanary, now: halfWay, saved: savedCluster(soaking) });
-    await fleet.runUntil(() => selected() > 0);
-    expect(Math.floor(minutesSoaked())).toBe(soakMinutes);
-    await rollOut(fleet, withCanary);
-    expect([...fleet.reboots.keys()].toSorted()).toEqual(['node-1', 'node-2', 'node-3']);
-    expect(minutesSoaked()).toBeLessThan(2 * soakMinutes);
-  });
+  it.each(canaries)(
+    'lets the canary of $release soak to its end, and takes no second one',
+    async (withCanary) => {
+      const states = readStates(withCanary);
+      const isBack = ({ objects }: StoredState): boolean =>
+        objects['Node node-0']?.metadata.annotations?.[marks.lastUpdate] !== undefined;
+      const back = states.find(isBack)!;
+      const soaking = states.findLast(
+        ({ now }) => Date.parse(now) < Date.parse(back.now) + 60_000,
+      )!;
+      const minutesSoaked = (): number => (Date.parse(fleet.now()) - Date.parse(back.now)) / 60_000;
+      const selected = (): number =>
+        fleet.nodes().filter(({ metadata }) => metadata?.annotations?.[marks.target] !== undefined)
+          .length;
+      const halfWay = new Date(Date.parse(back.now) + soakMinutes * 30_000).toISOString();
+      fleet = await startFleet({ ...withCanary, now: halfWay, saved: savedCluster(soaking) });
+      await fleet.runUntil(() => selected() > 0);
+      expect(Math.floor(minutesSoaked())).toBe(soakMinutes);
+      await rollOut(fleet, withCanary);
+      expect([...fleet.reboots.keys()].toSorted()).toEqual(['node-1', 'node-2', 'node-3']);
+      expect(minutesSoaked()).toBeLessThan(2 * soakMinutes);
+    },
+  );
 
   it.each(releases.flatMap((release, turn) => sampleOf(landmarks(release), turn)))(
     '$name: goes on from $phase',
     async ({ scenario, state }) => {
       fleet = await startFleet({ ...scenario, now: state.now, saved: savedCluster(state) });
       await rollOut(fleet, scenario);
-      const pool = { deployments: fleet.deployments(), machineSets: fleet.sets(), machines: fleet.machines(), nodes: fleet.nodes() };
+      const pool = {
+        deployments: fleet.deployments(),
+        machineSets: fleet.sets(),
+        machines: fleet.machines(),
+        nodes: fleet.nodes(),
+      };
       expect(ending(pool)).toEqual(goodEnding(pool));
       expect([...fleet.reboots.values()].filter((times) => times > 1)).toEqual([]);
       expect(fleet.inVain).toEqual([]);
       if (keepsMachines(scenario))
-        expect(pool.machines.map(({ metadata }) => metadata?.uid).toSorted()).toEqual(uidsOf(state, 'Machine').toSorted());
+        expect(pool.machines.map(({ metadata }) => metadata?.uid).toSorted()).toEqual(
+          uidsOf(state, 'Machine').toSorted(),
+        );
     },
   );
 });

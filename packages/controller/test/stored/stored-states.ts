@@ -7,7 +7,10 @@ export interface StoredObject {
   readonly kind: string;
   readonly metadata: ObjectMeta & { readonly name: string };
   readonly spec?: { readonly nodeName?: string };
-  readonly status?: { readonly conditions?: readonly Condition[]; readonly currentStatus?: { readonly phase?: string } };
+  readonly status?: {
+    readonly conditions?: readonly Condition[];
+    readonly currentStatus?: { readonly phase?: string };
+  };
 }
 
 /** Everything that was stored at one moment, by kind, namespace and name. */
@@ -20,13 +23,19 @@ export interface StoredState {
 }
 
 /** The recorded states of a scenario: every line says what changed since the one before it. */
-export function readStates({ release, name }: Pick<Scenario, 'release' | 'name'>): readonly StoredState[] {
+export function readStates({
+  release,
+  name,
+}: Pick<Scenario, 'release' | 'name'>): readonly StoredState[] {
   let objects: unknown = {};
   const lines = readFileSync(join(import.meta.dirname, release, `${name}.golden.jsonl`), 'utf8')
     .trim()
     .split('\n');
   return lines.map((line) => {
-    const { now, changes } = JSON.parse(line) as { readonly now: string; readonly changes: unknown };
+    const { now, changes } = JSON.parse(line) as {
+      readonly now: string;
+      readonly changes: unknown;
+    };
     objects = applied(objects, changes);
     return { now, objects: objects as Objects };
   });
@@ -50,5 +59,10 @@ const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
 export const savedCluster = ({ objects }: StoredState): string => {
   const items = Object.values(objects);
   const newest = Math.max(...items.map(({ metadata }) => Number(metadata.resourceVersion)));
-  return JSON.stringify({ kind: 'List', apiVersion: 'v1', metadata: { resourceVersion: `${newest}` }, items });
+  return JSON.stringify({
+    kind: 'List',
+    apiVersion: 'v1',
+    metadata: { resourceVersion: `${newest}` },
+    items,
+  });
 };

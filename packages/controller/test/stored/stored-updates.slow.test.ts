@@ -13,10 +13,12 @@ import { readStates, savedCluster, type StoredState } from './stored-states.js';
 const minute = 60_000;
 const names = ['node-1', 'node-2', 'node-3'];
 
-const nodesOf = ({ objects }: StoredState) => Object.values(objects).filter(({ kind }) => kind === 'Node') as unknown as readonly Node[];
+const nodesOf = ({ objects }: StoredState) =>
+  Object.values(objects).filter(({ kind }) => kind === 'Node') as unknown as readonly Node[];
 const phaseOf = (node: Node) => decodeNode(node).phase;
 const isCordoned = ({ spec }: Node): boolean => spec?.unschedulable === true;
-const hasReachedTarget = ({ metadata }: Node): boolean => metadata?.annotations?.[marks.reachedTarget] === 'v2';
+const hasReachedTarget = ({ metadata }: Node): boolean =>
+  metadata?.annotations?.[marks.reachedTarget] === 'v2';
 
 let stop: () => Promise<void>;
 afterEach(() => stop());
@@ -28,7 +30,10 @@ async function goOnFrom(state: StoredState) {
   const cluster = await startTestCluster({ now });
   cluster.load(savedCluster(state));
   const { store } = cluster;
-  const connection = await createKubeClient({ server: { url: cluster.url }, userAgent: 'firmware' });
+  const connection = await createKubeClient({
+    server: { url: cluster.url },
+    userAgent: 'firmware',
+  });
   const client = time.observe(connection);
   const nodes = () => store.list(resources.nodes) as readonly Node[];
 
@@ -60,12 +65,16 @@ async function goOnFrom(state: StoredState) {
 
   function endEvictedPods(): void {
     for (const { metadata } of store.list(resources.pods))
-      if (metadata.deletionTimestamp !== undefined) store.remove(resources.pods, { namespace: 'default', name: metadata.name });
+      if (metadata.deletionTimestamp !== undefined)
+        store.remove(resources.pods, { namespace: 'default', name: metadata.name });
   }
 
   /** Lets so much time pass, or less if the pool is complete before. */
   async function pass(milliseconds: number): Promise<void> {
-    for (const end = time.clock.now() + milliseconds; time.clock.now() < end && plan?.isComplete !== true;) {
+    for (
+      const end = time.clock.now() + milliseconds;
+      time.clock.now() < end && plan?.isComplete !== true;
+    ) {
       endEvictedPods();
       let isOver = false;
       time.clock.startTimer(10_000, () => (isOver = true));
@@ -76,9 +85,14 @@ async function goOnFrom(state: StoredState) {
   async function finish(): Promise<void> {
     await pass(60 * minute);
     expect({ isComplete: plan?.isComplete, mostAway }).toEqual({ isComplete: true, mostAway: 1 });
-    expect(nodes().map((node) => [nameOf(node), phaseOf(node), hasReachedTarget(node), isCordoned(node)])).toEqual(
-      names.map((name) => [name, 'Idle', true, false]),
-    );
+    expect(
+      nodes().map((node) => [
+        nameOf(node),
+        phaseOf(node),
+        hasReachedTarget(node),
+        isCordoned(node),
+      ]),
+    ).toEqual(names.map((name) => [name, 'Idle', true, false]));
   }
 
   async function retry(node: Node): Promise<void> {
@@ -92,37 +106,49 @@ async function goOnFrom(state: StoredState) {
 
 const releases = ['417bbd0', '0d44562', '91cee8a'];
 
-describe.each(releases)('a rollout that runNodeRollout of %s left half way, with the option update', (release) => {
-  const statesOf = (course: string) => readStates({ release, name: `update-${course}` });
-  const moments = statesOf('stopped').map((state, index) => ({ index, phases: nodesOf(state).map(phaseOf).join(), state }));
+describe.each(releases)(
+  'a rollout that runNodeRollout of %s left half way, with the option update',
+  (release) => {
+    const statesOf = (course: string) => readStates({ release, name: `update-${course}` });
+    const moments = statesOf('stopped').map((state, index) => ({
+      index,
+      phases: nodesOf(state).map(phaseOf).join(),
+      state,
+    }));
 
-  it.each(sampleOf(moments, releases.indexOf(release)))(
-    'goes on from state $index, $phases, and repeats only an update that has no result',
-    async ({ state }) => {
-      const waiting = nodesOf(state).filter((node) => !hasReachedTarget(node) && phaseOf(node) !== 'Succeeded');
-      const { updated, finish } = await goOnFrom(state);
+    it.each(sampleOf(moments, releases.indexOf(release)))(
+      'goes on from state $index, $phases, and repeats only an update that has no result',
+      async ({ state }) => {
+        const waiting = nodesOf(state).filter(
+          (node) => !hasReachedTarget(node) && phaseOf(node) !== 'Succeeded',
+        );
+        const { updated, finish } = await goOnFrom(state);
+        await finish();
+        expect(updated).toEqual(waiting.map(nameOf));
+      },
+    );
+
+    it('stays stopped by its failed node until that is retried', async () => {
+      const { updated, nodes, pass, finish, retry } = await goOnFrom(statesOf('failed').at(-1)!);
+      await pass(2 * minute);
+      expect([nodes().map(phaseOf), updated]).toEqual([['Failed', 'Candidate', 'Candidate'], []]);
+      expect(decodeNode(nodes()[0]!).marks.failureMessage).toBe('no answer from the BMC');
+      await retry(nodes()[0]!);
       await finish();
-      expect(updated).toEqual(waiting.map(nameOf));
-    },
-  );
-
-  it('stays stopped by its failed node until that is retried', async () => {
-    const { updated, nodes, pass, finish, retry } = await goOnFrom(statesOf('failed').at(-1)!);
-    await pass(2 * minute);
-    expect([nodes().map(phaseOf), updated]).toEqual([['Failed', 'Candidate', 'Candidate'], []]);
-    expect(decodeNode(nodes()[0]!).marks.failureMessage).toBe('no answer from the BMC');
-    await retry(nodes()[0]!);
-    await finish();
-    expect(updated).toEqual(names);
-  });
-
-  it('does not update a machine again whose Node was gone when its update ended', async () => {
-    const { store, updated, finish } = await goOnFrom(statesOf('reinstalled').at(-1)!);
-    store.put(resources.nodes, {
-      metadata: { name: 'node-1', labels: { pool: 'metal' } },
-      status: { conditions: [{ type: 'Ready', status: 'True' }], nodeInfo: { bootID: 'boot-2', systemUUID: 'uuid-node-1' } },
+      expect(updated).toEqual(names);
     });
-    await finish();
-    expect(updated).toEqual(['node-2', 'node-3']);
-  });
-});
+
+    it('does not update a machine again whose Node was gone when its update ended', async () => {
+      const { store, updated, finish } = await goOnFrom(statesOf('reinstalled').at(-1)!);
+      store.put(resources.nodes, {
+        metadata: { name: 'node-1', labels: { pool: 'metal' } },
+        status: {
+          conditions: [{ type: 'Ready', status: 'True' }],
+          nodeInfo: { bootID: 'boot-2', systemUUID: 'uuid-node-1' },
+        },
+      });
+      await finish();
+      expect(updated).toEqual(['node-2', 'node-3']);
+    });
+  },
+);

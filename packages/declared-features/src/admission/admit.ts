@@ -24,20 +24,36 @@ import type { AdmissionRequest, AdmissionState } from './request.js';
  * ```
  * @source KEP-5328; kube-apiserver, `NodeDeclaredFeatureValidator`
  */
-export function admit(request: AdmissionRequest, state: AdmissionState<Input<Node>>, server: Component): AdmissionVerdict {
+export function admit(
+  request: AdmissionRequest,
+  state: AdmissionState<Input<Node>>,
+  server: Component,
+): AdmissionVerdict {
   requireOptions('admit', state, ['nodes']);
   const settled = settle(server);
   if (!settled.isOn) return allowed;
   try {
-    if (typeof request.resource !== 'string') throw new TypeError('"resource" must be a name such as "pods"');
+    if (typeof request.resource !== 'string')
+      throw new TypeError('"resource" must be a name such as "pods"');
     if (request.resource === 'pods') return admitPodUpdate(request, state, settled);
     const { release } = settled;
-    const isGateOn = (server.featureGates?.[nodeAllocatableGate] ?? defaultGates(release)[nodeAllocatableGate]) === true;
+    const isGateOn =
+      (server.featureGates?.[nodeAllocatableGate] ?? defaultGates(release)[nodeAllocatableGate]) ===
+      true;
     const checksSlices = isSince(release, '1.37') && isGateOn;
-    return request.resource === 'resourceslices' && checksSlices ? admitResourceSlice(request, state, release) : allowed;
+    return request.resource === 'resourceslices' && checksSlices
+      ? admitResourceSlice(request, state, release)
+      : allowed;
   } catch (error) {
-    const [resource, name] = [readable(() => request.resource), readable(() => (request.object as Named).metadata?.name)];
-    return forbidden(textOf(resource), name, `the request could not be checked: ${reasonOf(error)}`);
+    const [resource, name] = [
+      readable(() => request.resource),
+      readable(() => (request.object as Named).metadata?.name),
+    ];
+    return forbidden(
+      textOf(resource),
+      name,
+      `the request could not be checked: ${reasonOf(error)}`,
+    );
   }
 }
 

@@ -18,7 +18,8 @@ export interface NodeSelector {
   readonly nodeSelectorTerms?: readonly NodeSelectorTerm[] | null;
 }
 
-const list = <T>(value: readonly T[] | null | undefined): readonly T[] => (Array.isArray(value) ? value.filter((item) => item) : []);
+const list = <T>(value: readonly T[] | null | undefined): readonly T[] =>
+  Array.isArray(value) ? value.filter((item) => item) : [];
 
 const read = ({ key, operator, values }: Requirement) => ({
   key: textOf(key),
@@ -27,7 +28,9 @@ const read = ({ key, operator, values }: Requirement) => ({
 });
 
 const part = '[A-Za-z0-9](?:[-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?';
-const labelKey = new RegExp(`^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*/)?${part}$`);
+const labelKey = new RegExp(
+  `^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*/)?${part}$`,
+);
 const labelValue = new RegExp(`^(?:${part})?$`);
 const integer = /^[+-]?[0-9]+$/;
 
@@ -52,7 +55,8 @@ const problemWithExpression = (requirement: Requirement): string | undefined => 
       break;
     case 'Gt':
     case 'Lt':
-      if (given.length !== 1 || integerOf(given[0]) === undefined) return `${operator} needs one integer`;
+      if (given.length !== 1 || integerOf(given[0]) === undefined)
+        return `${operator} needs one integer`;
       break;
     default:
       return `"${operator}" is not a node selector operator`;
@@ -64,20 +68,28 @@ const problemWithExpression = (requirement: Requirement): string | undefined => 
 const problemWithField = (requirement: Requirement): string | undefined => {
   const { key, operator, given } = read(requirement);
   if (key !== 'metadata.name') return `"${key}" is not a selectable node field`;
-  if (operator !== 'In' && operator !== 'NotIn') return `"${operator}" is not an operator for node fields`;
+  if (operator !== 'In' && operator !== 'NotIn')
+    return `"${operator}" is not an operator for node fields`;
   return given.length === 1 ? undefined : `${operator} needs one value`;
 };
 
 /** Why a selector can't be used, or undefined. @internal */
 export const problemWith = (selector: NodeSelector): string | undefined => {
   const terms: unknown = selector.nodeSelectorTerms ?? [];
-  if (typeof selector !== 'object' || !Array.isArray(terms)) return 'nodeSelectorTerms is not a list';
+  if (typeof selector !== 'object' || !Array.isArray(terms))
+    return 'nodeSelectorTerms is not a list';
   return list(selector.nodeSelectorTerms)
-    .flatMap((term) => [...list(term.matchExpressions).map(problemWithExpression), ...list(term.matchFields).map(problemWithField)])
+    .flatMap((term) => [
+      ...list(term.matchExpressions).map(problemWithExpression),
+      ...list(term.matchFields).map(problemWithField),
+    ])
     .find((problem) => problem !== undefined);
 };
 
-const meetsExpression = (labels: Readonly<Record<string, string>>, requirement: Requirement): boolean => {
+const meetsExpression = (
+  labels: Readonly<Record<string, string>>,
+  requirement: Requirement,
+): boolean => {
   const { key, operator, given } = read(requirement);
   const value = Object.hasOwn(labels, key) ? textOf(labels[key]) : undefined;
   switch (operator) {
@@ -104,7 +116,12 @@ const meetsTerm = (node: Input<Node>, term: NodeSelectorTerm): boolean => {
   return (
     expressions.length + fields.length > 0 &&
     expressions.every((requirement) => meetsExpression(node.metadata?.labels ?? {}, requirement)) &&
-    fields.map(read).every(({ operator, given }) => given.includes(textOf(node.metadata?.name)) === (operator === 'In'))
+    fields
+      .map(read)
+      .every(
+        ({ operator, given }) =>
+          given.includes(textOf(node.metadata?.name)) === (operator === 'In'),
+      )
   );
 };
 

@@ -6,7 +6,14 @@ import { featuresOrWarn, wrongKind } from '../reading.js';
 import { isSince } from '../registry/releases.js';
 import { textOf } from '../text.js';
 import type { AdmissionRequest, AdmissionState } from './request.js';
-import { allowed, badRequest, forbidden, kindOf, notReady, type AdmissionVerdict } from './verdict.js';
+import {
+  allowed,
+  badRequest,
+  forbidden,
+  kindOf,
+  notReady,
+  type AdmissionVerdict,
+} from './verdict.js';
 
 const isPod = (object: unknown): object is Pod => kindOf(object, 'Pod') === 'Pod';
 
@@ -18,7 +25,10 @@ export const admitPodUpdate = (
 ): AdmissionVerdict => {
   const { operation, subresource, object: pod, oldObject: oldPod } = request;
   if (operation !== 'UPDATE') return allowed;
-  const isChecked = !subresource || subresource === 'resize' || (subresource === 'dynamic' && isSince(server.release, '1.38'));
+  const isChecked =
+    !subresource ||
+    subresource === 'resize' ||
+    (subresource === 'dynamic' && isSince(server.release, '1.38'));
   if (!isChecked) return allowed;
   if (!isPod(pod)) return badRequest(`expected a pod but got a ${kindOf(pod, 'Pod')}`);
   const mistake = wrongKind(pod, 'Pod');
@@ -30,14 +40,18 @@ export const admitPodUpdate = (
   if (oldMistake !== undefined) return badRequest(oldMistake);
   if ((pod.metadata?.generation ?? 0) === (oldPod.metadata?.generation ?? 0)) return allowed;
 
-  const refuse = (message: string): AdmissionVerdict => forbidden('pods', pod.metadata?.name, message);
+  const refuse = (message: string): AdmissionVerdict =>
+    forbidden('pods', pod.metadata?.name, message);
   if (!isReady) return refuse(notReady);
   const required = inferForUpdate(oldPod, pod, server);
-  if (!required.ok) return refuse(`failed to infer pod capability requirements: ${required.error.detail}`);
+  if (!required.ok)
+    return refuse(`failed to infer pod capability requirements: ${required.error.detail}`);
   if (required.value.length === 0) return allowed;
   const node = nodes.get(nodeName);
   if (!node) return refuse(`node "${nodeName}" not found`);
   const answer = match(required.value, featuresOrWarn(node));
   if (answer.isMatch) return allowed;
-  return refuse(`pod update requires features ${answer.unsatisfied.join(', ')} which are not available on node "${nodeName}"`);
+  return refuse(
+    `pod update requires features ${answer.unsatisfied.join(', ')} which are not available on node "${nodeName}"`,
+  );
 };

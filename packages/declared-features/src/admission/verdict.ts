@@ -20,7 +20,12 @@ export type AdmissionVerdict =
 export const allowed: AdmissionVerdict = { allowed: true };
 
 /** @internal */
-export const badRequest = (message: string): AdmissionVerdict => ({ allowed: false, code: 400, reason: 'BadRequest', message });
+export const badRequest = (message: string): AdmissionVerdict => ({
+  allowed: false,
+  code: 400,
+  reason: 'BadRequest',
+  message,
+});
 
 /** @internal */
 export const forbidden = (resource: string, name: unknown, message: string): AdmissionVerdict => ({
@@ -33,7 +38,9 @@ export const forbidden = (resource: string, name: unknown, message: string): Adm
 /** What an object of a request says it is; objects of a known resource may leave it out. @internal */
 export const kindOf = (object: unknown, usual: string): string => {
   if (typeof object !== 'object' || object === null) return 'null';
-  return 'kind' in object && object.kind !== undefined ? textOf(object.kind) || 'something else' : usual;
+  return 'kind' in object && object.kind !== undefined
+    ? textOf(object.kind) || 'something else'
+    : usual;
 };
 
 /** @internal */

@@ -13,7 +13,8 @@ const areMapsEqual = (a: Amounts, b: Amounts, isSame: typeof areAmountsEqual): b
   const after = isRecord(b) ? b : {};
   const names = Object.keys(before);
   return (
-    names.length === Object.keys(after).length && names.every((name) => Object.hasOwn(after, name) && isSame(before[name], after[name]))
+    names.length === Object.keys(after).length &&
+    names.every((name) => Object.hasOwn(after, name) && isSame(before[name], after[name]))
   );
 };
 
@@ -24,7 +25,10 @@ const areClaimsEqual = (a: Claims, b: Claims): boolean => {
     before.length === after.length &&
     before.every((claim, position) => {
       const other = after[position];
-      return (claim?.name ?? '') === (other?.name ?? '') && (claim?.request ?? '') === (other?.request ?? '');
+      return (
+        (claim?.name ?? '') === (other?.name ?? '') &&
+        (claim?.request ?? '') === (other?.request ?? '')
+      );
     })
   );
 };

@@ -7,7 +7,10 @@ type Members = readonly { readonly name: string }[] | undefined;
 
 const haveSameNames = (a: Members, b: Members): boolean => {
   const [before, after] = [entriesOf(a), entriesOf(b)];
-  return before.length === after.length && before.every((member, position) => (member?.name ?? '') === (after[position]?.name ?? ''));
+  return (
+    before.length === after.length &&
+    before.every((member, position) => (member?.name ?? '') === (after[position]?.name ?? ''))
+  );
 };
 
 /**
@@ -18,7 +21,8 @@ const haveSameNames = (a: Members, b: Members): boolean => {
  */
 export const dynamicContainers: Feature = {
   ...gated('DynamicContainers'),
-  isNeededToUpdate: (oldPod, newPod) => !haveSameNames(oldPod.spec?.containers, newPod.spec?.containers),
+  isNeededToUpdate: (oldPod, newPod) =>
+    !haveSameNames(oldPod.spec?.containers, newPod.spec?.containers),
 };
 
 /**

@@ -9,8 +9,11 @@ export const gated = (
   name,
   requirements: {
     featureGates: gates,
-    ...(runtimeFlags.length > 0 && { runtimeFeatures: Object.fromEntries(runtimeFlags.map((flag) => [flag, true])) }),
+    ...(runtimeFlags.length > 0 && {
+      runtimeFeatures: Object.fromEntries(runtimeFlags.map((flag) => [flag, true])),
+    }),
   },
   isDeclaredBy: ({ featureGates, runtimeFeatures }) =>
-    gates.every((gate) => featureGates?.[gate] === true) && runtimeFlags.every((flag) => runtimeFeatures?.[flag] === true),
+    gates.every((gate) => featureGates?.[gate] === true) &&
+    runtimeFlags.every((flag) => runtimeFeatures?.[flag] === true),
 });

@@ -20,11 +20,18 @@ export const guaranteedCpuResize: Feature = {
   isDeclaredBy: ({ featureGates, cpuManagerPolicy }) =>
     cpuManagerPolicy === 'none' || (featureGates?.[gate] === true && cpuManagerPolicy === 'static'),
   isNeededToUpdate: (oldPod, newPod) => {
-    const isKnownNotGuaranteed = oldPod.status !== undefined && oldPod.status !== null && oldPod.status.qosClass !== 'Guaranteed';
+    const isKnownNotGuaranteed =
+      oldPod.status !== undefined &&
+      oldPod.status !== null &&
+      oldPod.status.qosClass !== 'Guaranteed';
     if (isKnownNotGuaranteed) return false;
     const after = entriesOf(newPod.spec?.containers);
     return entriesOf(oldPod.spec?.containers).some(
-      (container, position) => !areAmountsEqual(container?.resources?.requests?.['cpu'], after[position]?.resources?.requests?.['cpu']),
+      (container, position) =>
+        !areAmountsEqual(
+          container?.resources?.requests?.['cpu'],
+          after[position]?.resources?.requests?.['cpu'],
+        ),
     );
   },
 };

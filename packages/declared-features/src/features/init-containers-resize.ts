@@ -19,7 +19,8 @@ export const initContainersResize: Feature = {
     return entriesOf(oldPod.spec?.initContainers).some(
       (container, position) =>
         container?.restartPolicy !== 'Always' &&
-        (position >= after.length || !areResourcesIdentical(container?.resources, after[position]?.resources)),
+        (position >= after.length ||
+          !areResourcesIdentical(container?.resources, after[position]?.resources)),
     );
   },
 };

@@ -6,7 +6,8 @@ import { gated } from './gated.js';
 
 const isSet = (value: unknown): boolean => value !== undefined && value !== null;
 
-const choosesCgroupNamespace = (container: Container | null | undefined): boolean => isSet(container?.hostCgroupNamespace);
+const choosesCgroupNamespace = (container: Container | null | undefined): boolean =>
+  isSet(container?.hostCgroupNamespace);
 
 const choosesCgroupMountMode = (container: Container | null | undefined): boolean =>
   isSet(container?.securityContext?.cgroupOptions?.mountMode);
@@ -22,7 +23,8 @@ const pullsSeccompProfile = (owner: Container | PodSpec | null | undefined): boo
 export const cgroupNamespaces: Feature = {
   ...gated('CgroupNamespacesSupport', ['cgroupNamespaces']),
   isNeededToRun: ({ spec }) =>
-    entriesOf(spec?.containers).some(choosesCgroupNamespace) || entriesOf(spec?.initContainers).some(choosesCgroupNamespace),
+    entriesOf(spec?.containers).some(choosesCgroupNamespace) ||
+    entriesOf(spec?.initContainers).some(choosesCgroupNamespace),
 };
 
 /**

@@ -17,11 +17,16 @@ export const memoryBackedVolumesResize: Feature = {
     const before = entriesOf(oldPod.spec?.volumes);
     return entriesOf(newPod.spec?.volumes).some((volume, position) => {
       if (volume?.emptyDir?.medium !== 'Memory') return false;
-      const old = before[position]?.name === volume.name ? before[position] : before.find((other) => other?.name === volume.name);
+      const old =
+        before[position]?.name === volume.name
+          ? before[position]
+          : before.find((other) => other?.name === volume.name);
       if (old?.emptyDir?.medium !== 'Memory') return false;
       const oldLimit = old.emptyDir.sizeLimit ?? undefined;
       const newLimit = volume.emptyDir.sizeLimit ?? undefined;
-      return oldLimit === undefined || newLimit === undefined ? oldLimit !== newLimit : !areAmountsEqual(oldLimit, newLimit);
+      return oldLimit === undefined || newLimit === undefined
+        ? oldLimit !== newLimit
+        : !areAmountsEqual(oldLimit, newLimit);
     });
   },
 };
@@ -46,7 +51,9 @@ export const memoryBackedVolumesResize137: Feature = {
       if (volume?.emptyDir?.medium !== 'Memory' || volume.name !== old?.name) return false;
       const oldLimit = old?.emptyDir?.sizeLimit ?? undefined;
       const newLimit = volume.emptyDir.sizeLimit ?? undefined;
-      return oldLimit !== undefined && newLimit !== undefined && !areAmountsEqual(oldLimit, newLimit);
+      return (
+        oldLimit !== undefined && newLimit !== undefined && !areAmountsEqual(oldLimit, newLimit)
+      );
     });
   },
 };

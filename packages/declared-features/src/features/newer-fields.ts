@@ -5,7 +5,8 @@ import type { Registry } from '../registry/registry.js';
 
 type Path = readonly string[];
 
-const inContainers = (lists: readonly string[], ...path: Path): readonly Path[] => lists.map((list) => ['spec', list, ...path]);
+const inContainers = (lists: readonly string[], ...path: Path): readonly Path[] =>
+  lists.map((list) => ['spec', list, ...path]);
 
 const declared = ['containers', 'initContainers'];
 const all = [...declared, 'ephemeralContainers'];
@@ -16,7 +17,10 @@ const newerFields: ReadonlyMap<string, readonly Path[]> = new Map([
   ['CgroupOptions', inContainers(all, 'securityContext', 'cgroupOptions', 'mountMode')],
   ['DRAExtraNodeAllocatableResources', [['status', 'extraNodeAllocatableResources']]],
   ['NetworkIsolatedPods', [['spec', 'podNetwork']]],
-  ['PodCertificateMLDSA', [['spec', 'volumes', 'projected', 'sources', 'podCertificate', 'keyType']]],
+  [
+    'PodCertificateMLDSA',
+    [['spec', 'volumes', 'projected', 'sources', 'podCertificate', 'keyType']],
+  ],
   ['RestartAllContainersOnContainerExits', inContainers(declared, 'restartPolicyRules')],
   ['VolumeBindMountOptions', inContainers(all, 'volumeMounts', 'bindMountOptions')],
 ]);

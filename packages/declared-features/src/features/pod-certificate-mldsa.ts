@@ -11,7 +11,9 @@ interface Projected {
 const keyTypes: ReadonlySet<unknown> = new Set(['MLDSA44', 'MLDSA65', 'MLDSA87']);
 
 const projectsSuchKey = (volume: PodVolume | null | undefined): boolean =>
-  entriesOf((volume?.['projected'] as Projected | undefined)?.sources).some((source) => keyTypes.has(source?.podCertificate?.keyType));
+  entriesOf((volume?.['projected'] as Projected | undefined)?.sources).some((source) =>
+    keyTypes.has(source?.podCertificate?.keyType),
+  );
 
 /**
  * A projected pod certificate with a post-quantum key (ML-DSA), which the kubelet has to generate.

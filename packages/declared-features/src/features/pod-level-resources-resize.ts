@@ -23,11 +23,17 @@ const declaration = gated('InPlacePodLevelResourcesVerticalScaling');
  * @source KEP-5419
  * @since Kubernetes 1.36
  */
-export const podLevelResourcesResize: Feature = { ...declaration, isNeededToUpdate: changesPodResources(areResourcesEqual) };
+export const podLevelResourcesResize: Feature = {
+  ...declaration,
+  isNeededToUpdate: changesPodResources(areResourcesEqual),
+};
 
 /**
  * The same feature as 1.35 infers it: another spelling of the same amount (`1` and `1000m`) counts as a change.
  *
  * @since Kubernetes 1.35
  */
-export const podLevelResourcesResize135: Feature = { ...declaration, isNeededToUpdate: changesPodResources(areResourcesIdentical) };
+export const podLevelResourcesResize135: Feature = {
+  ...declaration,
+  isNeededToUpdate: changesPodResources(areResourcesIdentical),
+};

@@ -16,5 +16,6 @@ const restartsAllContainers = (container: Container | null | undefined): boolean
 export const restartAllContainers: Feature = {
   ...gated('RestartAllContainersOnContainerExits'),
   isNeededToRun: ({ spec }) =>
-    entriesOf(spec?.containers).some(restartsAllContainers) || entriesOf(spec?.initContainers).some(restartsAllContainers),
+    entriesOf(spec?.containers).some(restartsAllContainers) ||
+    entriesOf(spec?.initContainers).some(restartsAllContainers),
 };

@@ -19,12 +19,17 @@ export type PodAdmission =
       /** Text of the Warning event. */
       readonly message: string;
       /** What the pod's status becomes. It is final: the pod isn't tried again when the feature comes back. */
-      readonly status: { readonly phase: 'Failed'; readonly reason: string; readonly message: string };
+      readonly status: {
+        readonly phase: 'Failed';
+        readonly reason: string;
+        readonly message: string;
+      };
     };
 
 const admitted: PodAdmission = { admit: true };
 
-const unavailable = (names: readonly string[]): string => `Pod requires node features that are not available: ${names.join(', ')}`;
+const unavailable = (names: readonly string[]): string =>
+  `Pod requires node features that are not available: ${names.join(', ')}`;
 
 /**
  * Decides whether the kubelet admits a pod. The kubelet checks every new pod, and all existing pods after a restart. For the API server's
@@ -40,7 +45,8 @@ export function admitPod(pod: Input<Pod>, kubelet: Kubelet): PodAdmission {
   const { isOn, version, registry } = settle(kubelet);
   const required = isOn ? requiredForScheduling(pod, version, registry) : notAPod(pod);
   if (required === undefined) return admitted;
-  if (!required.ok) return rejected(`Failed to infer pod's feature requirements: ${required.error.detail}`);
+  if (!required.ok)
+    return rejected(`Failed to infer pod's feature requirements: ${required.error.detail}`);
   const answer = match(required.value, kubelet.declaredFeatures);
   return answer.isMatch ? admitted : rejected(unavailable(answer.unsatisfied));
 }
@@ -49,13 +55,23 @@ const rejected = (message: string): PodAdmission => ({
   admit: false,
   reason: 'PodFeatureUnsupported',
   message,
-  status: { phase: 'Failed', reason: 'PodFeatureUnsupported', message: `Pod was rejected: ${message}` },
+  status: {
+    phase: 'Failed',
+    reason: 'PodFeatureUnsupported',
+    message: `Pod was rejected: ${message}`,
+  },
 });
 
 /** The kubelet's response to a pod update. */
 export interface PodUpdate {
   /** The warning about a change that the kubelet applies although it lacks a feature. */
-  readonly event: { readonly type: 'Warning'; readonly reason: 'FailedNodeDeclaredFeaturesCheck'; readonly message: string } | undefined;
+  readonly event:
+    | {
+        readonly type: 'Warning';
+        readonly reason: 'FailedNodeDeclaredFeaturesCheck';
+        readonly message: string;
+      }
+    | undefined;
   /** The pod is always synced. */
   readonly isDispatched: true;
   /** From 1.38 on: why the kubelet refuses to allocate the change. The pod keeps running as it was. */
@@ -70,7 +86,11 @@ export interface PodUpdate {
  *
  * @source KEP-5328 "Kubelet admission"
  */
-export function updatePod(oldPod: Input<Pod> | null | undefined, newPod: Input<Pod>, kubelet: Kubelet): PodUpdate {
+export function updatePod(
+  oldPod: Input<Pod> | null | undefined,
+  newPod: Input<Pod>,
+  kubelet: Kubelet,
+): PodUpdate {
   requireOptions('updatePod', kubelet, [], ['declaredFeatures']);
   const settled = settle(kubelet);
   const arePods = isOrWarn(oldPod, 'Pod') && isOrWarn(newPod, 'Pod');
@@ -80,21 +100,37 @@ export function updatePod(oldPod: Input<Pod> | null | undefined, newPod: Input<P
     const answer = match(required.ok ? required.value : [], kubelet.declaredFeatures);
     return answer.isMatch ? undefined : unavailable(answer.unsatisfied);
   };
-  const allocated = isSince(settled.release, '1.38') ? readable(() => beforeAllocation(oldPod, newPod)) : undefined;
+  const allocated = isSince(settled.release, '1.38')
+    ? readable(() => beforeAllocation(oldPod, newPod))
+    : undefined;
   const message = problemOf(oldPod, allocated ?? newPod);
   const infeasible = allocated && problemOf(allocated, newPod);
   return {
-    event: message === undefined ? undefined : { type: 'Warning', reason: 'FailedNodeDeclaredFeaturesCheck', message },
+    event:
+      message === undefined
+        ? undefined
+        : { type: 'Warning', reason: 'FailedNodeDeclaredFeaturesCheck', message },
     isDispatched: true,
     ...(infeasible !== undefined && { infeasible }),
   };
 }
 
 /** The fields that need no allocation. Images are left out: no built-in feature reads them. Kubelet, `copyPassthroughFields`. */
-const immediateFields = ['activeDeadlineSeconds', 'ephemeralContainers', 'terminationGracePeriodSeconds', 'tolerations'];
+const immediateFields = [
+  'activeDeadlineSeconds',
+  'ephemeralContainers',
+  'terminationGracePeriodSeconds',
+  'tolerations',
+];
 
 /** The new pod with only those changes to its spec that take effect at once. */
 function beforeAllocation(oldPod: Input<Pod>, newPod: Input<Pod>): Input<Pod> {
   const desired: Readonly<Record<string, unknown>> = { ...newPod.spec };
-  return { ...newPod, spec: { ...oldPod.spec, ...Object.fromEntries(immediateFields.map((field) => [field, desired[field]])) } };
+  return {
+    ...newPod,
+    spec: {
+      ...oldPod.spec,
+      ...Object.fromEntries(immediateFields.map((field) => [field, desired[field]])),
+    },
+  };
 }

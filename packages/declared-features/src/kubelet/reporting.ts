@@ -17,7 +17,9 @@ export function reportedFeatures(
   previous: readonly string[] | null | undefined,
   kubelet: Component,
 ): readonly string[] | undefined {
-  return [settle(kubelet).isOn ? discovered : undefined, previous].find((list) => Array.isArray(list));
+  return [settle(kubelet).isOn ? discovered : undefined, previous].find((list) =>
+    Array.isArray(list),
+  );
 }
 
 /**
@@ -26,7 +28,10 @@ export function reportedFeatures(
  *
  * @param discovered what the kubelet would declare (`discover`)
  */
-export const staleFeatures = (declared: readonly string[] | null | undefined, discovered: readonly string[]): readonly string[] => {
+export const staleFeatures = (
+  declared: readonly string[] | null | undefined,
+  discovered: readonly string[],
+): readonly string[] => {
   const kept = new Set(discovered);
   return Array.isArray(declared) ? declared.filter((name) => !kept.has(name)) : [];
 };

@@ -19,15 +19,27 @@ export interface Explanation<N> {
   readonly message: string;
 }
 
-const summary = (feasible: number, total: number, shortfalls: readonly Shortfall<unknown>[]): string => {
-  const reasons = shortfalls.map(({ size, missing }) => `${size} node(s) lack ${missing.join(', ')}`);
+const summary = (
+  feasible: number,
+  total: number,
+  shortfalls: readonly Shortfall<unknown>[],
+): string => {
+  const reasons = shortfalls.map(
+    ({ size, missing }) => `${size} node(s) lack ${missing.join(', ')}`,
+  );
   return `${feasible}/${total} nodes are available${reasons.length > 0 ? `: ${reasons.join('; ')}` : ''}.`;
 };
 
 /** @internal */
-export const explain = <N>(groups: readonly Group<N>[], required: readonly string[]): Explanation<N> => {
+export const explain = <N>(
+  groups: readonly Group<N>[],
+  required: readonly string[],
+): Explanation<N> => {
   const names = [...new Set(required)].sort(byBytes);
-  const short = new Map<string, { readonly missing: readonly string[]; readonly groups: Group<N>[]; size: number }>();
+  const short = new Map<
+    string,
+    { readonly missing: readonly string[]; readonly groups: Group<N>[]; size: number }
+  >();
   const lacking = new Map<string, number>();
   let total = 0;
   let feasible = 0;
@@ -47,7 +59,22 @@ export const explain = <N>(groups: readonly Group<N>[], required: readonly strin
     } else short.set(key, { missing, groups: [group], size: group.size });
   }
   const shortfalls = [...short.values()]
-    .sort((a, b) => a.missing.length - b.missing.length || b.size - a.size || byBytes(a.missing.join(), b.missing.join()))
-    .map((entry) => ({ missing: entry.missing, size: entry.size, [Symbol.iterator]: () => nodesOf(entry.groups) }));
-  return { total, feasible, shortfalls, lacking: Object.fromEntries(lacking), message: summary(feasible, total, shortfalls) };
+    .sort(
+      (a, b) =>
+        a.missing.length - b.missing.length ||
+        b.size - a.size ||
+        byBytes(a.missing.join(), b.missing.join()),
+    )
+    .map((entry) => ({
+      missing: entry.missing,
+      size: entry.size,
+      [Symbol.iterator]: () => nodesOf(entry.groups),
+    }));
+  return {
+    total,
+    feasible,
+    shortfalls,
+    lacking: Object.fromEntries(lacking),
+    message: summary(feasible, total, shortfalls),
+  };
 };

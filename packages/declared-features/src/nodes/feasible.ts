@@ -7,7 +7,8 @@ export interface FeasibleNodes<N> extends Iterable<N> {
   toArray(): N[];
 }
 
-const countOf = (groups: readonly Group<unknown>[]): number => groups.reduce((sum, { size }) => sum + size, 0);
+const countOf = (groups: readonly Group<unknown>[]): number =>
+  groups.reduce((sum, { size }) => sum + size, 0);
 
 /** Filled by position: with thousands of nodes that is several times faster than pushing. */
 const toArray = <N>(groups: readonly Group<N>[]): N[] => {

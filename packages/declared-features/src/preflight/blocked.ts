@@ -13,14 +13,20 @@ export interface BlockedNode {
 }
 
 /** @internal */
-export const blockedNode = (plan: NodePlan, departures: readonly Departure[], uncovered: readonly string[] = []): BlockedNode => ({
+export const blockedNode = (
+  plan: NodePlan,
+  departures: readonly Departure[],
+  uncovered: readonly string[] = [],
+): BlockedNode => ({
   node: plan.name,
   features: sortedNames([...departures.flatMap(({ affected }) => affected.missing), ...uncovered]),
   pods: departures.map(({ affected: { namespace, name } }) => ({ namespace, name })),
 });
 
 /** @internal */
-export const byNode = (departures: readonly Departure[]): ReadonlyMap<NodePlan, readonly Departure[]> => {
+export const byNode = (
+  departures: readonly Departure[],
+): ReadonlyMap<NodePlan, readonly Departure[]> => {
   const found = new Map<NodePlan, Departure[]>();
   for (const departure of departures) {
     const known = found.get(departure.plan);

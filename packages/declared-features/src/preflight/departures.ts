@@ -27,7 +27,11 @@ export interface Departures {
 }
 
 /** @internal */
-export const departuresOf = (pods: Iterable<Input<Pod>>, plans: ReadonlyMap<string, NodePlan>, classifier: PodClassifier): Departures => {
+export const departuresOf = (
+  pods: Iterable<Input<Pod>>,
+  plans: ReadonlyMap<string, NodePlan>,
+  classifier: PodClassifier,
+): Departures => {
   const refused: AffectedPod[] = [];
   const ignored: AffectedPod[] = [];
   const departures: Departure[] = [];
@@ -51,7 +55,8 @@ export const departuresOf = (pods: Iterable<Input<Pod>>, plans: ReadonlyMap<stri
     if (isRefused) refused.push(affected);
     else ignored.push(affected);
     // A pod that is tied to its node is never rescheduled, so only the kubelet can reject it.
-    if (isRefused || !isTied(pod)) departures.push({ affected, plan, podClass, isTied: isTied(pod) });
+    if (isRefused || !isTied(pod))
+      departures.push({ affected, plan, podClass, isTied: isTied(pod) });
   }
   return { refused, ignored, departures, unreadable };
 };

@@ -81,7 +81,10 @@ export const createLedger = (kinds: readonly Kind[], coverage: readonly number[]
     left: (position) => left[position] ?? 0,
     uncovered: (position) => {
       const { loses, displaces } = kindAt(position);
-      return [...loses.filter((id) => nodesFor(id) < 2), ...displaces.filter((id) => nodesFor(id) < 1)];
+      return [
+        ...loses.filter((id) => nodesFor(id) < 2),
+        ...displaces.filter((id) => nodesFor(id) < 1),
+      ];
     },
     allowance,
     take,

@@ -1,7 +1,14 @@
 import type { Input, Node } from '@gardener-inplace/api';
 import { nameOf, onlyOf, readable } from '../reading.js';
 import type { Registry } from '../registry/registry.js';
-import { outlookAfter, outlookBefore, sightingOf, type NodeChange, type Outlook, type Sighting } from './outlook.js';
+import {
+  outlookAfter,
+  outlookBefore,
+  sightingOf,
+  type NodeChange,
+  type Outlook,
+  type Sighting,
+} from './outlook.js';
 
 /** The effect of a change, shared by all nodes with the same version and features. @internal */
 export interface Prospect {
@@ -37,10 +44,19 @@ const changeFor = (changes: readonly NodeChange[]): ((name: string) => NodeChang
 const lacking = (names: ReadonlySet<string>, among: ReadonlySet<string>): readonly string[] =>
   [...among].filter((name) => !names.has(name));
 
-const prospectOf = (sighting: Sighting, change: NodeChange | undefined, registry: Registry | undefined): Prospect => {
+const prospectOf = (
+  sighting: Sighting,
+  change: NodeChange | undefined,
+  registry: Registry | undefined,
+): Prospect => {
   const before = outlookBefore(sighting);
   const after = change ? outlookAfter(before, change, registry) : before;
-  return { before, after, gained: lacking(before.declared, after.declared), lost: lacking(after.declared, before.declared) };
+  return {
+    before,
+    after,
+    gained: lacking(before.declared, after.declared),
+    lost: lacking(after.declared, before.declared),
+  };
 };
 
 /** @internal */

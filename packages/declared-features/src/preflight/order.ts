@@ -69,11 +69,18 @@ const kindsOf = (steps: readonly Step[]): readonly Kind[] => {
     sets.set(list, set);
     return set;
   };
-  const kinds = groupBy(steps, (step) => [step.loses, step.gains, step.displaces].map(numberOf).join());
+  const kinds = groupBy(steps, (step) =>
+    [step.loses, step.gains, step.displaces].map(numberOf).join(),
+  );
   return [...kinds.values()].map((members) => {
     const [{ loses, gains, displaces }] = members;
     const lost = setOf(loses);
-    return { nodes: members.map(({ node }) => node), loses, gains, displaces: displaces.filter((id) => !lost.has(id)) };
+    return {
+      nodes: members.map(({ node }) => node),
+      loses,
+      gains,
+      displaces: displaces.filter((id) => !lost.has(id)),
+    };
   });
 };
 
@@ -111,7 +118,10 @@ const search = (kinds: readonly Kind[], ledger: Ledger): readonly Move[] => {
 };
 
 /** Tries the larger step first, which usually finishes at once. Restore the ledger before asking for the next one. */
-function* choicesOf(exchanges: readonly number[], ledger: Ledger): Generator<Move, void, undefined> {
+function* choicesOf(
+  exchanges: readonly number[],
+  ledger: Ledger,
+): Generator<Move, void, undefined> {
   for (const kind of exchanges) {
     const most = ledger.allowance(kind);
     if (most > 0) yield { kind, count: most };

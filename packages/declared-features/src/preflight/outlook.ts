@@ -61,12 +61,20 @@ export const outlookBefore = ({ version, list }: Sighting): Outlook => {
  *
  * @internal
  */
-export const outlookAfter = (before: Outlook, change: NodeChange, custom: Registry | undefined): Outlook => {
+export const outlookAfter = (
+  before: Outlook,
+  change: NodeChange,
+  custom: Registry | undefined,
+): Outlook => {
   const version = change.kubeletVersion ?? before.version;
   const release = releaseOf(version);
   const isSameRelease = release === releaseOf(before.version);
   const isChecking = isCheckingAfter(release, change, isSameRelease ? before : undefined);
-  const outlook = (names: readonly string[]): Outlook => ({ version, declared: new Set(names), isChecking });
+  const outlook = (names: readonly string[]): Outlook => ({
+    version,
+    declared: new Set(names),
+    isChecking,
+  });
   if (change.declaredFeatures) return outlook(sortedNames(change.declaredFeatures));
   if (!isChecking) return outlook([]);
 
@@ -74,30 +82,47 @@ export const outlookAfter = (before: Outlook, change: NodeChange, custom: Regist
   const found = proof(before, custom ?? registryFor(before.version));
   const discovered = discover(
     {
-      featureGates: { ...defaultGates(release), ...found.gates, ...change.featureGates, NodeDeclaredFeatures: true },
+      featureGates: {
+        ...defaultGates(release),
+        ...found.gates,
+        ...change.featureGates,
+        NodeDeclaredFeatures: true,
+      },
       runtimeFeatures: { ...found.flags, ...change.runtimeFeatures },
       ...(version !== undefined && { kubeletVersion: version }),
     },
     registry,
   );
-  const isSwitchedOn = before.declared.size === 0 && change.featureGates?.['NodeDeclaredFeatures'] === true;
+  const isSwitchedOn =
+    before.declared.size === 0 && change.featureGates?.['NodeDeclaredFeatures'] === true;
   if (!isSameRelease || isSwitchedOn) return outlook(discovered);
   const read = version === undefined ? undefined : readVersion(version);
-  const settled = registry.features.filter((feature) => isTouched(feature, change) || (read && isPastMaxVersion(feature, read)));
+  const settled = registry.features.filter(
+    (feature) => isTouched(feature, change) || (read && isPastMaxVersion(feature, read)),
+  );
   const names = new Set(settled.map(({ name }) => name));
   const kept = [...before.declared].filter((name) => !names.has(name));
   return outlook(sortedNames([...kept, ...discovered.filter((name) => names.has(name))]));
 };
 
-const isCheckingAfter = (release: Release, { featureGates }: NodeChange, before: Outlook | undefined): boolean => {
+const isCheckingAfter = (
+  release: Release,
+  { featureGates }: NodeChange,
+  before: Outlook | undefined,
+): boolean => {
   const explicit = featureGates?.['NodeDeclaredFeatures'];
   if (explicit === undefined) return before?.isChecking ?? isMechanismOn(release);
   return isMechanismOn(release, { NodeDeclaredFeatures: explicit });
 };
 
-const isTouched = ({ requirements }: Feature, { featureGates = {}, runtimeFeatures = {} }: NodeChange): boolean =>
+const isTouched = (
+  { requirements }: Feature,
+  { featureGates = {}, runtimeFeatures = {} }: NodeChange,
+): boolean =>
   requirements.featureGates.some((gate) => Object.hasOwn(featureGates, gate)) ||
-  Object.keys(requirements.runtimeFeatures ?? {}).some((flag) => Object.hasOwn(runtimeFeatures, flag));
+  Object.keys(requirements.runtimeFeatures ?? {}).some((flag) =>
+    Object.hasOwn(runtimeFeatures, flag),
+  );
 
 /** Gates that were set by hand and flags the runtime must have, as far as the node's list proves them. An empty one proves nothing. */
 const proof = (
@@ -112,7 +137,8 @@ const proof = (
     const isDeclared = before.declared.has(name);
     if (isDeclared) Object.assign(flags, requirements.runtimeFeatures);
     if (!isDeclared && requirements.runtimeFeatures) continue;
-    for (const gate of requirements.featureGates) if ((defaults[gate] ?? false) !== isDeclared) gates[gate] = isDeclared;
+    for (const gate of requirements.featureGates)
+      if ((defaults[gate] ?? false) !== isDeclared) gates[gate] = isDeclared;
   }
   return { gates, flags };
 };

@@ -31,7 +31,9 @@ export const createPodClassifier = (
   const byVersion = new Map<string, number>();
   for (const version of [controlPlaneVersion, ...kubeletVersions]) {
     const registry = custom ?? registryFor(version);
-    const key = readVersion(version) ? JSON.stringify([registry.names, retiredFeatures(version, registry)]) : version;
+    const key = readVersion(version)
+      ? JSON.stringify([registry.names, retiredFeatures(version, registry)])
+      : version;
     const position = byKey.get(key) ?? viewpoints.push({ version, registry }) - 1;
     byKey.set(key, position);
     byVersion.set(version, position);

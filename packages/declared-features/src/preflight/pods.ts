@@ -24,6 +24,10 @@ export const isTerminal = (pod: Input<Pod>): boolean => {
 export const isTied = (pod: Input<Pod>): boolean =>
   readable(() => {
     const owners: unknown = pod.metadata?.ownerReferences;
-    const isOwnedByNode = Array.isArray(owners) && owners.some((owner) => owner?.kind === 'DaemonSet' || owner?.kind === 'Node');
-    return isOwnedByNode || pod.metadata?.annotations?.['kubernetes.io/config.mirror'] !== undefined;
+    const isOwnedByNode =
+      Array.isArray(owners) &&
+      owners.some((owner) => owner?.kind === 'DaemonSet' || owner?.kind === 'Node');
+    return (
+      isOwnedByNode || pod.metadata?.annotations?.['kubernetes.io/config.mirror'] !== undefined
+    );
   }) === true;

@@ -35,7 +35,11 @@ export interface StrandedPod extends AffectedPod {
 /** What a change of node features does to running pods, and a safe order of updates. */
 export interface Preflight {
   /** What changes per node; nodes that keep their features are not listed. */
-  readonly changes: readonly { readonly node: string; readonly gained: readonly string[]; readonly lost: readonly string[] }[];
+  readonly changes: readonly {
+    readonly node: string;
+    readonly gained: readonly string[];
+    readonly lost: readonly string[];
+  }[];
   /** Pods that the kubelet would refuse if it restarted with them on the node: they end as Failed (`PodFeatureUnsupported`) permanently. */
   readonly refused: readonly AffectedPod[];
   /** Pods that would keep running without a feature they need, because their kubelet does not check or does not know it. */
@@ -69,20 +73,31 @@ export function preflight(input: PreflightInput<Input<Node>, Input<Pod>>): Prefl
   const plans = planNodes(nodes, changes, registry);
   const all = [...plans.values()];
   const versions = new Set(
-    all.flatMap(({ prospect: { before, after } }) => [before.version, after.version]).filter((version) => version !== undefined),
+    all
+      .flatMap(({ prospect: { before, after } }) => [before.version, after.version])
+      .filter((version) => version !== undefined),
   );
-  const classifier = createPodClassifier(controlPlaneVersion ?? newest(versions), versions, registry);
+  const classifier = createPodClassifier(
+    controlPlaneVersion ?? newest(versions),
+    versions,
+    registry,
+  );
 
   const { refused, ignored, departures, unreadable } = departuresOf(pods, plans, classifier);
   const tied = byNode(departures.filter(({ isTied }) => isTied));
   const moving = byNode(departures.filter(({ isTied }) => !isTied));
-  const classes = [...new Set(departures.filter(({ isTied }) => !isTied).map(({ podClass }) => podClass))];
+  const classes = [
+    ...new Set(departures.filter(({ isTied }) => !isTied).map(({ podClass }) => podClass)),
+  ];
   const refuges = createRefuges(classes, classifier);
   const homes = refuges.coverage(all, 'after');
   const hasHome = new Set(classes.filter((_, id) => (homes[id] ?? 0) > 0));
 
   const updatable = all.filter((plan) => plan.isChanging && !tied.has(plan));
-  const { order, blocked } = orderOfUpdates(refuges.steps(updatable, moving), refuges.coverage(all, 'before'));
+  const { order, blocked } = orderOfUpdates(
+    refuges.steps(updatable, moving),
+    refuges.coverage(all, 'before'),
+  );
   return {
     changes: all
       .filter(({ prospect: { gained, lost } }) => gained.length > 0 || lost.length > 0)

@@ -13,7 +13,8 @@ interface Lists {
 
 const pack = (lists: readonly (readonly number[])[]): Lists => {
   const starts = new Uint32Array(lists.length + 1);
-  for (const [position, { length }] of lists.entries()) starts[position + 1] = (starts[position] ?? 0) + length;
+  for (const [position, { length }] of lists.entries())
+    starts[position + 1] = (starts[position] ?? 0) + length;
   return { numbers: Uint32Array.from(lists.flat()), starts };
 };
 
@@ -22,20 +23,26 @@ const pack = (lists: readonly (readonly number[])[]): Lists => {
  *
  * @internal
  */
-export const createReception = (classes: readonly PodClass[], { viewpointOf }: PodClassifier): ((outlook: Outlook) => Reception) => {
+export const createReception = (
+  classes: readonly PodClass[],
+  { viewpointOf }: PodClassifier,
+): ((outlook: Outlook) => Reception) => {
   const known = new Map<string, number>();
   const numberOf = (name: string): number => {
     const number = known.get(name) ?? known.size;
     known.set(name, number);
     return number;
   };
-  const required = (classes[0] ?? []).map((_, viewpoint) => pack(classes.map((podClass) => (podClass[viewpoint] ?? []).map(numberOf))));
+  const required = (classes[0] ?? []).map((_, viewpoint) =>
+    pack(classes.map((podClass) => (podClass[viewpoint] ?? []).map(numberOf))),
+  );
 
   return ({ declared, isChecking, version }) => {
     const isDeclared = new Uint8Array(known.size);
     for (const [name, number] of known) if (declared.has(name)) isDeclared[number] = 1;
     const reception = new Uint8Array(classes.length).fill(1);
-    for (const viewpoint of new Set(isChecking ? [0, viewpointOf(version)] : [0])) refuse(reception, required[viewpoint], isDeclared);
+    for (const viewpoint of new Set(isChecking ? [0, viewpointOf(version)] : [0]))
+      refuse(reception, required[viewpoint], isDeclared);
     return reception;
   };
 };

@@ -16,7 +16,10 @@ export interface Refuges {
   /** For each class, how many nodes accept it. */
   coverage(plans: readonly NodePlan[], when: 'before' | 'after'): readonly number[];
   /** What updating each node takes away from pods and gives to them. */
-  steps(plans: readonly NodePlan[], departures: ReadonlyMap<NodePlan, readonly Departure[]>): readonly Step[];
+  steps(
+    plans: readonly NodePlan[],
+    departures: ReadonlyMap<NodePlan, readonly Departure[]>,
+  ): readonly Step[];
 }
 
 const nothing: readonly number[] = [];
@@ -33,7 +36,8 @@ export const createRefuges = (classes: readonly PodClass[], classifier: PodClass
     const after = prospect.after === prospect.before ? before : takenIn(prospect.after);
     const loses: number[] = [];
     const gains: number[] = [];
-    for (let id = 0; id < classes.length; id += 1) if (before[id] !== after[id]) (before[id] === 1 ? loses : gains).push(id);
+    for (let id = 0; id < classes.length; id += 1)
+      if (before[id] !== after[id]) (before[id] === 1 ? loses : gains).push(id);
     const receptions = { before, after, loses, gains };
     known.set(prospect, receptions);
     return receptions;
@@ -41,18 +45,24 @@ export const createRefuges = (classes: readonly PodClass[], classifier: PodClass
   return {
     coverage: (plans, when) => {
       const open = new Map<Prospect, number>();
-      for (const { prospect, isOpen } of plans) if (isOpen) open.set(prospect, (open.get(prospect) ?? 0) + 1);
+      for (const { prospect, isOpen } of plans)
+        if (isOpen) open.set(prospect, (open.get(prospect) ?? 0) + 1);
       const coverage = classes.map(() => 0);
       for (const [prospect, count] of open) {
         const reception = receptionsOf(prospect)[when];
-        for (let id = 0; id < classes.length; id += 1) if (reception[id] === 1) coverage[id] = (coverage[id] ?? 0) + count;
+        for (let id = 0; id < classes.length; id += 1)
+          if (reception[id] === 1) coverage[id] = (coverage[id] ?? 0) + count;
       }
       return coverage;
     },
     steps: (plans, departures) =>
       plans.map((plan) => {
-        const present = new Set(departures.get(plan)?.map(({ podClass }) => ids.get(podClass) ?? -1));
-        const { loses, gains } = plan.isOpen ? receptionsOf(plan.prospect) : { loses: nothing, gains: nothing };
+        const present = new Set(
+          departures.get(plan)?.map(({ podClass }) => ids.get(podClass) ?? -1),
+        );
+        const { loses, gains } = plan.isOpen
+          ? receptionsOf(plan.prospect)
+          : { loses: nothing, gains: nothing };
         return { node: plan.name, loses, gains, displaces: [...present].sort((a, b) => a - b) };
       }),
   };

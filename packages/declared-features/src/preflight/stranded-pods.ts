@@ -20,7 +20,9 @@ const canTakePods = (node: Input<Node>): boolean =>
   readable(
     () =>
       node.spec?.unschedulable !== true &&
-      node.status?.conditions?.some((condition) => condition?.type === 'Ready' && condition.status === 'True') === true,
+      node.status?.conditions?.some(
+        (condition) => condition?.type === 'Ready' && condition.status === 'True',
+      ) === true,
   ) === true;
 
 const isElsewhere = (name: string, nodes: Iterable<Input<Node>>): boolean => {
@@ -34,14 +36,20 @@ const isElsewhere = (name: string, nodes: Iterable<Input<Node>>): boolean => {
  *
  * @returns the reason for each such node, by node name.
  */
-export function strandedPods(input: StrandedPodsInput<Input<Node>, Input<Pod>>): Readonly<Record<string, string>> {
+export function strandedPods(
+  input: StrandedPodsInput<Input<Node>, Input<Pod>>,
+): Readonly<Record<string, string>> {
   requireOptions('strandedPods', input, ['nodes', 'allNodes', 'podsOf'], ['kubernetesVersion']);
   const { nodes, allNodes, podsOf, kubernetesVersion } = input;
   const index = createNodeFeatureIndex(onlyOf('Node', allNodes).filter(canTakePods));
   const reasonFor = (name: string): string | undefined => {
     for (const pod of podsOf(name)) {
       const required = requiredForScheduling(pod, kubernetesVersion);
-      if (required.ok && (required.value.length === 0 || isElsewhere(name, index.feasible(required.value)))) continue;
+      if (
+        required.ok &&
+        (required.value.length === 0 || isElsewhere(name, index.feasible(required.value)))
+      )
+        continue;
       const subject = referenceTo(pod);
       const which = `${subject.namespace}/${subject.name}`;
       return required.ok

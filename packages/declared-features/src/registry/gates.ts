@@ -3,7 +3,9 @@ import { byRelease, releaseOf, type Release } from './releases.js';
 
 type Gates = Readonly<Record<string, boolean>>;
 
-const defaults = byRelease<Gates>({}, (minor) => Object.fromEntries(minors[minor].gatesOn.map((gate) => [gate, true])));
+const defaults = byRelease<Gates>({}, (minor) =>
+  Object.fromEntries(minors[minor].gatesOn.map((gate) => [gate, true])),
+);
 
 /**
  * A release's defaults for the kubelet gates of declared features. Gates that are not listed are off. Spread your own settings over them.
@@ -12,7 +14,8 @@ const defaults = byRelease<Gates>({}, (minor) => Object.fromEntries(minors[minor
  * discover({ featureGates: { ...defaultGates('1.36'), UserNamespacesHostNetworkSupport: true } });
  * ```
  */
-export const defaultGates = (release: Release | Minor): Gates => defaults[Object.hasOwn(defaults, release) ? release : releaseOf(release)];
+export const defaultGates = (release: Release | Minor): Gates =>
+  defaults[Object.hasOwn(defaults, release) ? release : releaseOf(release)];
 
 /**
  * Whether declared features are enabled. They don't exist before 1.35. The gate is off by default in 1.35 and on in 1.36. From 1.37 it is

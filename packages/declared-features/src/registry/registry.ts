@@ -24,7 +24,11 @@ export function createRegistry<P = unknown>(features: Iterable<Feature<P>>): Reg
   for (const feature of features) byName.set(feature.name, feature);
   const sorted = [...byName.values()].sort((a, b) => byBytes(a.name, b.name));
   const names = sorted.map(({ name }) => name);
-  return { features: sorted, names, positions: new Map(names.map((name, position) => [name, position])) };
+  return {
+    features: sorted,
+    names,
+    positions: new Map(names.map((name, position) => [name, position])),
+  };
 }
 
 /**

@@ -1,15 +1,30 @@
 import type { Feature } from '../feature.js';
-import { draExtraNodeAllocatableResources, draNodeAllocatableResources } from '../features/dra-node-allocatable-resources.js';
+import {
+  draExtraNodeAllocatableResources,
+  draNodeAllocatableResources,
+} from '../features/dra-node-allocatable-resources.js';
 import { draOptionalNodeOperations } from '../features/dra-optional-node-operations.js';
 import { dynamicContainers, dynamicVolumes } from '../features/dynamic-pods.js';
 import { extendWebSocketsToKubelet } from '../features/extend-websockets-to-kubelet.js';
 import { gated } from '../features/gated.js';
 import { guaranteedCpuResize } from '../features/guaranteed-cpu-resize.js';
 import { initContainersResize } from '../features/init-containers-resize.js';
-import { cgroupNamespaces, cgroupOptions, networkIsolatedPods, perPodPidLimit, securityProfileOci } from '../features/isolation.js';
-import { memoryBackedVolumesResize, memoryBackedVolumesResize137 } from '../features/memory-backed-volumes-resize.js';
+import {
+  cgroupNamespaces,
+  cgroupOptions,
+  networkIsolatedPods,
+  perPodPidLimit,
+  securityProfileOci,
+} from '../features/isolation.js';
+import {
+  memoryBackedVolumesResize,
+  memoryBackedVolumesResize137,
+} from '../features/memory-backed-volumes-resize.js';
 import { podCertificateMldsa } from '../features/pod-certificate-mldsa.js';
-import { podLevelResourcesResize, podLevelResourcesResize135 } from '../features/pod-level-resources-resize.js';
+import {
+  podLevelResourcesResize,
+  podLevelResourcesResize135,
+} from '../features/pod-level-resources-resize.js';
 import { restartAllContainers } from '../features/restart-all-containers.js';
 import { userNamespacesHostNetwork } from '../features/user-namespaces-host-network.js';
 import { volumeBindMountOptions } from '../features/volume-bind-mount-options.js';
@@ -54,7 +69,8 @@ const registryOf = (minor: Minor): Registry =>
   createRegistry(
     minors[minor].features.map(({ name, gates, runtimeFlags, maxVersion }) => {
       const feature =
-        [...(variants[minor] ?? []), ...implementations].find((each) => each.name === name) ?? gated(name, runtimeFlags, gates);
+        [...(variants[minor] ?? []), ...implementations].find((each) => each.name === name) ??
+        gated(name, runtimeFlags, gates);
       return maxVersion === undefined ? feature : { ...feature, maxVersion };
     }),
   );
@@ -69,11 +85,18 @@ const olderMinors = knownMinors.slice(0, -1) as readonly Release[];
 
 /** Whether a release is this minor or a later one. @internal */
 export const isSince = (release: Release | Minor, minor: Minor): boolean =>
-  release === 'latest' || (release !== 'none' && knownMinors.indexOf(release) >= knownMinors.indexOf(minor));
+  release === 'latest' ||
+  (release !== 'none' && knownMinors.indexOf(release) >= knownMinors.indexOf(minor));
 
 /** One value for each release; `latest` shares that of the newest minor. @internal */
-export function byRelease<T>(none: T, valueOf: (minor: Minor) => T): Readonly<Record<Release | Minor, T>> {
-  const values = Object.fromEntries(knownMinors.map((minor) => [minor, valueOf(minor)])) as Record<Minor, T>;
+export function byRelease<T>(
+  none: T,
+  valueOf: (minor: Minor) => T,
+): Readonly<Record<Release | Minor, T>> {
+  const values = Object.fromEntries(knownMinors.map((minor) => [minor, valueOf(minor)])) as Record<
+    Minor,
+    T
+  >;
   return { none, ...values, latest: values[newestMinor] };
 }
 
@@ -87,7 +110,8 @@ const registries = byRelease(createRegistry([]), registryOf);
  * forVersion('1.35').names; // ['GuaranteedQoSPodCPUResize', 'InPlacePodLevelResourcesVerticalScaling', …]
  * ```
  */
-export const forVersion = (minor: Release | Minor): Registry => registries[Object.hasOwn(registries, minor) ? minor : releaseOf(minor)];
+export const forVersion = (minor: Release | Minor): Registry =>
+  registries[Object.hasOwn(registries, minor) ? minor : releaseOf(minor)];
 
 /**
  * The release that a version belongs to. Returns `latest` for the newest known minor, a newer version, a development build
@@ -119,7 +143,8 @@ function releaseOfNumbers({ numbers: [major, minor] }: ComponentVersion): Releas
  * registryFor('v1.36.3+k3s1') === forVersion('1.36'); // true
  * ```
  */
-export const registryFor = (version: string | null | undefined): Registry => forVersion(releaseOf(version));
+export const registryFor = (version: string | null | undefined): Registry =>
+  forVersion(releaseOf(version));
 
 /** The registries of all Kubernetes releases. @internal */
 export const builtIn = Object.values(registries);

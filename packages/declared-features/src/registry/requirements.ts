@@ -15,5 +15,8 @@ export function requirementsOf(registry: Registry, name: string): Result<Feature
   const feature = registry.features[registry.positions.get(name) ?? -1];
   return feature
     ? { ok: true, value: feature.requirements }
-    : { ok: false, error: { code: 'FEATURE_UNKNOWN', value: name, detail: `feature '${name}' not registered` } };
+    : {
+        ok: false,
+        error: { code: 'FEATURE_UNKNOWN', value: name, detail: `feature '${name}' not registered` },
+      };
 }

@@ -9,9 +9,14 @@ import { registryFor } from './releases.js';
  *
  * @source KEP-5328 "Post-GA clean-up"
  */
-export function retiredFeatures(version: string, registry: Registry = registryFor(version)): readonly string[] {
+export function retiredFeatures(
+  version: string,
+  registry: Registry = registryFor(version),
+): readonly string[] {
   const read = readVersion(version);
-  return read ? registry.features.filter((feature) => isPastMaxVersion(feature, read)).map(({ name }) => name) : [];
+  return read
+    ? registry.features.filter((feature) => isPastMaxVersion(feature, read)).map(({ name }) => name)
+    : [];
 }
 
 /**
@@ -28,7 +33,9 @@ export function leftovers(
   registry: Registry = registryFor(version),
 ): readonly string[] {
   const retired = new Set(retiredFeatures(version, registry));
-  return sortedNames(Array.isArray(declared) ? declared : []).filter((name) => !registry.positions.has(name) || retired.has(name));
+  return sortedNames(Array.isArray(declared) ? declared : []).filter(
+    (name) => !registry.positions.has(name) || retired.has(name),
+  );
 }
 
 /**

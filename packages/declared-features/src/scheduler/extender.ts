@@ -11,7 +11,10 @@ export interface ExtenderArgs {
   /** The pod to schedule. */
   readonly Pod?: Pod | null;
   /** Set unless the extender is `nodeCacheCapable`. */
-  readonly Nodes?: { readonly items?: readonly Node[] | null; readonly [field: string]: unknown } | null;
+  readonly Nodes?: {
+    readonly items?: readonly Node[] | null;
+    readonly [field: string]: unknown;
+  } | null;
   /** Set if the extender is `nodeCacheCapable`. */
   readonly NodeNames?: readonly string[] | null;
 }
@@ -52,7 +55,11 @@ interface InputLookup {
  * @param known needed only if the extender is `nodeCacheCapable`; names it doesn't know are failed
  * @source k8s.io/kube-scheduler/extender/v1
  */
-export function extenderFilter(args: Input<ExtenderArgs>, scheduler: Scheduler, known?: InputLookup): ExtenderFilterResult {
+export function extenderFilter(
+  args: Input<ExtenderArgs>,
+  scheduler: Scheduler,
+  known?: InputLookup,
+): ExtenderFilterResult {
   try {
     return answer(args, scheduler, known);
   } catch (error) {
@@ -60,7 +67,11 @@ export function extenderFilter(args: Input<ExtenderArgs>, scheduler: Scheduler, 
   }
 }
 
-const answer = (args: Input<ExtenderArgs>, scheduler: Scheduler, known: InputLookup | undefined): ExtenderFilterResult => {
+const answer = (
+  args: Input<ExtenderArgs>,
+  scheduler: Scheduler,
+  known: InputLookup | undefined,
+): ExtenderFilterResult => {
   const pod = field(args, 'Pod');
   if (typeof pod !== 'object' || pod === null) return failure('the request has no Pod');
   const before = preFilter(pod, scheduler);
@@ -73,17 +84,27 @@ const answer = (args: Input<ExtenderArgs>, scheduler: Scheduler, known: InputLoo
     if (before.status === 'Skip') return true;
     const result = node && filter(before.required, node, scheduler);
     if (result?.status === 'Success') return true;
-    unfit.push([name, result?.status === 'UnschedulableAndUnresolvable' ? reason(result.missing) : 'node is not known to the extender']);
+    unfit.push([
+      name,
+      result?.status === 'UnschedulableAndUnresolvable'
+        ? reason(result.missing)
+        : 'node is not known to the extender',
+    ]);
     return false;
   };
 
   const names = field(args, 'NodeNames');
   if (Array.isArray(names)) {
     const fitting = names.map(textOf).filter((name) => fits(name, known?.get(name)));
-    return { ...noFailure, NodeNames: fitting, FailedAndUnresolvableNodes: Object.fromEntries(unfit) };
+    return {
+      ...noFailure,
+      NodeNames: fitting,
+      FailedAndUnresolvableNodes: Object.fromEntries(unfit),
+    };
   }
   const list = field(args, 'Nodes');
-  if (!Array.isArray(list?.items) && kindProblem(list, 'NodeList') !== undefined) return failure('Nodes must be an object with items');
+  if (!Array.isArray(list?.items) && kindProblem(list, 'NodeList') !== undefined)
+    return failure('Nodes must be an object with items');
   const items = Array.isArray(list?.items) ? list.items : [];
   const fitting = items.filter((node) => fits(nameOf(node) ?? '', node ?? {}));
   return {
@@ -95,12 +116,21 @@ const answer = (args: Input<ExtenderArgs>, scheduler: Scheduler, known: InputLoo
 
 const noFailure = { FailedNodes: {}, FailedAndUnresolvableNodes: {}, Error: '' };
 
-const failure = (detail: string): ExtenderFilterResult => ({ ...noFailure, Error: `node declared features: ${detail}` });
+const failure = (detail: string): ExtenderFilterResult => ({
+  ...noFailure,
+  Error: `node declared features: ${detail}`,
+});
 
-const reason = (missing: readonly string[]): string => `node does not declare ${missing.join(', ')}`;
+const reason = (missing: readonly string[]): string =>
+  `node does not declare ${missing.join(', ')}`;
 
 /** Go reads field names in any case, so a caller may write `pod` or `nodenames`. */
-const field = <K extends keyof ExtenderArgs>(args: Input<ExtenderArgs>, name: K): Input<ExtenderArgs>[K] => {
-  const found = Object.entries(args ?? {}).find(([key]) => key.toLowerCase() === name.toLowerCase());
+const field = <K extends keyof ExtenderArgs>(
+  args: Input<ExtenderArgs>,
+  name: K,
+): Input<ExtenderArgs>[K] => {
+  const found = Object.entries(args ?? {}).find(
+    ([key]) => key.toLowerCase() === name.toLowerCase(),
+  );
   return found?.[1] as Input<ExtenderArgs>[K];
 };

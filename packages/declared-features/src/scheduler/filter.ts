@@ -11,7 +11,11 @@ import { settleScheduler, type Scheduler } from './scheduler.js';
 export type FilterResult =
   | { readonly status: 'Success' }
   /** Evicting other pods would not help on this node. */
-  | { readonly status: 'UnschedulableAndUnresolvable'; readonly reasons: readonly string[]; readonly missing: readonly string[] }
+  | {
+      readonly status: 'UnschedulableAndUnresolvable';
+      readonly reasons: readonly string[];
+      readonly missing: readonly string[];
+    }
   | { readonly status: 'Error'; readonly reasons: readonly string[] };
 
 const success: FilterResult = { status: 'Success' };
@@ -32,12 +36,17 @@ export const nodeView = (node: Input<Node>, scheduler: Scheduler): readonly stri
  * @param required what `preFilter` found; undefined if it never ran
  * @source kube-scheduler, plugin `NodeDeclaredFeatures`
  */
-export function filter(required: readonly string[] | null | undefined, node: Input<Node>, scheduler: Scheduler): FilterResult {
+export function filter(
+  required: readonly string[] | null | undefined,
+  node: Input<Node>,
+  scheduler: Scheduler,
+): FilterResult {
   const { isOn, release, registry } = settleScheduler(scheduler);
   const mistake = wrongKind(node, 'Node');
   if (mistake !== undefined) return { status: 'Error', reasons: [mistake] };
   if (!isOn) return success;
-  if (!required) return { status: 'Error', reasons: ['PreFilter left no requirement for this pod'] };
+  if (!required)
+    return { status: 'Error', reasons: ['PreFilter left no requirement for this pod'] };
   const answer = match(required, knownNames(registry, declaredFeaturesOf(node)));
   if (answer.isMatch) return success;
   const reason = isSince(release, '1.36')
@@ -54,12 +63,18 @@ export function filter(required: readonly string[] | null | undefined, node: Inp
  * feasibleNodes(pod, nodes, { version: '1.36.2' }).map((node) => node.metadata?.name);
  * ```
  */
-export function feasibleNodes<N extends Input<Node>>(pod: Input<Pod>, nodes: Iterable<N>, scheduler: Scheduler): readonly N[] {
+export function feasibleNodes<N extends Input<Node>>(
+  pod: Input<Pod>,
+  nodes: Iterable<N>,
+  scheduler: Scheduler,
+): readonly N[] {
   const before = preFilter(pod, scheduler);
   if (before.status === 'Skip') return onlyOf('Node', nodes);
   if (before.status === 'Error') {
     warnOfSlip(`feasibleNodes(pod, nodes, { version }) finds no node: ${before.detail}`);
     return [];
   }
-  return onlyOf('Node', nodes).filter((node) => filter(before.required, node, scheduler).status === 'Success');
+  return onlyOf('Node', nodes).filter(
+    (node) => filter(before.required, node, scheduler).status === 'Success',
+  );
 }

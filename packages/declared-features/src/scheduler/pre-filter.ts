@@ -27,7 +27,9 @@ export function preFilter(pod: Input<Pod>, scheduler: Scheduler): PreFilterResul
   const mistake = wrongKind(pod, 'Pod');
   if (mistake !== undefined) return { status: 'Error', detail: mistake };
   const settled = settleScheduler(scheduler);
-  const preempts = settled.release === '1.37' && scheduler.featureGates?.['InPlacePodVerticalScalingSchedulerPreemption'] === true;
+  const preempts =
+    settled.release === '1.37' &&
+    scheduler.featureGates?.['InPlacePodVerticalScalingSchedulerPreemption'] === true;
   if ((preempts && isResizeDeferred(pod)) || !settled.isOn) return skip;
   const required = requiredByPlugin(pod, settled);
   if (!required.ok) return { status: 'Error', detail: required.error.detail };
@@ -36,4 +38,7 @@ export function preFilter(pod: Input<Pod>, scheduler: Scheduler): PreFilterResul
 
 /** A pod that already runs and only waits for room: its node was chosen long ago. */
 const isResizeDeferred = (pod: Input<Pod>): boolean =>
-  readable(() => pod.status?.conditions?.find((condition) => condition?.type === 'PodResizePending')?.reason) === 'Deferred';
+  readable(
+    () =>
+      pod.status?.conditions?.find((condition) => condition?.type === 'PodResizePending')?.reason,
+  ) === 'Deferred';

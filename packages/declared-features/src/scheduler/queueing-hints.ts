@@ -17,14 +17,23 @@ const queueSkip: QueueingHint = { hint: 'QueueSkip' };
 export function registeredEvents(scheduler: Scheduler): readonly string[] {
   const { isOn, release } = settleScheduler(scheduler);
   if (!isOn) return [];
-  return ['Node/Add', 'Node/UpdateNodeDeclaredFeature', isSince(release, '1.37') ? 'TargetPod/Update' : 'Pod/Update'];
+  return [
+    'Node/Add',
+    'Node/UpdateNodeDeclaredFeature',
+    isSince(release, '1.37') ? 'TargetPod/Update' : 'Pod/Update',
+  ];
 }
 
 /** Element by element: another order is a change. */
-const haveSameList = (a: Input<Node> | null | undefined, b: Input<Node> | null | undefined): boolean => {
+const haveSameList = (
+  a: Input<Node> | null | undefined,
+  b: Input<Node> | null | undefined,
+): boolean => {
   const before = featuresOrWarn(a);
   const after = featuresOrWarn(b);
-  return before.length === after.length && before.every((name, position) => name === after[position]);
+  return (
+    before.length === after.length && before.every((name, position) => name === after[position])
+  );
 };
 
 /** Returns the scheduler's action type for a node update, or undefined if the declared features didn't change or the gate is off. */
@@ -33,7 +42,9 @@ export const classifyNodeUpdate = (
   newNode: Input<Node>,
   scheduler: Scheduler,
 ): 'UpdateNodeDeclaredFeature' | undefined =>
-  settleScheduler(scheduler).isOn && !haveSameList(oldNode, newNode) ? 'UpdateNodeDeclaredFeature' : undefined;
+  settleScheduler(scheduler).isOn && !haveSameList(oldNode, newNode)
+    ? 'UpdateNodeDeclaredFeature'
+    : undefined;
 
 /**
  * The queueing hint for an added or changed node. As upstream, any new node or changed feature list queues the pod. `isHelpful` is more
@@ -41,12 +52,19 @@ export const classifyNodeUpdate = (
  *
  * @source kube-scheduler, plugin `NodeDeclaredFeatures`
  */
-export const nodeQueueingHint = (oldNode: Input<Node> | null | undefined, newNode: Input<Node>): QueueingHint =>
-  oldNode && haveSameList(oldNode, newNode) ? queueSkip : queue;
+export const nodeQueueingHint = (
+  oldNode: Input<Node> | null | undefined,
+  newNode: Input<Node>,
+): QueueingHint => (oldNode && haveSameList(oldNode, newNode) ? queueSkip : queue);
 
 /** Whether an event made a node feasible for the pod. Use it instead of the queueing hint to avoid needless retries. */
-export const isHelpful = (required: readonly string[], oldNode: Input<Node> | null | undefined, newNode: Input<Node>): boolean =>
-  match(required, featuresOrWarn(newNode)).isMatch && !(oldNode && match(required, featuresOrWarn(oldNode)).isMatch);
+export const isHelpful = (
+  required: readonly string[],
+  oldNode: Input<Node> | null | undefined,
+  newNode: Input<Node>,
+): boolean =>
+  match(required, featuresOrWarn(newNode)).isMatch &&
+  !(oldNode && match(required, featuresOrWarn(oldNode)).isMatch);
 
 const uidOf = (pod: Input<Pod>): unknown => readable(() => pod.metadata?.uid);
 
@@ -55,7 +73,12 @@ const uidOf = (pod: Input<Pod>): unknown => readable(() => pod.metadata?.uid);
  *
  * @source kube-scheduler, plugin `NodeDeclaredFeatures`
  */
-export function podQueueingHint(pod: Input<Pod>, oldPod: Input<Pod>, newPod: Input<Pod>, scheduler: Scheduler): QueueingHint {
+export function podQueueingHint(
+  pod: Input<Pod>,
+  oldPod: Input<Pod>,
+  newPod: Input<Pod>,
+  scheduler: Scheduler,
+): QueueingHint {
   const mistake = wrongKind(pod, 'Pod') ?? wrongKind(newPod, 'Pod');
   if (mistake !== undefined) return { ...queue, error: mistake };
   const settled = settleScheduler(scheduler);
@@ -64,6 +87,8 @@ export function podQueueingHint(pod: Input<Pod>, oldPod: Input<Pod>, newPod: Inp
   const after = requiredByPlugin(newPod, settled);
   if (!before.ok) return { ...queue, error: before.error.detail };
   if (!after.ok) return { ...queue, error: after.error.detail };
-  const isSame = before.value.length === after.value.length && before.value.every((name, position) => name === after.value[position]);
+  const isSame =
+    before.value.length === after.value.length &&
+    before.value.every((name, position) => name === after.value[position]);
   return isSame ? queueSkip : queue;
 }

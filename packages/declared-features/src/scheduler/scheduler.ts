@@ -17,8 +17,13 @@ export const settleScheduler = (scheduler: Scheduler): Settled => {
 };
 
 /** What the plugin infers. It does not pass the pod's status, which a built-in feature reads from 1.38 on. @internal */
-export const requiredByPlugin = (pod: Input<Pod>, { version, release, registry }: Settled): Requirement => {
-  const withoutStatus = isSince(release, '1.38') ? readable(() => ({ ...pod, status: undefined })) : undefined;
+export const requiredByPlugin = (
+  pod: Input<Pod>,
+  { version, release, registry }: Settled,
+): Requirement => {
+  const withoutStatus = isSince(release, '1.38')
+    ? readable(() => ({ ...pod, status: undefined }))
+    : undefined;
   // The copy of a promise or a list would pass for an empty pod.
   return notAPod(pod) ?? requiredForScheduling(withoutStatus ?? pod, version, registry);
 };

@@ -14,10 +14,18 @@ import { requiredByPlugin, settleScheduler, type Scheduler } from './scheduler.j
  * ```
  * @source kube-scheduler, plugin `NodeDeclaredFeatures`
  */
-export function podSignature(pod: Input<Pod>, scheduler: Scheduler): Result<string | readonly string[]> {
+export function podSignature(
+  pod: Input<Pod>,
+  scheduler: Scheduler,
+): Result<string | readonly string[]> {
   const settled = settleScheduler(scheduler);
   const { release, registry } = settled;
   const required = requiredByPlugin(pod, settled);
   if (!required.ok) return required;
-  return { ok: true, value: isSince(release, '1.36') ? formatFeatureSet(featureSetOf(registry, required.value)) : required.value };
+  return {
+    ok: true,
+    value: isSince(release, '1.36')
+      ? formatFeatureSet(featureSetOf(registry, required.value))
+      : required.value,
+  };
 }

@@ -18,6 +18,11 @@ export function storedFeatures(
 ): readonly string[] | undefined {
   const { isOn, release } = settle(server);
   if (release === 'none') return undefined;
-  const stored = operation === 'update' ? lists.old : operation === 'updateStatus' || isOn ? lists.new : undefined;
+  const stored =
+    operation === 'update'
+      ? lists.old
+      : operation === 'updateStatus' || isOn
+        ? lists.new
+        : undefined;
   return Array.isArray(stored) && stored.length > 0 ? stored : undefined;
 }

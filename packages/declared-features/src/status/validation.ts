@@ -31,24 +31,36 @@ export const isFeatureName = (name: unknown): name is string =>
  * ```
  * @source KEP-5328, `Node.status.declaredFeatures`
  */
-export function validateDeclaredFeatures(list: readonly string[] | null | undefined): readonly DeclaredFeaturesError[] {
+export function validateDeclaredFeatures(
+  list: readonly string[] | null | undefined,
+): readonly DeclaredFeaturesError[] {
   if (list === null || list === undefined) return [];
   if (!Array.isArray(list)) return [invalid(path, list, 'must be a list of feature names')];
   const entries: readonly unknown[] = list;
   return entries.flatMap((name, position) => {
     const field = `${path}[${position}]`;
     const form = isFeatureName(name) ? [] : [invalid(field, name, formDetail)];
-    return [...form, ...problemWithOrder(field, position > 0 ? entries[position - 1] : undefined, name)];
+    return [
+      ...form,
+      ...problemWithOrder(field, position > 0 ? entries[position - 1] : undefined, name),
+    ];
   });
 }
 
 const path = 'status.declaredFeatures';
 const formDetail = `invalid feature name: must be CamelCase segments separated by '/', such as Feature or Feature/SubFeature, of at most ${maximumBytes} bytes`;
 
-const problemWithOrder = (field: string, previous: unknown, name: unknown): readonly DeclaredFeaturesError[] => {
+const problemWithOrder = (
+  field: string,
+  previous: unknown,
+  name: unknown,
+): readonly DeclaredFeaturesError[] => {
   if (typeof previous !== 'string' || typeof name !== 'string') return [];
   const order = byBytes(previous, name);
-  if (order === 0) return [error('Duplicate', field, name, 'is listed twice', `Duplicate value: ${written(name)}`)];
+  if (order === 0)
+    return [
+      error('Duplicate', field, name, 'is listed twice', `Duplicate value: ${written(name)}`),
+    ];
   return order > 0 ? [invalid(field, name, 'list must be sorted alphabetically')] : [];
 };
 

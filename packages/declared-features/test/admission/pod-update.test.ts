@@ -1,6 +1,11 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Node, Pod } from '@gardener-inplace/api';
-import { admit, createNodeFeatureIndex, type AdmissionRequest, type Component } from '../../src/index.js';
+import {
+  admit,
+  createNodeFeatureIndex,
+  type AdmissionRequest,
+  type Component,
+} from '../../src/index.js';
 import { node, pod } from '../pods.js';
 
 const podLevelResize = 'InPlacePodLevelResourcesVerticalScaling';
@@ -55,7 +60,9 @@ describe('an update of a pod that its node can not carry out', () => {
   });
 
   it('is allowed where the node declares the feature', () => {
-    expect(ask({}, { version: '1.36.2' }, [node('n', [podLevelResize])])).toEqual({ allowed: true });
+    expect(ask({}, { version: '1.36.2' }, [node('n', [podLevelResize])])).toEqual({
+      allowed: true,
+    });
   });
 
   it.each<[string, Partial<AdmissionRequest>]>([
@@ -67,9 +74,17 @@ describe('an update of a pod that its node can not carry out', () => {
     ['another kind of object', { resource: 'nodes' }],
     ['a pod without a node', { object: resized('2', 2, '') }],
     ['an update that leaves the generation', { object: resized('2', 1) }],
-    ['an update without generations', { object: pod({ nodeName: 'n', resources: {} }), oldObject: pod({ nodeName: 'n' }) }],
+    [
+      'an update without generations',
+      { object: pod({ nodeName: 'n', resources: {} }), oldObject: pod({ nodeName: 'n' }) },
+    ],
     ['a first generation of 0', { object: resized('2', 0), oldObject: pod({ nodeName: 'n' }) }],
-    ['an update that needs nothing', { object: { ...resized('1', 2), metadata: { name: 'p', generation: 2, labels: { a: 'b' } } } }],
+    [
+      'an update that needs nothing',
+      {
+        object: { ...resized('1', 2), metadata: { name: 'p', generation: 2, labels: { a: 'b' } } },
+      },
+    ],
   ])('is not: %s', (_, change) => {
     expect(ask(change)).toEqual({ allowed: true });
   });
@@ -99,8 +114,18 @@ describe('an update of a pod that its node can not carry out', () => {
   it.each<[string, Partial<AdmissionRequest>, number, string]>([
     ['no object', { object: null }, 400, 'expected a pod but got a null'],
     ['another object', { object: { kind: 'Node' } }, 400, 'expected a pod but got a Node'],
-    ['another old object', { oldObject: { kind: 'Node' } }, 400, 'expected an old pod but got a Node'],
-    ['an unknown node', { object: resized('2', 2, 'ghost') }, 403, 'pods "p" is forbidden: node "ghost" not found'],
+    [
+      'another old object',
+      { oldObject: { kind: 'Node' } },
+      400,
+      'expected an old pod but got a Node',
+    ],
+    [
+      'an unknown node',
+      { object: resized('2', 2, 'ghost') },
+      403,
+      'pods "p" is forbidden: node "ghost" not found',
+    ],
   ])('%s', (_, change, code, message) => {
     expect(ask(change)).toMatchObject({ allowed: false, code, message });
   });
@@ -112,24 +137,40 @@ describe('an update of a pod that its node can not carry out', () => {
   it('needs a version', () => {
     expect(ask({}, { release: '1.36' })).toMatchObject({
       code: 403,
-      message: 'pods "p" is forbidden: failed to infer pod capability requirements: target version cannot be nil',
+      message:
+        'pods "p" is forbidden: failed to infer pod capability requirements: target version cannot be nil',
     });
   });
 
   it('waits for the nodes, even if nothing turns out to be needed, but not if nothing changed', () => {
-    const notReady = { code: 403, message: 'pods "p" is forbidden: not yet ready to handle request' };
+    const notReady = {
+      code: 403,
+      message: 'pods "p" is forbidden: not yet ready to handle request',
+    };
     expect(ask({}, { version: '1.36.2' }, [], false)).toMatchObject(notReady);
-    expect(ask({ object: resized('1', 2) }, { version: '1.36.2' }, [], false)).toMatchObject(notReady);
-    expect(ask({ object: resized('2', 1) }, { version: '1.36.2' }, [], false)).toEqual({ allowed: true });
+    expect(ask({ object: resized('1', 2) }, { version: '1.36.2' }, [], false)).toMatchObject(
+      notReady,
+    );
+    expect(ask({ object: resized('2', 1) }, { version: '1.36.2' }, [], false)).toEqual({
+      allowed: true,
+    });
   });
 
   it('lists several missing features in byte order', () => {
     const both = (cpu: string, generation: number): Pod => {
       const subject = resized(cpu, generation);
-      return { ...subject, spec: { ...subject.spec, initContainers: [{ name: 'i', resources: { requests: { cpu } } }] } };
+      return {
+        ...subject,
+        spec: {
+          ...subject.spec,
+          initContainers: [{ name: 'i', resources: { requests: { cpu } } }],
+        },
+      };
     };
     expect(ask({ oldObject: both('1', 1), object: both('2', 2) })).toMatchObject({
-      message: expect.stringContaining(`requires features ${podLevelResize}, InPlacePodVerticalScalingInitContainers which`),
+      message: expect.stringContaining(
+        `requires features ${podLevelResize}, InPlacePodVerticalScalingInitContainers which`,
+      ),
     });
   });
 });

@@ -1,12 +1,21 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Node } from '@gardener-inplace/api';
-import { admit, createNodeFeatureIndex, type Component, type NodeSelector, type ResourceSlice } from '../../src/index.js';
+import {
+  admit,
+  createNodeFeatureIndex,
+  type Component,
+  type NodeSelector,
+  type ResourceSlice,
+} from '../../src/index.js';
 import { node } from '../pods.js';
 
 const feature = 'DRANodeAllocatableResources';
 const gates = { [feature]: true };
 const able = node('able', ['Z', feature]);
-const unable: Node = { ...node('unable'), metadata: { name: 'unable', labels: { gpu: 'yes', size: '7' } } };
+const unable: Node = {
+  ...node('unable'),
+  metadata: { name: 'unable', labels: { gpu: 'yes', size: '7' } },
+};
 const device = { name: 'd', nodeAllocatableResources: { cpu: {} } };
 
 const ask = (
@@ -24,7 +33,11 @@ const ask = (
   } = {},
 ) => {
   const object = { kind: 'ResourceSlice', metadata: { name: 's' }, spec } as ResourceSlice;
-  return admit({ operation, resource: 'resourceslices', object }, { nodes: createNodeFeatureIndex(nodes), isReady }, server);
+  return admit(
+    { operation, resource: 'resourceslices', object },
+    { nodes: createNodeFeatureIndex(nodes), isReady },
+    server,
+  );
 };
 
 const refused = (message: string) => ({
@@ -41,30 +54,55 @@ describe("a ResourceSlice that hands out a node's own resources", () => {
     ['on a node that does not', { nodeName: 'unable' }, refused(unableMessage)],
     ['on an unknown node', { nodeName: 'ghost' }, refused('node "ghost" not found for device "d"')],
     ['on all nodes, one of which does not', { allNodes: true }, refused(unableMessage)],
-    ['nowhere', { allNodes: false }, refused('device "d" in ResourceSlice has NodeAllocatableResources but does not map to any nodes')],
-    ['on a node first of all, whatever the selector says', { nodeName: 'able', allNodes: true }, { allowed: true }],
+    [
+      'nowhere',
+      { allNodes: false },
+      refused(
+        'device "d" in ResourceSlice has NodeAllocatableResources but does not map to any nodes',
+      ),
+    ],
+    [
+      'on a node first of all, whatever the selector says',
+      { nodeName: 'able', allNodes: true },
+      { allowed: true },
+    ],
   ])('%s', (_, place, expected) => {
     expect(ask({ ...place, devices: [device] })).toEqual(expected);
     expect(ask({ ...place, devices: [device] }, { operation: 'UPDATE' })).toEqual(expected);
   });
 
   it('is placed by its devices alone if it says so', () => {
-    expect(ask({ perDeviceNodeSelection: true, nodeName: 'able', devices: [device] })).toMatchObject({ allowed: false });
-    expect(ask({ perDeviceNodeSelection: true, nodeName: 'unable', devices: [{ ...device, nodeName: 'able' }] })).toEqual({
+    expect(
+      ask({ perDeviceNodeSelection: true, nodeName: 'able', devices: [device] }),
+    ).toMatchObject({ allowed: false });
+    expect(
+      ask({
+        perDeviceNodeSelection: true,
+        nodeName: 'unable',
+        devices: [{ ...device, nodeName: 'able' }],
+      }),
+    ).toEqual({
       allowed: true,
     });
-    expect(ask({ nodeName: 'unable', devices: [{ ...device, nodeName: 'able' }] })).toEqual(refused(unableMessage));
+    expect(ask({ nodeName: 'unable', devices: [{ ...device, nodeName: 'able' }] })).toEqual(
+      refused(unableMessage),
+    );
   });
 
   it.each([
-    ['devices without such resources', { nodeName: 'unable', devices: [{ name: 'd' }, { name: 'e', nodeAllocatableResources: {} }] }],
+    [
+      'devices without such resources',
+      { nodeName: 'unable', devices: [{ name: 'd' }, { name: 'e', nodeAllocatableResources: {} }] },
+    ],
     ['no devices', { nodeName: 'unable' }],
   ])('is of no interest with %s, even before the nodes are known', (_, spec) => {
     expect(ask(spec, { isReady: false })).toEqual({ allowed: true });
   });
 
   it('waits for the nodes', () => {
-    expect(ask({ nodeName: 'able', devices: [device] }, { isReady: false })).toEqual(refused('not yet ready to handle request'));
+    expect(ask({ nodeName: 'able', devices: [device] }, { isReady: false })).toEqual(
+      refused('not yet ready to handle request'),
+    );
   });
 
   it.each<[string, Component]>([
@@ -80,12 +118,15 @@ describe("a ResourceSlice that hands out a node's own resources", () => {
   });
 
   it('passes on deletion', () => {
-    expect(ask({ nodeName: 'unable', devices: [device] }, { operation: 'DELETE' })).toEqual({ allowed: true });
+    expect(ask({ nodeName: 'unable', devices: [device] }, { operation: 'DELETE' })).toEqual({
+      allowed: true,
+    });
   });
 });
 
 describe('a node selector', () => {
-  const select = (nodeSelector: unknown) => ask({ nodeSelector: nodeSelector as NodeSelector, devices: [device] });
+  const select = (nodeSelector: unknown) =>
+    ask({ nodeSelector: nodeSelector as NodeSelector, devices: [device] });
   const expression = (key: string, operator: string, values?: readonly string[]) => ({
     nodeSelectorTerms: [{ matchExpressions: [{ key, operator, ...(values && { values }) }] }],
   });
@@ -103,14 +144,24 @@ describe('a node selector', () => {
     ['Lt the largest number', expression('size', 'Lt', ['9223372036854775807'])],
     ['a field', field('metadata.name', 'In', ['unable'])],
     ['not a field', field('metadata.name', 'NotIn', ['able'])],
-    ['one of two terms', { nodeSelectorTerms: [{}, ...expression('gpu', 'Exists').nodeSelectorTerms] }],
+    [
+      'one of two terms',
+      { nodeSelectorTerms: [{}, ...expression('gpu', 'Exists').nodeSelectorTerms] },
+    ],
   ])('%s selects the node that lacks the feature', (_, selector) => {
     expect(select(selector)).toEqual(refused(unableMessage));
   });
 
   it.each([
     ['In', expression('gpu', 'In', ['no'])],
-    ['NotIn, which able passes too', { nodeSelectorTerms: [{ matchExpressions: [{ key: 'gpu', operator: 'NotIn', values: ['yes'] }] }] }],
+    [
+      'NotIn, which able passes too',
+      {
+        nodeSelectorTerms: [
+          { matchExpressions: [{ key: 'gpu', operator: 'NotIn', values: ['yes'] }] },
+        ],
+      },
+    ],
     ['DoesNotExist', expression('gpu', 'DoesNotExist')],
     ['Gt', expression('size', 'Gt', ['7'])],
     ['Gt of no number', expression('gpu', 'Gt', ['7'])],

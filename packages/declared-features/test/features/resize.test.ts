@@ -20,12 +20,27 @@ describe('resizing a pod as a whole: InPlacePodLevelResourcesVerticalScaling', (
     ['an empty object that appears', undefined, {}, [name]],
     ['resources that disappear', { requests: { cpu: '1' } }, undefined, [name]],
     ['none before and after', undefined, undefined, []],
-    ['a key that appears with value 0', { requests: { cpu: '1' } }, { requests: { cpu: '1', memory: '0' } }, [name]],
+    [
+      'a key that appears with value 0',
+      { requests: { cpu: '1' } },
+      { requests: { cpu: '1', memory: '0' } },
+      [name],
+    ],
     ['another key', { requests: { cpu: '1' } }, { requests: { memory: '1' } }, [name]],
     ['a number for a text', { requests: { cpu: '1' } }, { requests: { cpu: 1 } }, []],
     ['another claim', { claims: [{ name: 'a' }] }, { claims: [{ name: 'b' }] }, [name]],
-    ['another request of a claim', { claims: [{ name: 'a' }] }, { claims: [{ name: 'a', request: 'r' }] }, [name]],
-    ['a change from something unreadable', { requests: { cpu: 'lots' } }, { requests: { cpu: '1' } }, [name]],
+    [
+      'another request of a claim',
+      { claims: [{ name: 'a' }] },
+      { claims: [{ name: 'a', request: 'r' }] },
+      [name],
+    ],
+    [
+      'a change from something unreadable',
+      { requests: { cpu: 'lots' } },
+      { requests: { cpu: '1' } },
+      [name],
+    ],
     ['the same unreadable text', { requests: { cpu: 'lots' } }, { requests: { cpu: 'lots' } }, []],
   ])('%s', (_, before, after, expected) => {
     expect(required(with_(before), with_(after))).toEqual(expected);
@@ -46,18 +61,54 @@ describe('resizing a plain init container: InPlacePodVerticalScalingInitContaine
   const name = 'InPlacePodVerticalScalingInitContainers';
   const one = container({ requests: { cpu: '1' } });
   const two = container({ requests: { cpu: '2' } });
-  const withInit = (...initContainers: ReturnType<typeof container>[]): Pod => pod({ initContainers });
+  const withInit = (...initContainers: ReturnType<typeof container>[]): Pod =>
+    pod({ initContainers });
 
   it.each([
     ['another amount', withInit(one), withInit(two), [name]],
     ['nothing', withInit(one), withInit(one), []],
-    ['a number for a text, which are one thing once read', withInit(one), withInit(container({ requests: { cpu: 1 } })), []],
-    ['another spelling, for the comparison is structural', withInit(one), withInit(container({ requests: { cpu: '1000m' } })), [name]],
-    ['an empty map for an absent one', withInit(container({})), withInit(container({ limits: {} })), [name]],
-    ['a sidecar', withInit({ ...one, restartPolicy: 'Always' }), withInit({ ...two, restartPolicy: 'Always' }), []],
-    ['a container that was no sidecar before', withInit(one), withInit({ ...two, restartPolicy: 'Always' }), [name]],
-    ['a container that was a sidecar before', withInit({ ...one, restartPolicy: 'Always' }), withInit(two), []],
-    ['restart policy Never', withInit({ ...one, restartPolicy: 'Never' }), withInit({ ...two, restartPolicy: 'Never' }), [name]],
+    [
+      'a number for a text, which are one thing once read',
+      withInit(one),
+      withInit(container({ requests: { cpu: 1 } })),
+      [],
+    ],
+    [
+      'another spelling, for the comparison is structural',
+      withInit(one),
+      withInit(container({ requests: { cpu: '1000m' } })),
+      [name],
+    ],
+    [
+      'an empty map for an absent one',
+      withInit(container({})),
+      withInit(container({ limits: {} })),
+      [name],
+    ],
+    [
+      'a sidecar',
+      withInit({ ...one, restartPolicy: 'Always' }),
+      withInit({ ...two, restartPolicy: 'Always' }),
+      [],
+    ],
+    [
+      'a container that was no sidecar before',
+      withInit(one),
+      withInit({ ...two, restartPolicy: 'Always' }),
+      [name],
+    ],
+    [
+      'a container that was a sidecar before',
+      withInit({ ...one, restartPolicy: 'Always' }),
+      withInit(two),
+      [],
+    ],
+    [
+      'restart policy Never',
+      withInit({ ...one, restartPolicy: 'Never' }),
+      withInit({ ...two, restartPolicy: 'Never' }),
+      [name],
+    ],
     ['the order', withInit(one, two), withInit(two, one), [name]],
     ['an entry more at the end', withInit(one), withInit(one, two), []],
     ['only an image', withInit(one), withInit({ ...one, image: 'other' }), []],
@@ -89,19 +140,41 @@ describe('resizing a volume in memory: InPlacePodVerticalScalingMemoryBackedVolu
     ['grows', withVolumes(memory('1Gi')), withVolumes(memory('2Gi')), [name]],
     ['shrinks', withVolumes(memory('2Gi')), withVolumes(memory('1Gi')), [name]],
     ['is spelled otherwise', withVolumes(memory('1Gi')), withVolumes(memory('1024Mi')), []],
-    ['moves to memory and grows: the old medium is not asked', withVolumes(memory('1Gi', '')), withVolumes(memory('2Gi')), [name]],
+    [
+      'moves to memory and grows: the old medium is not asked',
+      withVolumes(memory('1Gi', '')),
+      withVolumes(memory('2Gi')),
+      [name],
+    ],
     ['leaves memory', withVolumes(memory('1Gi')), withVolumes(memory('2Gi', '')), []],
     ['gets its first limit', withVolumes(memory()), withVolumes(memory('2Gi')), []],
     ['loses its limit', withVolumes(memory('1Gi')), withVolumes(memory()), []],
-    ['changes its name', withVolumes(memory('1Gi')), withVolumes({ ...memory('2Gi'), name: 'w' }), []],
-    ['grows beside another volume', withVolumes(disk, memory('1Gi')), withVolumes(disk, memory('2Gi')), [name]],
-    ['grows while a volume is added', withVolumes(memory('1Gi')), withVolumes(memory('2Gi'), disk), []],
+    [
+      'changes its name',
+      withVolumes(memory('1Gi')),
+      withVolumes({ ...memory('2Gi'), name: 'w' }),
+      [],
+    ],
+    [
+      'grows beside another volume',
+      withVolumes(disk, memory('1Gi')),
+      withVolumes(disk, memory('2Gi')),
+      [name],
+    ],
+    [
+      'grows while a volume is added',
+      withVolumes(memory('1Gi')),
+      withVolumes(memory('2Gi'), disk),
+      [],
+    ],
   ])('%s', (_, before, after, expected) => {
     expect(required(before, after)).toEqual(expected);
   });
 
   it('was no emptyDir before: nothing to compare, where upstream crashes', () => {
-    expect(required(withVolumes({ name: 'v', hostPath: {} }), withVolumes(memory('2Gi')))).toEqual([]);
+    expect(required(withVolumes({ name: 'v', hostPath: {} }), withVolumes(memory('2Gi')))).toEqual(
+      [],
+    );
   });
 
   it('is not known to 1.36', () => {
@@ -124,7 +197,12 @@ describe('resizing the CPU of a Guaranteed pod: GuaranteedQoSPodCPUResize, 1.35 
     ['a pod of another class', withCpu('1', 'Burstable'), withCpu('2'), []],
     ['a pod of empty class', withCpu('1', ''), withCpu('2'), []],
     ['a pod without status: the check goes on', withCpu('1'), withCpu('2'), [name]],
-    ['a container that is gone, where upstream reads past the end', withCpu('1', 'Guaranteed'), pod({ containers: [] }), [name]],
+    [
+      'a container that is gone, where upstream reads past the end',
+      withCpu('1', 'Guaranteed'),
+      pod({ containers: [] }),
+      [name],
+    ],
   ])('%s', (_, before, after, expected) => {
     expect(required(before, after, '1.35')).toEqual(expected);
     expect(required(before, after, '1.36')).toEqual([]);

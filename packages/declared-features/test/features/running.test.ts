@@ -12,18 +12,42 @@ describe('restarting all containers: RestartAllContainersOnContainerExits', () =
   const ruled = container(undefined, { restartPolicyRules: restartAllRule });
 
   it.each<[string, Pod, string[]]>([
-    ['a rule of a container', pod({ containers: [container(), ruled] }), ['RestartAllContainersOnContainerExits']],
-    ['a rule of one of two init containers', pod({ initContainers: [container(), ruled] }), ['RestartAllContainersOnContainerExits']],
-    ['a rule of an ephemeral container, which can have none', pod({ ephemeralContainers: [ruled] }), []],
     [
-      'a rule without exit codes',
-      pod({ containers: [container(undefined, { restartPolicyRules: [{ action: 'RestartAllContainers' }] })] }),
+      'a rule of a container',
+      pod({ containers: [container(), ruled] }),
       ['RestartAllContainersOnContainerExits'],
     ],
-    ['action Restart', pod({ containers: [container(undefined, { restartPolicyRules: [{ action: 'Restart' }] })] }), []],
+    [
+      'a rule of one of two init containers',
+      pod({ initContainers: [container(), ruled] }),
+      ['RestartAllContainersOnContainerExits'],
+    ],
+    [
+      'a rule of an ephemeral container, which can have none',
+      pod({ ephemeralContainers: [ruled] }),
+      [],
+    ],
+    [
+      'a rule without exit codes',
+      pod({
+        containers: [
+          container(undefined, { restartPolicyRules: [{ action: 'RestartAllContainers' }] }),
+        ],
+      }),
+      ['RestartAllContainersOnContainerExits'],
+    ],
+    [
+      'action Restart',
+      pod({ containers: [container(undefined, { restartPolicyRules: [{ action: 'Restart' }] })] }),
+      [],
+    ],
     [
       'another case of letters',
-      pod({ containers: [container(undefined, { restartPolicyRules: [{ action: 'restartallcontainers' }] })] }),
+      pod({
+        containers: [
+          container(undefined, { restartPolicyRules: [{ action: 'restartallcontainers' }] }),
+        ],
+      }),
       [],
     ],
     ['no rules', pod(), []],
@@ -34,7 +58,11 @@ describe('restarting all containers: RestartAllContainersOnContainerExits', () =
 
 describe('user namespaces in the host network: UserNamespacesHostNetworkSupport', () => {
   it.each<[string, Pod, string[]]>([
-    ['host network with users of its own', pod({ hostNetwork: true, hostUsers: false }), ['UserNamespacesHostNetworkSupport']],
+    [
+      'host network with users of its own',
+      pod({ hostNetwork: true, hostUsers: false }),
+      ['UserNamespacesHostNetworkSupport'],
+    ],
     ['hostUsers not set', pod({ hostNetwork: true }), []],
     ['host users', pod({ hostNetwork: true, hostUsers: true }), []],
     ['no host network', pod({ hostUsers: false }), []],
@@ -49,16 +77,42 @@ describe('user namespaces in the host network: UserNamespacesHostNetworkSupport'
 
 describe('options of bind mounts: VolumeBindMountOptions', () => {
   const mounting = (bindMountOptions?: readonly string[]): Container =>
-    container(undefined, { volumeMounts: [{ name: 'v', ...(bindMountOptions && { bindMountOptions }) }] });
+    container(undefined, {
+      volumeMounts: [{ name: 'v', ...(bindMountOptions && { bindMountOptions }) }],
+    });
 
   it.each<[string, Pod, string[]]>([
     ['a container', pod({ containers: [mounting(['noexec'])] }), ['VolumeBindMountOptions']],
-    ['an init container', pod({ initContainers: [mounting(['noexec'])] }), ['VolumeBindMountOptions']],
-    ['an ephemeral container', pod({ ephemeralContainers: [mounting(['noexec'])] }), ['VolumeBindMountOptions']],
-    ['one of two containers', pod({ containers: [mounting(), mounting(['noexec'])] }), ['VolumeBindMountOptions']],
-    ['one of two init containers', pod({ initContainers: [mounting(), mounting(['noexec'])] }), ['VolumeBindMountOptions']],
-    ['one of two ephemeral containers', pod({ ephemeralContainers: [mounting(['ro']), mounting()] }), ['VolumeBindMountOptions']],
-    ['an option nobody knows', pod({ containers: [mounting(['whatever'])] }), ['VolumeBindMountOptions']],
+    [
+      'an init container',
+      pod({ initContainers: [mounting(['noexec'])] }),
+      ['VolumeBindMountOptions'],
+    ],
+    [
+      'an ephemeral container',
+      pod({ ephemeralContainers: [mounting(['noexec'])] }),
+      ['VolumeBindMountOptions'],
+    ],
+    [
+      'one of two containers',
+      pod({ containers: [mounting(), mounting(['noexec'])] }),
+      ['VolumeBindMountOptions'],
+    ],
+    [
+      'one of two init containers',
+      pod({ initContainers: [mounting(), mounting(['noexec'])] }),
+      ['VolumeBindMountOptions'],
+    ],
+    [
+      'one of two ephemeral containers',
+      pod({ ephemeralContainers: [mounting(['ro']), mounting()] }),
+      ['VolumeBindMountOptions'],
+    ],
+    [
+      'an option nobody knows',
+      pod({ containers: [mounting(['whatever'])] }),
+      ['VolumeBindMountOptions'],
+    ],
     ['an empty list', pod({ containers: [mounting([])] }), []],
     ['no list', pod({ containers: [mounting()] }), []],
   ])('%s', (_, subject, expected) => {
@@ -66,7 +120,11 @@ describe('options of bind mounts: VolumeBindMountOptions', () => {
   });
 
   it('asks for nothing when an ephemeral container is added later', () => {
-    const answer = requiredForUpdate(pod(), pod({ ephemeralContainers: [mounting(['noexec'])] }), '1.37.0');
+    const answer = requiredForUpdate(
+      pod(),
+      pod({ ephemeralContainers: [mounting(['noexec'])] }),
+      '1.37.0',
+    );
     expect(answer).toEqual({ ok: true, value: [] });
   });
 });

@@ -1,5 +1,12 @@
 import { describe, expect, it } from '@jest/globals';
-import { admitPod, createRegistry, reportedFeatures, staleFeatures, updatePod, type Feature } from '../../src/index.js';
+import {
+  admitPod,
+  createRegistry,
+  reportedFeatures,
+  staleFeatures,
+  updatePod,
+  type Feature,
+} from '../../src/index.js';
 import { pod, restartAllPod } from '../pods.js';
 
 const restartAll = 'RestartAllContainersOnContainerExits';
@@ -7,7 +14,9 @@ const restartAll = 'RestartAllContainersOnContainerExits';
 describe('a kubelet admits a pod', () => {
   it('that needs nothing, or what the kubelet declares', () => {
     expect(admitPod(pod(), { version: '1.36.2', declaredFeatures: [] })).toEqual({ admit: true });
-    expect(admitPod(restartAllPod(), { version: '1.36.2', declaredFeatures: [restartAll] })).toEqual({ admit: true });
+    expect(
+      admitPod(restartAllPod(), { version: '1.36.2', declaredFeatures: [restartAll] }),
+    ).toEqual({ admit: true });
   });
 
   it('and rejects one that needs more, for good', () => {
@@ -39,7 +48,9 @@ describe('a kubelet admits a pod', () => {
     ['1.37.0', false, false],
   ])('%s with the gate set to %s admits a pod that needs more: %s', (version, gate, expected) => {
     const featureGates = gate === undefined ? {} : { NodeDeclaredFeatures: gate };
-    expect(admitPod(restartAllPod(), { version, featureGates, declaredFeatures: [] }).admit).toBe(expected);
+    expect(admitPod(restartAllPod(), { version, featureGates, declaredFeatures: [] }).admit).toBe(
+      expected,
+    );
   });
 });
 
@@ -63,17 +74,33 @@ describe('a kubelet sees a pod change', () => {
     ['it can do it', resized('1'), { ...kubelet, declaredFeatures: [name] }],
     ['nothing is needed', resized('2'), kubelet],
     ['it remembers no old pod', undefined, kubelet],
-    ['the gate is off', resized('1'), { ...kubelet, featureGates: { NodeDeclaredFeatures: false } }],
+    [
+      'the gate is off',
+      resized('1'),
+      { ...kubelet, featureGates: { NodeDeclaredFeatures: false } },
+    ],
     ['it has no version', resized('1'), { declaredFeatures: [] }],
   ])('is silent if %s', (_, oldPod, asked) => {
-    expect(updatePod(oldPod, resized('2'), asked)).toEqual({ event: undefined, isDispatched: true });
+    expect(updatePod(oldPod, resized('2'), asked)).toEqual({
+      event: undefined,
+      isDispatched: true,
+    });
   });
 
   it('as upstream, compares by position, whatever else changed', () => {
-    const feature: Feature = { name: 'F', requirements: { featureGates: [] }, isDeclaredBy: () => true, isNeededToUpdate: () => true };
+    const feature: Feature = {
+      name: 'F',
+      requirements: { featureGates: [] },
+      isDeclaredBy: () => true,
+      isNeededToUpdate: () => true,
+    };
     const registry = createRegistry([feature]);
-    expect(updatePod(pod(), pod(), { version: '1.36.2', registry, declaredFeatures: ['F'] }).event).toBeUndefined();
-    expect(updatePod(pod(), pod(), { version: '1.36.2', registry, declaredFeatures: [] }).event).toBeDefined();
+    expect(
+      updatePod(pod(), pod(), { version: '1.36.2', registry, declaredFeatures: ['F'] }).event,
+    ).toBeUndefined();
+    expect(
+      updatePod(pod(), pod(), { version: '1.36.2', registry, declaredFeatures: [] }).event,
+    ).toBeDefined();
   });
 });
 
@@ -86,11 +113,18 @@ describe('what a kubelet reports', () => {
     ['with the gate off: an old list stays', ['B'], ['A'], false, ['A']],
   ])('%s', (_, discovered, previous, gate, expected) => {
     const featureGates = gate === undefined ? {} : { NodeDeclaredFeatures: gate };
-    expect(reportedFeatures(discovered, previous, { version: '1.36.2', featureGates })).toEqual(expected);
+    expect(reportedFeatures(discovered, previous, { version: '1.36.2', featureGates })).toEqual(
+      expected,
+    );
   });
 
   it('from 1.37 on the gate is not asked', () => {
-    expect(reportedFeatures(['B'], ['A'], { version: '1.37.0', featureGates: { NodeDeclaredFeatures: false } })).toEqual(['B']);
+    expect(
+      reportedFeatures(['B'], ['A'], {
+        version: '1.37.0',
+        featureGates: { NodeDeclaredFeatures: false },
+      }),
+    ).toEqual(['B']);
   });
 
   it('a kubelet that knows no such field leaves a stale list behind', () => {

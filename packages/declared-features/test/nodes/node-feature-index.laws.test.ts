@@ -3,7 +3,9 @@ import fc from 'fast-check';
 import { createNodeFeatureIndex, match } from '../../src/index.js';
 import { node } from '../pods.js';
 
-const names = fc.array(fc.constantFrom('A', 'A/x', 'A1', 'B', 'a', 'é', '\u{1F600}', 'x\ny'), { maxLength: 8 });
+const names = fc.array(fc.constantFrom('A', 'A/x', 'A1', 'B', 'a', 'é', '\u{1F600}', 'x\ny'), {
+  maxLength: 8,
+});
 const step = fc.record({
   name: fc.constantFrom(...Array.from({ length: 50 }, (_, position) => `n${position}`)),
   features: fc.option(names, { nil: undefined }),
@@ -27,7 +29,9 @@ describe('index = plain loop = set model, after any history of events', () => {
             lists.set(name, features);
           }
         }
-        const byIndex = [...index.feasible(required)].map(({ metadata }) => metadata?.name ?? '').sort();
+        const byIndex = [...index.feasible(required)]
+          .map(({ metadata }) => metadata?.name ?? '')
+          .sort();
         const byLoop = [...lists]
           .filter(([, list]) => match(required, list).isMatch)
           .map(([name]) => name)
@@ -47,7 +51,9 @@ describe('index = plain loop = set model, after any history of events', () => {
           bySets.length,
         ]);
         expect(shortfalls.reduce((sum, { size }) => sum + size, feasible)).toBe(total);
-        const missing = [...new Set(required)].map((name) => [name, [...model.values()].filter((set) => !set.has(name)).length] as const);
+        const missing = [...new Set(required)].map(
+          (name) => [name, [...model.values()].filter((set) => !set.has(name)).length] as const,
+        );
         expect(lacking).toEqual(Object.fromEntries(missing.filter(([, count]) => count > 0)));
       }),
     );

@@ -3,11 +3,18 @@ import type { Node } from '@gardener-inplace/api';
 import { createNodeFeatureIndex, forVersion } from '../../src/index.js';
 import { node } from '../pods.js';
 
-const namesOf = (nodes: Iterable<Node>): unknown[] => [...nodes].map(({ metadata }) => metadata?.name);
+const namesOf = (nodes: Iterable<Node>): unknown[] =>
+  [...nodes].map(({ metadata }) => metadata?.name);
 
 describe('an index of nodes by what they declare', () => {
   const index = () =>
-    createNodeFeatureIndex([node('n1', ['A', 'B']), node('n2', ['A']), node('n3'), node('n4', ['B', 'A']), node('n5', [])]);
+    createNodeFeatureIndex([
+      node('n1', ['A', 'B']),
+      node('n2', ['A']),
+      node('n3'),
+      node('n4', ['B', 'A']),
+      node('n5', []),
+    ]);
 
   it('finds the nodes that declare everything required', () => {
     expect(namesOf(index().feasible(['A']))).toEqual(['n1', 'n4', 'n2']);
@@ -28,7 +35,10 @@ describe('an index of nodes by what they declare', () => {
   });
 
   it('ignores what a registry does not know', () => {
-    const nodes = [node('n1', ['ExtendWebSocketsToKubelet', 'X1']), node('n2', ['ExtendWebSocketsToKubelet', 'X2'])];
+    const nodes = [
+      node('n1', ['ExtendWebSocketsToKubelet', 'X1']),
+      node('n2', ['ExtendWebSocketsToKubelet', 'X2']),
+    ];
     expect(createNodeFeatureIndex(nodes, { registry: forVersion('1.36') }).signatures).toBe(1);
     expect(createNodeFeatureIndex(nodes).signatures).toBe(2);
   });
@@ -59,15 +69,21 @@ describe('an index of nodes by what they declare', () => {
     expect(current.signatures).toBe(2);
   });
 
-  it.each([{}, { metadata: {} }, { metadata: { name: '' } }, null, { metadata: { name: 7 } }])('leaves out %j', (malformed) => {
-    const current = createNodeFeatureIndex();
-    expect(current.add(malformed as Node)).toBe(false);
-    expect(current.size).toBe(0);
-  });
+  it.each([{}, { metadata: {} }, { metadata: { name: '' } }, null, { metadata: { name: 7 } }])(
+    'leaves out %j',
+    (malformed) => {
+      const current = createNodeFeatureIndex();
+      expect(current.add(malformed as Node)).toBe(false);
+      expect(current.size).toBe(0);
+    },
+  );
 
   it('stays in order of arrival when many nodes leave', () => {
-    const current = createNodeFeatureIndex(Array.from({ length: 100 }, (_, position) => node(`n${position}`, ['A'])));
-    for (let position = 0; position < 100; position += 1) if (position % 10 !== 3) current.remove(`n${position}`);
+    const current = createNodeFeatureIndex(
+      Array.from({ length: 100 }, (_, position) => node(`n${position}`, ['A'])),
+    );
+    for (let position = 0; position < 100; position += 1)
+      if (position % 10 !== 3) current.remove(`n${position}`);
     const expected = ['n3', 'n13', 'n23', 'n33', 'n43', 'n53', 'n63', 'n73', 'n83', 'n93'];
     expect(namesOf(current.feasible(['A']))).toEqual(expected);
     expect(namesOf(current.values())).toEqual(expected);
@@ -77,7 +93,9 @@ describe('an index of nodes by what they declare', () => {
   });
 
   it('may change while someone walks through an answer', () => {
-    const current = createNodeFeatureIndex(Array.from({ length: 64 }, (_, position) => node(`n${position}`, ['A'])));
+    const current = createNodeFeatureIndex(
+      Array.from({ length: 64 }, (_, position) => node(`n${position}`, ['A'])),
+    );
     const seen: unknown[] = [];
     for (const { metadata } of current.feasible(['A'])) {
       seen.push(metadata?.name);
@@ -92,17 +110,20 @@ describe('an index of nodes by what they declare', () => {
 });
 
 describe('someone changes nodes behind or during an answer', () => {
-  it.each(['values', 'feasible'] as const)('%s comes to an end though every node gets a list of its own meanwhile', (way) => {
-    const current = createNodeFeatureIndex([node('n1'), node('n2'), node('n3')]);
-    const seen: unknown[] = [];
-    for (const { metadata } of way === 'values' ? current.values() : current.feasible([])) {
-      seen.push(metadata?.name);
-      if (seen.length > 10) break;
-      current.update(node(String(metadata?.name), [`F${seen.length}`]));
-    }
-    expect(seen).toEqual(['n1', 'n2', 'n3']);
-    expect(current.signatures).toBe(3);
-  });
+  it.each(['values', 'feasible'] as const)(
+    '%s comes to an end though every node gets a list of its own meanwhile',
+    (way) => {
+      const current = createNodeFeatureIndex([node('n1'), node('n2'), node('n3')]);
+      const seen: unknown[] = [];
+      for (const { metadata } of way === 'values' ? current.values() : current.feasible([])) {
+        seen.push(metadata?.name);
+        if (seen.length > 10) break;
+        current.update(node(String(metadata?.name), [`F${seen.length}`]));
+      }
+      expect(seen).toEqual(['n1', 'n2', 'n3']);
+      expect(current.signatures).toBe(3);
+    },
+  );
 
   it('all nodes can be walked through twice', () => {
     const all = createNodeFeatureIndex([node('n1'), node('n2')]).values();
@@ -113,14 +134,22 @@ describe('someone changes nodes behind or during an answer', () => {
   });
 
   it('an object that was renamed in place stays where it was put until its old name is removed', () => {
-    const objects = Array.from({ length: 64 }, (_, position) => ({ metadata: { name: `n${position}` } }));
+    const objects = Array.from({ length: 64 }, (_, position) => ({
+      metadata: { name: `n${position}` },
+    }));
     const current = createNodeFeatureIndex(objects);
     objects[63] = Object.assign(objects[63]!, { metadata: { name: 'n1' } });
     for (let position = 2; position < 60; position += 1) current.remove(`n${position}`);
     expect(current.get('n63')).toBe(objects[63]);
     expect(current.get('n1')).toBe(objects[1]);
     expect(current.remove('n63')).toBe(true);
-    expect(current.feasible([]).toArray()).toEqual([objects[0], objects[1], objects[60], objects[61], objects[62]]);
+    expect(current.feasible([]).toArray()).toEqual([
+      objects[0],
+      objects[1],
+      objects[60],
+      objects[61],
+      objects[62],
+    ]);
     expect(current.get('n1')).toBe(objects[1]);
   });
 });
@@ -131,7 +160,9 @@ describe('why nodes will not do', () => {
     const { feasible, message, lacking } = index.explain(['RestartAllContainersOnContainerExits']);
     expect(feasible).toBe(0);
     expect(lacking).toEqual({ RestartAllContainersOnContainerExits: 1 });
-    expect(message).toBe('0/1 nodes are available: 1 node(s) lack RestartAllContainersOnContainerExits.');
+    expect(message).toBe(
+      '0/1 nodes are available: 1 node(s) lack RestartAllContainersOnContainerExits.',
+    );
   });
 
   it('groups by what is missing, nearest first', () => {
@@ -143,17 +174,23 @@ describe('why nodes will not do', () => {
       node('n5'),
     ]);
     const answer = index.explain(['B', 'A', 'A']);
-    expect(answer.shortfalls.map((shortfall) => [shortfall.missing, shortfall.size, namesOf(shortfall)])).toEqual([
+    expect(
+      answer.shortfalls.map((shortfall) => [shortfall.missing, shortfall.size, namesOf(shortfall)]),
+    ).toEqual([
       [['B'], 2, ['n2', 'n3']],
       [['A'], 1, ['n4']],
       [['A', 'B'], 1, ['n5']],
     ]);
     expect(answer.lacking).toEqual({ A: 2, B: 3 });
     expect([answer.total, answer.feasible]).toEqual([5, 1]);
-    expect(answer.message).toBe('1/5 nodes are available: 2 node(s) lack B; 1 node(s) lack A; 1 node(s) lack A, B.');
+    expect(answer.message).toBe(
+      '1/5 nodes are available: 2 node(s) lack B; 1 node(s) lack A; 1 node(s) lack A, B.',
+    );
   });
 
   it('has nothing to say where all will do', () => {
-    expect(createNodeFeatureIndex([node('n1')]).explain([]).message).toBe('1/1 nodes are available.');
+    expect(createNodeFeatureIndex([node('n1')]).explain([]).message).toBe(
+      '1/1 nodes are available.',
+    );
   });
 });

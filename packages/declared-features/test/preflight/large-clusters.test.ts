@@ -26,7 +26,10 @@ const counted = () => {
 
 const count = 200;
 const numbers = Array.from({ length: count }, (_, position) => position);
-const pods = numbers.map((position): Pod => ({ metadata: { name: `p${position}` }, spec: { nodeName: `n${position}` } }));
+const pods = numbers.map((position): Pod => ({
+  metadata: { name: `p${position}` },
+  spec: { nodeName: `n${position}` },
+}));
 const change = { featureGates: { Counted: false } };
 
 describe('work of preflight in a large cluster', () => {
@@ -48,7 +51,8 @@ describe('work of preflight in a large cluster', () => {
 
   it('every node with a list of its own, every pod with needs of its own', () => {
     const names = Array.from({ length: 8 }, (_, bit) => `F${bit}`);
-    const subset = (position: number): readonly string[] => names.filter((_, bit) => (position >> bit) & 1);
+    const subset = (position: number): readonly string[] =>
+      names.filter((_, bit) => (position >> bit) & 1);
     const registry = createRegistry(
       names.map((name) => ({
         name,
@@ -58,7 +62,10 @@ describe('work of preflight in a large cluster', () => {
       })),
     );
     const needy = Array.from({ length: 256 }, (_, position): Pod => ({
-      metadata: { name: `p${position}`, annotations: Object.fromEntries(subset(position).map((name) => [name, ''])) },
+      metadata: {
+        name: `p${position}`,
+        annotations: Object.fromEntries(subset(position).map((name) => [name, ''])),
+      },
       spec: { nodeName: `n${position}` },
     }));
     const nodes = needy.map((_, position) => node(`n${position}`, subset(position), '1.37.0'));
@@ -67,7 +74,12 @@ describe('work of preflight in a large cluster', () => {
       nodes: [metadata?.name ?? ''],
       declaredFeatures: position === 255 ? names : subset((position + 1) % 255),
     }));
-    const { refused, stranded, order, blocked } = preflight({ nodes, pods: needy, change: rotated, registry });
+    const { refused, stranded, order, blocked } = preflight({
+      nodes,
+      pods: needy,
+      change: rotated,
+      registry,
+    });
     expect(refused).toHaveLength(128);
     expect([stranded, blocked]).toEqual([[], []]);
     expect(new Set(order).size).toBe(256);
@@ -77,6 +89,8 @@ describe('work of preflight in a large cluster', () => {
     const many = Array.from({ length: 100_000 }, (_, position) => `F${position}`);
     const { registry } = counted();
     const nodes = [node('n0', [...many, 'Counted'], '1.36.2')];
-    expect(preflight({ nodes, pods, change, registry }).changes).toEqual([{ node: 'n0', gained: [], lost: ['Counted'] }]);
+    expect(preflight({ nodes, pods, change, registry }).changes).toEqual([
+      { node: 'n0', gained: [], lost: ['Counted'] },
+    ]);
   });
 });

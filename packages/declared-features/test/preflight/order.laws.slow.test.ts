@@ -14,23 +14,44 @@ const registry = createRegistry(
   })),
 );
 const list = fc.subarray(features);
-const cluster = fc.array(fc.record({ before: list, after: list, hosts: list }), { minLength: 1, maxLength: 6 });
+const cluster = fc.array(fc.record({ before: list, after: list, hosts: list }), {
+  minLength: 1,
+  maxLength: 6,
+});
 
-type Cluster = readonly { readonly before: readonly string[]; readonly after: readonly string[]; readonly hosts: readonly string[] }[];
+type Cluster = readonly {
+  readonly before: readonly string[];
+  readonly after: readonly string[];
+  readonly hosts: readonly string[];
+}[];
 
 /** Whether updating a node leaves every pod that must go, or that may have come, a node: told from the words of the rule alone. */
 const isSafe = (nodes: Cluster, done: ReadonlySet<number>, next: number): boolean => {
-  const displaced = features.filter((name) => nodes.some(({ after, hosts }) => hosts.includes(name) && !after.includes(name)));
+  const displaced = features.filter((name) =>
+    nodes.some(({ after, hosts }) => hosts.includes(name) && !after.includes(name)),
+  );
   const now = new Set([...done, next]);
   const step = nodes[next];
   return displaced.every((name) => {
-    const isTouched = step !== undefined && !step.after.includes(name) && (step.before.includes(name) || step.hosts.includes(name));
-    return !isTouched || nodes.some(({ before, after }, position) => (now.has(position) ? after : before).includes(name));
+    const isTouched =
+      step !== undefined &&
+      !step.after.includes(name) &&
+      (step.before.includes(name) || step.hosts.includes(name));
+    return (
+      !isTouched ||
+      nodes.some(({ before, after }, position) =>
+        (now.has(position) ? after : before).includes(name),
+      )
+    );
   });
 };
 
 /** The longest safe order there is, by trying all. */
-const longest = (nodes: Cluster, done: ReadonlySet<number> = new Set(), known = new Map<string, number>()): number => {
+const longest = (
+  nodes: Cluster,
+  done: ReadonlySet<number> = new Set(),
+  known = new Map<string, number>(),
+): number => {
   const key = [...done].sort((a, b) => a - b).join();
   const before = known.get(key);
   if (before !== undefined) return before;
@@ -47,9 +68,15 @@ const run = (nodes: Cluster) =>
   preflight({
     nodes: nodes.map(({ before }, position) => node(`${position}`, before, '1.37.0')),
     pods: nodes.flatMap(({ hosts }, position) =>
-      hosts.map((needs): Pod => ({ metadata: { name: `${needs}${position}`, annotations: { needs } }, spec: { nodeName: `${position}` } })),
+      hosts.map((needs): Pod => ({
+        metadata: { name: `${needs}${position}`, annotations: { needs } },
+        spec: { nodeName: `${position}` },
+      })),
     ),
-    change: nodes.map(({ after }, position): NodeChange => ({ nodes: [`${position}`], declaredFeatures: after })),
+    change: nodes.map(({ after }, position): NodeChange => ({
+      nodes: [`${position}`],
+      declaredFeatures: after,
+    })),
     registry,
   });
 
@@ -64,7 +91,9 @@ describe('the order that preflight gives', () => {
           done.add(Number(name));
         }
         for (const { node: name } of blocked) expect(isSafe(nodes, done, Number(name))).toBe(false);
-        expect(new Set([...order, ...blocked.map(({ node: name }) => name)]).size).toBe(nodes.length);
+        expect(new Set([...order, ...blocked.map(({ node: name }) => name)]).size).toBe(
+          nodes.length,
+        );
         expect(order.length + blocked.length).toBe(nodes.length);
       }),
       { numRuns: 500 },

@@ -12,7 +12,11 @@ describe('the order of updates', () => {
   });
   const registry = createRegistry(['A', 'B', 'C'].map(feature));
   const needs = (name: string, nodeName: string): Pod => ({
-    metadata: { name: `${name}-on-${nodeName}`, namespace: 'default', annotations: { needs: name } },
+    metadata: {
+      name: `${name}-on-${nodeName}`,
+      namespace: 'default',
+      annotations: { needs: name },
+    },
     spec: { nodeName },
   });
   const to = (name: string, ...declaredFeatures: string[]) => ({ nodes: [name], declaredFeatures });
@@ -73,11 +77,18 @@ describe('the order of updates', () => {
       controlPlaneVersion: '1.37.0',
     });
     expect(answer.blocked.map(({ features }) => features)).toEqual([['B']]);
-    expect(preflight({ nodes: [node('n1', ['A'])], pods: [], change: to('n1'), registry }).order).toEqual(['n1']);
+    expect(
+      preflight({ nodes: [node('n1', ['A'])], pods: [], change: to('n1'), registry }).order,
+    ).toEqual(['n1']);
   });
 
   it('of two changes for one node the later counts', () => {
-    const answer = preflight({ nodes: [node('n1', [])], pods: [], change: [{ declaredFeatures: ['A'] }, to('n1', 'C', 'B')], registry });
+    const answer = preflight({
+      nodes: [node('n1', [])],
+      pods: [],
+      change: [{ declaredFeatures: ['A'] }, to('n1', 'C', 'B')],
+      registry,
+    });
     expect(answer.changes).toEqual([{ node: 'n1', gained: ['B', 'C'], lost: [] }]);
   });
 
@@ -90,7 +101,14 @@ describe('the order of updates', () => {
         },
       },
     ]);
-    const answer = preflight({ nodes: [node('n1', ['A'])], pods: [needs('A', 'n1')], change: to('n1'), registry: broken });
-    expect(answer.unreadable).toEqual([{ namespace: 'default', name: 'A-on-n1', detail: 'predicate of feature A failed: odd pod' }]);
+    const answer = preflight({
+      nodes: [node('n1', ['A'])],
+      pods: [needs('A', 'n1')],
+      change: to('n1'),
+      registry: broken,
+    });
+    expect(answer.unreadable).toEqual([
+      { namespace: 'default', name: 'A-on-n1', detail: 'predicate of feature A failed: odd pod' },
+    ]);
   });
 });

@@ -12,18 +12,32 @@ const node = (name: string, features: readonly string[], more: Partial<Node> = {
 });
 const pod = (action?: string): Pod => ({
   metadata: { name: 'trainer', namespace: 'research' },
-  spec: { containers: [{ name: 'main', ...(action === undefined ? {} : { restartPolicyRules: [{ action }] }) }] },
+  spec: {
+    containers: [
+      { name: 'main', ...(action === undefined ? {} : { restartPolicyRules: [{ action }] }) },
+    ],
+  },
 });
 
 const reasons = (others: readonly Node[], running: Pod) => {
   const home = node('n1', [feature]);
   const podsOf = (name: string): readonly Pod[] => (name === 'n1' ? [running] : []);
-  return strandedPods({ nodes: [home], allNodes: [home, ...others], podsOf, kubernetesVersion: '1.36.2' });
+  return strandedPods({
+    nodes: [home],
+    allNodes: [home, ...others],
+    podsOf,
+    kubernetesVersion: '1.36.2',
+  });
 };
 
 describe('a pod that a drain would strand', () => {
   it.each<[string, readonly Node[], Pod, object]>([
-    ['another node declares what it needs', [node('n2', [feature])], pod('RestartAllContainers'), {}],
+    [
+      'another node declares what it needs',
+      [node('n2', [feature])],
+      pod('RestartAllContainers'),
+      {},
+    ],
     ['it needs nothing', [], pod(), {}],
     [
       'no other node declares it',

@@ -24,7 +24,14 @@ const feature = (name: string, maxVersion?: string): Feature => ({
 describe('releases', () => {
   it.each<[Release, string[]]>([
     ['none', []],
-    ['1.35', ['GuaranteedQoSPodCPUResize', 'InPlacePodLevelResourcesVerticalScaling', 'RestartAllContainersOnContainerExits']],
+    [
+      '1.35',
+      [
+        'GuaranteedQoSPodCPUResize',
+        'InPlacePodLevelResourcesVerticalScaling',
+        'RestartAllContainersOnContainerExits',
+      ],
+    ],
     [
       '1.36',
       [
@@ -107,21 +114,19 @@ describe('the gate NodeDeclaredFeatures', () => {
     ['1.37', false, true],
     ['latest', false, true],
   ])('in %s, set to %s: %s', (release, setting, expected) => {
-    expect(isMechanismOn(release, setting === undefined ? {} : { NodeDeclaredFeatures: setting })).toBe(expected);
+    expect(
+      isMechanismOn(release, setting === undefined ? {} : { NodeDeclaredFeatures: setting }),
+    ).toBe(expected);
   });
 });
 
 describe('a registry', () => {
   it('is sorted by bytes', () => {
-    expect(createRegistry(['b', 'a', 'B1', 'B/x', 'B', '\u{1F600}', '\uFFFD'].map((name) => feature(name))).names).toEqual([
-      'B',
-      'B/x',
-      'B1',
-      'a',
-      'b',
-      '\uFFFD',
-      '\u{1F600}',
-    ]);
+    expect(
+      createRegistry(
+        ['b', 'a', 'B1', 'B/x', 'B', '\u{1F600}', '\uFFFD'].map((name) => feature(name)),
+      ).names,
+    ).toEqual(['B', 'B/x', 'B1', 'a', 'b', '\uFFFD', '\u{1F600}']);
   });
 
   it('takes the later of two features of one name, so a built-in can be replaced', () => {
@@ -167,10 +172,13 @@ describe('cleaning up after GA', () => {
   });
 
   it('finds names in a list that nobody reads any more', () => {
-    expect(leftovers(['Endless', 'Other', 'Ended'], '1.39.0', registry)).toEqual(['Ended', 'Other']);
-    expect(leftovers(['GuaranteedQoSPodCPUResize', 'RestartAllContainersOnContainerExits'], '1.36.0')).toEqual([
-      'GuaranteedQoSPodCPUResize',
+    expect(leftovers(['Endless', 'Other', 'Ended'], '1.39.0', registry)).toEqual([
+      'Ended',
+      'Other',
     ]);
+    expect(
+      leftovers(['GuaranteedQoSPodCPUResize', 'RestartAllContainersOnContainerExits'], '1.36.0'),
+    ).toEqual(['GuaranteedQoSPodCPUResize']);
   });
 
   it('no built-in feature has an end yet', () => {

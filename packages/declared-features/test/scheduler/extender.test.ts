@@ -8,7 +8,10 @@ const nodes = [node('with', [restartAll]), node('without')];
 
 describe("an extender's filter verb", () => {
   it('answers with node objects to a scheduler that sends them', () => {
-    const answer = extenderFilter({ Pod: restartAllPod(), Nodes: { metadata: { resourceVersion: '7' }, items: nodes } }, scheduler);
+    const answer = extenderFilter(
+      { Pod: restartAllPod(), Nodes: { metadata: { resourceVersion: '7' }, items: nodes } },
+      scheduler,
+    );
     expect(answer).toEqual({
       Nodes: { metadata: { resourceVersion: '7' }, items: [nodes[0]] },
       FailedNodes: {},
@@ -26,13 +29,18 @@ describe("an extender's filter verb", () => {
     expect(answer).toEqual({
       NodeNames: ['with'],
       FailedNodes: {},
-      FailedAndUnresolvableNodes: { without: `node does not declare ${restartAll}`, ghost: 'node is not known to the extender' },
+      FailedAndUnresolvableNodes: {
+        without: `node does not declare ${restartAll}`,
+        ghost: 'node is not known to the extender',
+      },
       Error: '',
     });
   });
 
   it('passes every node for a pod that needs nothing, known or not', () => {
-    expect(extenderFilter({ Pod: pod(), NodeNames: ['ghost'] }, scheduler).NodeNames).toEqual(['ghost']);
+    expect(extenderFilter({ Pod: pod(), NodeNames: ['ghost'] }, scheduler).NodeNames).toEqual([
+      'ghost',
+    ]);
   });
 
   it('reads field names in any case, as Go does', () => {
@@ -47,9 +55,18 @@ describe("an extender's filter verb", () => {
   it.each([
     ['no pod', {}, scheduler, 'node declared features: the request has no Pod'],
     ['nothing at all', null as never, scheduler, 'node declared features: the request has no Pod'],
-    ['no version', { Pod: restartAllPod() }, {}, 'node declared features: target version cannot be nil'],
+    [
+      'no version',
+      { Pod: restartAllPod() },
+      {},
+      'node declared features: target version cannot be nil',
+    ],
   ])('with %s answers with an error', (_, args, asked, expected) => {
-    expect(extenderFilter(args, asked)).toEqual({ FailedNodes: {}, FailedAndUnresolvableNodes: {}, Error: expected });
+    expect(extenderFilter(args, asked)).toEqual({
+      FailedNodes: {},
+      FailedAndUnresolvableNodes: {},
+      Error: expected,
+    });
   });
 
   it('answers with no node where none was sent', () => {

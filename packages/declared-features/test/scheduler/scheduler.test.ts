@@ -28,10 +28,25 @@ const failing: Feature = {
 
 describe('PreFilter', () => {
   it.each([
-    ['a pod that needs something', restartAllPod(), { version: '1.36.2' }, { status: 'Success', required: [restartAll] }],
+    [
+      'a pod that needs something',
+      restartAllPod(),
+      { version: '1.36.2' },
+      { status: 'Success', required: [restartAll] },
+    ],
     ['a pod that needs nothing', pod(), { version: '1.36.2' }, { status: 'Skip' }],
-    ['a profile without the plugin', restartAllPod(), { version: '1.37.0', isInProfile: false }, { status: 'Skip' }],
-    ['no version', restartAllPod(), {}, { status: 'Error', detail: 'target version cannot be nil' }],
+    [
+      'a profile without the plugin',
+      restartAllPod(),
+      { version: '1.37.0', isInProfile: false },
+      { status: 'Skip' },
+    ],
+    [
+      'no version',
+      restartAllPod(),
+      {},
+      { status: 'Error', detail: 'target version cannot be nil' },
+    ],
   ])('%s', (_, subject, scheduler, expected) => {
     expect(preFilter(subject, scheduler)).toEqual(expected);
   });
@@ -53,14 +68,21 @@ describe('PreFilter', () => {
     ['1.37.0', 'Deferred', false, 'Success'],
     ['1.36.2', 'Deferred', true, 'Success'],
   ])('%s, a resize that is %s, preemption gate %s: %s', (version, reason, gate, status) => {
-    const subject: Pod = { ...restartAllPod(), status: { conditions: [{ type: 'PodResizePending', status: 'True', reason }] } };
+    const subject: Pod = {
+      ...restartAllPod(),
+      status: { conditions: [{ type: 'PodResizePending', status: 'True', reason }] },
+    };
     const featureGates = { InPlacePodVerticalScalingSchedulerPreemption: gate };
     expect(preFilter(subject, { version, featureGates }).status).toBe(status);
   });
 
   it('the first condition of that type decides', () => {
-    const pending = (reason: string) => ({ type: 'PodResizePending', status: 'True', reason }) as const;
-    const subject: Pod = { ...restartAllPod(), status: { conditions: [pending('Infeasible'), pending('Deferred')] } };
+    const pending = (reason: string) =>
+      ({ type: 'PodResizePending', status: 'True', reason }) as const;
+    const subject: Pod = {
+      ...restartAllPod(),
+      status: { conditions: [pending('Infeasible'), pending('Deferred')] },
+    };
     const featureGates = { InPlacePodVerticalScalingSchedulerPreemption: true };
     expect(preFilter(subject, { version: '1.37.0', featureGates }).status).toBe('Success');
   });
@@ -84,29 +106,44 @@ describe('Filter', () => {
   });
 
   it('1.35 names the features itself', () => {
-    const result = filter(['B', 'A'], node('n'), { version: '1.35.2', registry, featureGates: { NodeDeclaredFeatures: true } });
-    expect(result).toMatchObject({ reasons: ['node declared features check failed - unsatisfied requirements: A, B'] });
+    const result = filter(['B', 'A'], node('n'), {
+      version: '1.35.2',
+      registry,
+      featureGates: { NodeDeclaredFeatures: true },
+    });
+    expect(result).toMatchObject({
+      reasons: ['node declared features check failed - unsatisfied requirements: A, B'],
+    });
   });
 
   it('is content with a node that has everything, in whatever order', () => {
-    expect(filter(['A', 'B'], node('n', ['B', 'X', 'A']), { version: '1.36.2', registry })).toEqual({ status: 'Success' });
+    expect(filter(['A', 'B'], node('n', ['B', 'X', 'A']), { version: '1.36.2', registry })).toEqual(
+      { status: 'Success' },
+    );
   });
 
   it('without a result of PreFilter is an error, unless the plugin is off', () => {
     expect(filter(undefined, node('n'), { version: '1.36.2' }).status).toBe('Error');
-    expect(filter(null, node('n'), { version: '1.36.2', isInProfile: false }).status).toBe('Success');
+    expect(filter(null, node('n'), { version: '1.36.2', isInProfile: false }).status).toBe(
+      'Success',
+    );
   });
 
   it('sees of a node what it knows, and nothing while the gate is off', () => {
     const subject = node('n', [restartAll, 'Newer']);
     expect(nodeView(subject, { version: '1.36.2' })).toEqual([restartAll]);
-    expect(nodeView(subject, { version: '1.36.2', featureGates: { NodeDeclaredFeatures: false } })).toEqual([]);
-    expect(nodeView(subject, { version: '1.37.0', featureGates: { NodeDeclaredFeatures: false } })).toEqual([restartAll]);
+    expect(
+      nodeView(subject, { version: '1.36.2', featureGates: { NodeDeclaredFeatures: false } }),
+    ).toEqual([]);
+    expect(
+      nodeView(subject, { version: '1.37.0', featureGates: { NodeDeclaredFeatures: false } }),
+    ).toEqual([restartAll]);
   });
 
   it('leaves the nodes over that both extension points accept', () => {
     const nodes = [node('with', [restartAll]), node('without')];
-    const names = (subject: Pod, scheduler: object) => feasibleNodes(subject, nodes, scheduler).map(({ metadata }) => metadata?.name);
+    const names = (subject: Pod, scheduler: object) =>
+      feasibleNodes(subject, nodes, scheduler).map(({ metadata }) => metadata?.name);
     expect(names(restartAllPod(), { version: '1.36.2' })).toEqual(['with']);
     expect(names(pod(), { version: '1.36.2' })).toEqual(['with', 'without']);
     expect(names(restartAllPod(), {})).toEqual([]);
@@ -137,12 +174,17 @@ describe('queueing hints', () => {
   });
 
   it('node updates count as an event only if the list changed and the plugin is on', () => {
-    expect(classifyNodeUpdate(node('n', ['A']), node('n'), { version: '1.36.2' })).toBe('UpdateNodeDeclaredFeature');
+    expect(classifyNodeUpdate(node('n', ['A']), node('n'), { version: '1.36.2' })).toBe(
+      'UpdateNodeDeclaredFeature',
+    );
     expect(classifyNodeUpdate(node('n'), node('n', []), { version: '1.36.2' })).toBeUndefined();
     expect(classifyNodeUpdate(node('n', ['A']), node('n'), { version: '1.35.2' })).toBeUndefined();
   });
 
-  const withUid = (subject: Pod, uid: string): Pod => ({ ...subject, metadata: { ...subject.metadata, uid } });
+  const withUid = (subject: Pod, uid: string): Pod => ({
+    ...subject,
+    metadata: { ...subject.metadata, uid },
+  });
 
   it.each([
     ['needs something now', pod(), restartAllPod(), { hint: 'Queue' }],
@@ -153,14 +195,25 @@ describe('queueing hints', () => {
   });
 
   it('updates of other pods arrive, and are skipped, up to 1.36 only', () => {
-    const hint = (version: string) => podQueueingHint(withUid(pod(), '1'), withUid(pod(), '2'), withUid(restartAllPod(), '2'), { version });
+    const hint = (version: string) =>
+      podQueueingHint(withUid(pod(), '1'), withUid(pod(), '2'), withUid(restartAllPod(), '2'), {
+        version,
+      });
     expect(hint('1.36.2')).toEqual({ hint: 'QueueSkip' });
     expect(hint('1.37.0')).toEqual({ hint: 'Queue' });
   });
 
   it('queues with the error where nobody can tell', () => {
-    expect(podQueueingHint(pod(), pod(), pod(), {})).toEqual({ hint: 'Queue', error: 'target version cannot be nil' });
-    expect(podQueueingHint(pod(), pod(), pod(), { version: '1.37.0', registry: createRegistry([failing]) })).toEqual({
+    expect(podQueueingHint(pod(), pod(), pod(), {})).toEqual({
+      hint: 'Queue',
+      error: 'target version cannot be nil',
+    });
+    expect(
+      podQueueingHint(pod(), pod(), pod(), {
+        version: '1.37.0',
+        registry: createRegistry([failing]),
+      }),
+    ).toEqual({
       hint: 'Queue',
       error: 'predicate of feature F failed: no',
     });
@@ -172,7 +225,9 @@ describe('queueing hints', () => {
     ['1.37.0', false, []],
     ['1.35.2', undefined, []],
   ])('%s registers for its events', (version, isInProfile, expected) => {
-    expect(registeredEvents({ version, ...(isInProfile !== undefined && { isInProfile }) })).toEqual(expected);
+    expect(
+      registeredEvents({ version, ...(isInProfile !== undefined && { isInProfile }) }),
+    ).toEqual(expected);
   });
 });
 

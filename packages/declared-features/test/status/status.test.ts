@@ -3,9 +3,12 @@ import { isFeatureName, storedFeatures, validateDeclaredFeatures } from '../../s
 
 const found = (list: unknown): string[] =>
   validateDeclaredFeatures(list as readonly string[]).map(({ type, field, message }) => {
-    const detail = ['invalid feature name', 'list must be sorted alphabetically', 'Duplicate value', 'must be a list'].find((text) =>
-      message.includes(text),
-    );
+    const detail = [
+      'invalid feature name',
+      'list must be sorted alphabetically',
+      'Duplicate value',
+      'must be a list',
+    ].find((text) => message.includes(text));
     return `${type} ${field}: ${detail}`;
   });
 
@@ -14,12 +17,26 @@ describe('the name of a feature', () => {
     expect(isFeatureName(name)).toBe(true);
   });
 
-  it.each(['', 'a', 'my/Feature', '1A', 'A/1', 'A//B', 'A/', '/A', 'A-B', 'A_B', 'Ä', 'A ', 'A\n', 'A'.repeat(254), 7, null])(
-    '%s is none',
-    (name) => {
-      expect(isFeatureName(name)).toBe(false);
-    },
-  );
+  it.each([
+    '',
+    'a',
+    'my/Feature',
+    '1A',
+    'A/1',
+    'A//B',
+    'A/',
+    '/A',
+    'A-B',
+    'A_B',
+    'Ä',
+    'A ',
+    'A\n',
+    'A'.repeat(254),
+    7,
+    null,
+  ])('%s is none', (name) => {
+    expect(isFeatureName(name)).toBe(false);
+  });
 });
 
 describe('a list of declared features', () => {
@@ -28,9 +45,21 @@ describe('a list of declared features', () => {
     ['missing', undefined, []],
     ['empty', [], []],
     ['in byte order', ['Feature/x', 'Feature1', 'FeatureA', 'Featurea'], []],
-    ['out of order', ['B', 'A'], ['Invalid status.declaredFeatures[1]: list must be sorted alphabetically']],
-    ['with neighbours that are equal', ['A', 'A'], ['Duplicate status.declaredFeatures[1]: Duplicate value']],
-    ['with equal names apart', ['Aaa', 'Bbb', 'Aaa'], ['Invalid status.declaredFeatures[2]: list must be sorted alphabetically']],
+    [
+      'out of order',
+      ['B', 'A'],
+      ['Invalid status.declaredFeatures[1]: list must be sorted alphabetically'],
+    ],
+    [
+      'with neighbours that are equal',
+      ['A', 'A'],
+      ['Duplicate status.declaredFeatures[1]: Duplicate value'],
+    ],
+    [
+      'with equal names apart',
+      ['Aaa', 'Bbb', 'Aaa'],
+      ['Invalid status.declaredFeatures[2]: list must be sorted alphabetically'],
+    ],
     [
       'with a name that is none and breaks the order',
       ['B', '', 'C'],
@@ -39,7 +68,11 @@ describe('a list of declared features', () => {
         'Invalid status.declaredFeatures[1]: list must be sorted alphabetically',
       ],
     ],
-    ['with a non-string value', ['A', 7, 'B'], ['Invalid status.declaredFeatures[1]: invalid feature name']],
+    [
+      'with a non-string value',
+      ['A', 7, 'B'],
+      ['Invalid status.declaredFeatures[1]: invalid feature name'],
+    ],
     ['that is no list', 'A', ['Invalid status.declaredFeatures: must be a list']],
   ])('%s', (_, list, expected) => {
     expect(found(list)).toEqual(expected);
@@ -52,7 +85,8 @@ describe('a list of declared features', () => {
         field: 'status.declaredFeatures[1]',
         value: 'A',
         detail: 'list must be sorted alphabetically',
-        message: 'status.declaredFeatures[1]: Invalid value: "A": list must be sorted alphabetically',
+        message:
+          'status.declaredFeatures[1]: Invalid value: "A": list must be sorted alphabetically',
       },
     ]);
   });

@@ -1,10 +1,17 @@
-import { createRegistry, discover, forVersion, type Feature, type Registry } from '@gardener-inplace/declared-features';
+import {
+  createRegistry,
+  discover,
+  forVersion,
+  type Feature,
+  type Registry,
+} from '@gardener-inplace/declared-features';
 
 export const fastScratch: Feature = {
   name: 'FastScratch',
   requirements: { featureGates: ['FastScratch'] },
   isDeclaredBy: ({ featureGates }) => featureGates['FastScratch'] === true,
-  isNeededToRun: ({ spec }) => (spec?.volumes ?? []).some(({ emptyDir }) => emptyDir?.medium === 'FastScratch'),
+  isNeededToRun: ({ spec }) =>
+    (spec?.volumes ?? []).some(({ emptyDir }) => emptyDir?.medium === 'FastScratch'),
 };
 
 export const registry: Registry = createRegistry([...forVersion('1.36').features, fastScratch]);

@@ -11,7 +11,9 @@ const restartAll = 'RestartAllContainersOnContainerExits';
 describe('typical use', () => {
   it('filter nodes', () => {
     const log = jest.spyOn(console, 'log').mockImplementation(() => undefined);
-    expect(nodesFor(restartAllPod(), [node('with', [restartAll]), node('without')])).toEqual(['with']);
+    expect(nodesFor(restartAllPod(), [node('with', [restartAll]), node('without')])).toEqual([
+      'with',
+    ]);
     expect(log).toHaveBeenCalledWith(`1/2 nodes are available: 1 node(s) lack ${restartAll}.`);
     log.mockRestore();
   });
@@ -29,7 +31,12 @@ describe('typical use', () => {
       oldObject: resized('1', 1),
       object: resized('2', 2),
     };
-    expect(answer({ request }, createNodeFeatureIndex([node('n', ['InPlacePodLevelResourcesVerticalScaling'])]))).toEqual({
+    expect(
+      answer(
+        { request },
+        createNodeFeatureIndex([node('n', ['InPlacePodLevelResourcesVerticalScaling'])]),
+      ),
+    ).toEqual({
       apiVersion: 'admission.k8s.io/v1',
       kind: 'AdmissionReview',
       response: { uid: 'u', allowed: true },
@@ -42,7 +49,10 @@ describe('typical use', () => {
   it('declare an own feature', () => {
     expect(declaredByTemplate()).toEqual(['FastScratch']);
     const needy = pod({ volumes: [{ name: 'v', emptyDir: { medium: 'FastScratch' } }] });
-    expect(requiredForScheduling(needy, '1.36.2', registry)).toEqual({ ok: true, value: [fastScratch.name] });
+    expect(requiredForScheduling(needy, '1.36.2', registry)).toEqual({
+      ok: true,
+      value: [fastScratch.name],
+    });
   });
 
   it('preflight before a kubelet downgrade', () => {

@@ -52,7 +52,12 @@ const reviews: Resource = {
 
 interface Review extends KubeObject {
   readonly spec: { readonly resourceAttributes: object };
-  readonly status?: { readonly allowed?: boolean; readonly denied?: boolean; readonly reason?: string; readonly evaluationError?: string };
+  readonly status?: {
+    readonly allowed?: boolean;
+    readonly denied?: boolean;
+    readonly reason?: string;
+    readonly evaluationError?: string;
+  };
 }
 
 /**
@@ -73,7 +78,8 @@ export async function missingAccess(
   for (let isConfirming = false; ;) {
     try {
       const refusals = await refusalsOf(client, accesses, question);
-      if (refusals.length === 0 || isConfirming || patienceMilliseconds === 0) return together(refusals);
+      if (refusals.length === 0 || isConfirming || patienceMilliseconds === 0)
+        return together(refusals);
       isConfirming = true;
       await sleep(clock, confirmMilliseconds, question.signal);
     } catch (error) {
@@ -81,7 +87,11 @@ export async function missingAccess(
       if (left <= 0 || question.signal?.aborted === true || !mayPass(error)) throw error;
       isConfirming = false;
       onFailure?.(error);
-      await sleep(clock, Math.min(left, Math.max(backoff.next(), retryAfterMilliseconds(error))), question.signal);
+      await sleep(
+        clock,
+        Math.min(left, Math.max(backoff.next(), retryAfterMilliseconds(error))),
+        question.signal,
+      );
     }
   }
 }
@@ -95,11 +105,23 @@ async function refusalsOf(
     accesses.map(async (access): Promise<Refusal | undefined> => {
       const { group, resource: path, verb, name } = access;
       const [resource, subresource] = path.split('/');
-      const resourceAttributes = { group, resource, subresource, verb, name, namespace: namespace || undefined };
+      const resourceAttributes = {
+        group,
+        resource,
+        subresource,
+        verb,
+        name,
+        namespace: namespace || undefined,
+      };
       try {
-        const review: Review = { apiVersion: 'authorization.k8s.io/v1', kind: reviews.kind, spec: { resourceAttributes } };
+        const review: Review = {
+          apiVersion: 'authorization.k8s.io/v1',
+          kind: reviews.kind,
+          spec: { resourceAttributes },
+        };
         const { status } = await client.create<Review>(reviews, review, call);
-        if (typeof status?.allowed === 'boolean') return status.allowed ? undefined : { ...access, ...saidBy(status) };
+        if (typeof status?.allowed === 'boolean')
+          return status.allowed ? undefined : { ...access, ...saidBy(status) };
         throw new KubeError({
           code: 0,
           reason: 'ClientResponse',
@@ -124,16 +146,24 @@ interface SingleAccess {
 type Refusal = SingleAccess & Pick<MissingAccess, 'reason' | 'isDenied'>;
 
 /** An authorizer may also be unable to tell, which is not a lack of rules either. */
-function saidBy({ denied, reason, evaluationError }: NonNullable<Review['status']>): Pick<MissingAccess, 'reason' | 'isDenied'> {
+function saidBy({
+  denied,
+  reason,
+  evaluationError,
+}: NonNullable<Review['status']>): Pick<MissingAccess, 'reason' | 'isDenied'> {
   // Each authorizer may say a line.
   const words = [reason, evaluationError]
     .map((text) => (typeof text === 'string' ? text.trim().replaceAll(/\s*\n\s*/g, '; ') : ''))
     .find((text) => text !== '');
-  return { ...(words === undefined ? {} : { reason: words }), ...(denied === true && { isDenied: true }) };
+  return {
+    ...(words === undefined ? {} : { reason: words }),
+    ...(denied === true && { isDenied: true }),
+  };
 }
 
 const isList = (value: unknown): boolean => Array.isArray(value);
-const isTexts = (value: unknown): boolean => Array.isArray(value) && value.every((each) => typeof each === 'string');
+const isTexts = (value: unknown): boolean =>
+  Array.isArray(value) && value.every((each) => typeof each === 'string');
 
 /** Each once, however many rules ask for it. */
 function singleAccesses(rules: readonly AccessRule[]): readonly SingleAccess[] {
@@ -145,7 +175,12 @@ function singleAccesses(rules: readonly AccessRule[]): readonly SingleAccess[] {
     apiGroups.flatMap((group) =>
       resources.flatMap((resource) =>
         verbs.flatMap((verb) =>
-          (resourceNames.length === 0 ? [undefined] : resourceNames).map((name) => ({ group, resource, verb, name })),
+          (resourceNames.length === 0 ? [undefined] : resourceNames).map((name) => ({
+            group,
+            resource,
+            verb,
+            name,
+          })),
         ),
       ),
     ),
@@ -179,26 +214,37 @@ export class MissingAccessError extends Error {
     readonly missing: readonly MissingAccess[],
     readonly namespace: string | undefined,
   ) {
-    const what = missing.map(({ apiGroups, resources, verbs, resourceNames = [], reason, isDenied }) => {
-      const [group = '', resource = ''] = [apiGroups[0], resources[0]];
-      const object = [resource, ...resourceNames].join(' ');
-      const why = [isDenied === true ? 'denied' : '', reason ?? ''].filter((text) => text !== '').join(': ');
-      return `${verbs.join(', ')} ${object}${group === '' ? '' : ` of ${group}`}${why === '' ? '' : ` (${why})`}`;
-    });
-    super(`may not ${what.join('; ')}${namespace === undefined ? '' : ` in namespace ${namespace}`}`);
+    const what = missing.map(
+      ({ apiGroups, resources, verbs, resourceNames = [], reason, isDenied }) => {
+        const [group = '', resource = ''] = [apiGroups[0], resources[0]];
+        const object = [resource, ...resourceNames].join(' ');
+        const why = [isDenied === true ? 'denied' : '', reason ?? '']
+          .filter((text) => text !== '')
+          .join(': ');
+        return `${verbs.join(', ')} ${object}${group === '' ? '' : ` of ${group}`}${why === '' ? '' : ` (${why})`}`;
+      },
+    );
+    super(
+      `may not ${what.join('; ')}${namespace === undefined ? '' : ` in namespace ${namespace}`}`,
+    );
   }
 
   /** What to do about it. */
   get help(): string {
-    const role = this.namespace === undefined ? 'a ClusterRole' : `a Role in namespace ${this.namespace}`;
+    const role =
+      this.namespace === undefined ? 'a ClusterRole' : `a Role in namespace ${this.namespace}`;
     const rules = (isDenied: boolean): string =>
       JSON.stringify(
-        this.missing.filter((each) => (each.isDenied === true) === isDenied).map(({ reason: _, isDenied: __, ...rule }) => rule),
+        this.missing
+          .filter((each) => (each.isDenied === true) === isDenied)
+          .map(({ reason: _, isDenied: __, ...rule }) => rule),
       );
     const [granted, denied] = [rules(false), rules(true)];
     return [
       ...(granted === '[]' ? [] : [`bind ${role} with the rules ${granted}`]),
-      ...(denied === '[]' ? [] : [`no role overrides an explicit denial: ask the cluster administrator about ${denied}`]),
+      ...(denied === '[]'
+        ? []
+        : [`no role overrides an explicit denial: ask the cluster administrator about ${denied}`]),
     ].join('; ');
   }
 }

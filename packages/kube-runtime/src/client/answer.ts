@@ -21,7 +21,11 @@ export const decompressed = (response: IncomingMessage): WireAnswer => {
         yield* pipeline(response, createGunzip({ chunkSize: 64 * 1024 }), () => undefined);
       } catch (failure) {
         if (!String((failure as { code?: unknown }).code).startsWith('Z_')) throw failure;
-        throw new KubeError({ code: 0, reason: 'ClientResponse', message: 'the compressed response is incomplete or damaged' });
+        throw new KubeError({
+          code: 0,
+          reason: 'ClientResponse',
+          message: 'the compressed response is incomplete or damaged',
+        });
       }
     },
   };
@@ -40,9 +44,17 @@ export const readAnswer = async (response: WireAnswer, maximumBytes: number): Pr
   for await (const chunk of response) {
     size += chunk.length;
     if (size > maximumBytes) {
-      throw new KubeError({ code: 0, reason: 'ClientResponse', message: `the response is larger than ${maximumBytes} bytes` });
+      throw new KubeError({
+        code: 0,
+        reason: 'ClientResponse',
+        message: `the response is larger than ${maximumBytes} bytes`,
+      });
     }
     chunks.push(chunk);
   }
-  return { code: response.statusCode ?? 0, headers: response.headers, text: Buffer.concat(chunks).toString('utf8') };
+  return {
+    code: response.statusCode ?? 0,
+    headers: response.headers,
+    text: Buffer.concat(chunks).toString('utf8'),
+  };
 };

@@ -76,7 +76,11 @@ const serialize = (body: unknown, what: string): string | undefined => {
   try {
     return JSON.stringify(body);
   } catch {
-    throw new KubeError({ code: 0, reason: 'ClientRequest', message: `${what} cannot be sent: its body cannot be serialized as JSON` });
+    throw new KubeError({
+      code: 0,
+      reason: 'ClientRequest',
+      message: `${what} cannot be sent: its body cannot be serialized as JSON`,
+    });
   }
 };
 
@@ -118,7 +122,13 @@ export const createCaller = (transport: Transport, options: CallerOptions): Call
     const started = clock.monotonic();
     const report = (code: number, date = ''): void => {
       const [seconds, serverTime] = [(clock.monotonic() - started) / 1000, Date.parse(date)];
-      onRequest?.({ method, host: transport.host, code, seconds, ...(!Number.isNaN(serverTime) && { serverTime }) });
+      onRequest?.({
+        method,
+        host: transport.host,
+        code,
+        seconds,
+        ...(!Number.isNaN(serverTime) && { serverTime }),
+      });
     };
     try {
       const response = await send();
@@ -135,17 +145,26 @@ export const createCaller = (transport: Transport, options: CallerOptions): Call
 
   /** A proxy that was set for other traffic is easily overlooked, so timeouts and TLS errors name it. */
   const fail: Caller['fail'] = (failure, what, limit) => {
-    const way = transport.proxy === undefined || failure instanceof ProxyError ? '' : ` through the proxy ${transport.proxy}`;
+    const way =
+      transport.proxy === undefined || failure instanceof ProxyError
+        ? ''
+        : ` through the proxy ${transport.proxy}`;
     return errorOfFailure(failure, `${what}${way}`, limit);
   };
 
   /** Resolves with a successful answer, whose body is still to be read. */
-  const send = (request: Omit<WireRequest, 'signal' | 'hold'>, limit: TimeLimit, retry = true): Promise<WireAnswer> => {
+  const send = (
+    request: Omit<WireRequest, 'signal' | 'hold'>,
+    limit: TimeLimit,
+    retry = true,
+  ): Promise<WireAnswer> => {
     const { method, path, isWatch } = request;
     const attempt = async (): Promise<Attempt<WireAnswer>> => {
       let response: WireAnswer;
       try {
-        response = await observed(method, () => transport.open({ ...request, signal: limit.signal, hold: limit.hold }));
+        response = await observed(method, () =>
+          transport.open({ ...request, signal: limit.signal, hold: limit.hold }),
+        );
       } catch (failure) {
         return { failure, waitSeconds: retry ? waitAfterFailure(method, failure) : undefined };
       }
@@ -158,13 +177,25 @@ export const createCaller = (transport: Transport, options: CallerOptions): Call
         throw failure;
       });
       const failure = errorOfAnswer(answer, nameOf(method, path), clock.now());
-      return { failure, waitSeconds: isAsked ? waitAfterAnswer(code, failure.retryAfterSeconds) : undefined };
+      return {
+        failure,
+        waitSeconds: isAsked ? waitAfterAnswer(code, failure.retryAfterSeconds) : undefined,
+      };
     };
     return withRetries(attempt, { clock, limit, closing: closing.signal });
   };
 
   return {
-    json: async ({ method, path, contentType, accept, body, retry, signal, timeoutMilliseconds = defaultTimeoutMilliseconds }) => {
+    json: async ({
+      method,
+      path,
+      contentType,
+      accept,
+      body,
+      retry,
+      signal,
+      timeoutMilliseconds = defaultTimeoutMilliseconds,
+    }) => {
       const what = nameOf(method, path);
       const limit = startTimeLimit(clock, timeoutMilliseconds, signal);
       try {
@@ -185,7 +216,8 @@ export const createCaller = (transport: Transport, options: CallerOptions): Call
         limit.release();
       }
     },
-    stream: (path, limit, retry) => send({ method: 'GET', path, headers: common, isWatch: true }, limit, retry),
+    stream: (path, limit, retry) =>
+      send({ method: 'GET', path, headers: common, isWatch: true }, limit, retry),
     fail,
     maximumResponseBytes,
     close: () => {

@@ -59,7 +59,8 @@ export interface ClosableKubeClient extends KubeClient {
 const pods: Resource = { group: '', version: 'v1', plural: 'pods', kind: 'Pod', namespaced: true };
 
 /** https://kubernetes.io/docs/reference/using-api/api-concepts/#metadata-only-fetches */
-const metadataOrWhole = 'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json';
+const metadataOrWhole =
+  'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json';
 
 /** A watch that names no end gets one: a half-open connection must not stay unnoticed forever. */
 const defaultWatchSeconds = 600;
@@ -86,10 +87,17 @@ export const createKubeClient = async (options: KubeClientOptions): Promise<Clos
   const clock = options.clock ?? systemClock;
   const { fetch: send, maximumRequestsInFlight = 10, env = process.env } = options;
   const access = send === undefined ? await openAccess({ ...options, env }) : undefined;
-  const transport = access === undefined ? transportThrough(send) : createTransport(access, { maximumRequestsInFlight, env });
+  const transport =
+    access === undefined
+      ? transportThrough(send)
+      : createTransport(access, { maximumRequestsInFlight, env });
   const caller = createCaller(transport, { ...options, clock });
 
-  const writeQuery = ({ fieldManager = options.fieldManager, dryRun, fieldValidation }: WriteOptions) => ({
+  const writeQuery = ({
+    fieldManager = options.fieldManager,
+    dryRun,
+    fieldValidation,
+  }: WriteOptions) => ({
     fieldManager,
     dryRun: dryRun ? 'All' : undefined,
     fieldValidation,
@@ -98,15 +106,26 @@ export const createKubeClient = async (options: KubeClientOptions): Promise<Clos
   return {
     contextNamespace: access?.namespace,
 
-    get: async <T extends KubeObject>(...[resource, reference, call]: Parameters<KubeClient['get']>) =>
+    get: async <T extends KubeObject>(
+      ...[resource, reference, call]: Parameters<KubeClient['get']>
+    ) =>
       (await caller.json({ ...call, method: 'GET', path: objectPath(resource, reference) })) as T,
 
     list: async <T extends KubeObject>(
-      ...[resource, { namespace, signal, timeoutMilliseconds, metadataOnly, ...query } = {}]: Parameters<KubeClient['list']>
+      ...[
+        resource,
+        { namespace, signal, timeoutMilliseconds, metadataOnly, ...query } = {},
+      ]: Parameters<KubeClient['list']>
     ) => {
       const path = withQuery(collectionPath(resource, namespace), { ...query });
       const accept = metadataOnly === true ? metadataOrWhole : undefined;
-      const { metadata, items } = (await caller.json({ signal, timeoutMilliseconds, method: 'GET', path, accept })) as ListAnswer;
+      const { metadata, items } = (await caller.json({
+        signal,
+        timeoutMilliseconds,
+        method: 'GET',
+        path,
+        accept,
+      })) as ListAnswer;
       return {
         items: itemsOf<T>(resource, items),
         resourceVersion: metadata?.resourceVersion ?? '',
@@ -127,7 +146,9 @@ export const createKubeClient = async (options: KubeClientOptions): Promise<Clos
           timeoutSeconds,
         });
         const response = await caller.stream(path, limit, retry);
-        const end = clock.monotonic() + (timeoutMilliseconds ?? timeoutSeconds * 1000 + watchGraceMilliseconds);
+        const end =
+          clock.monotonic() +
+          (timeoutMilliseconds ?? timeoutSeconds * 1000 + watchGraceMilliseconds);
         const restart = () => limit.restart(Math.min(end - clock.monotonic(), idleMilliseconds));
         restart();
         for await (const line of lines(response, caller.maximumResponseBytes)) {
@@ -145,22 +166,49 @@ export const createKubeClient = async (options: KubeClientOptions): Promise<Clos
       // The server requires apiVersion and kind, which the resource provides.
       const body = wholeObject(resource, object);
       const path = withQuery(creationPath(resource, object.metadata?.namespace), writeQuery(write));
-      return (await caller.json({ signal, timeoutMilliseconds, method: 'POST', path, body })) as typeof object;
+      return (await caller.json({
+        signal,
+        timeoutMilliseconds,
+        method: 'POST',
+        path,
+        body,
+      })) as typeof object;
     },
 
-    replace: async (resource, object, { signal, timeoutMilliseconds, subresource, ...write } = {}) => {
+    replace: async (
+      resource,
+      object,
+      { signal, timeoutMilliseconds, subresource, ...write } = {},
+    ) => {
       const body = wholeObject(resource, object);
       const { name = '', namespace } = object.metadata ?? {};
-      const path = withQuery(objectPath(resource, { name, namespace }, subresource), writeQuery(write));
-      return (await caller.json({ signal, timeoutMilliseconds, method: 'PUT', path, body })) as typeof object;
+      const path = withQuery(
+        objectPath(resource, { name, namespace }, subresource),
+        writeQuery(write),
+      );
+      return (await caller.json({
+        signal,
+        timeoutMilliseconds,
+        method: 'PUT',
+        path,
+        body,
+      })) as typeof object;
     },
 
     patch: async <T extends KubeObject>(
-      ...[resource, reference, patch, { signal, timeoutMilliseconds, subresource, ...write } = {}]: Parameters<KubeClient['patch']>
+      ...[
+        resource,
+        reference,
+        patch,
+        { signal, timeoutMilliseconds, subresource, ...write } = {},
+      ]: Parameters<KubeClient['patch']>
     ) => {
       const body = patchBody(resource, patch);
       const force = patch.type === 'apply' && patch.force === true ? 'true' : undefined;
-      const path = withQuery(objectPath(resource, reference, subresource), { ...writeQuery(write), force });
+      const path = withQuery(objectPath(resource, reference, subresource), {
+        ...writeQuery(write),
+        force,
+      });
       return (await caller.json({
         signal,
         timeoutMilliseconds,
@@ -174,9 +222,18 @@ export const createKubeClient = async (options: KubeClientOptions): Promise<Clos
     delete: async (
       resource,
       reference,
-      { signal, timeoutMilliseconds, dryRun, preconditions, gracePeriodSeconds, propagationPolicy } = {},
+      {
+        signal,
+        timeoutMilliseconds,
+        dryRun,
+        preconditions,
+        gracePeriodSeconds,
+        propagationPolicy,
+      } = {},
     ) => {
-      const path = withQuery(objectPath(resource, reference), { dryRun: dryRun ? 'All' : undefined });
+      const path = withQuery(objectPath(resource, reference), {
+        dryRun: dryRun ? 'All' : undefined,
+      });
       const body = {
         apiVersion: 'v1',
         kind: 'DeleteOptions',
@@ -188,8 +245,13 @@ export const createKubeClient = async (options: KubeClientOptions): Promise<Clos
       await caller.json({ signal, timeoutMilliseconds, method: 'DELETE', path, body });
     },
 
-    evict: async (reference, { signal, timeoutMilliseconds, uid, gracePeriodSeconds, dryRun } = {}) => {
-      const path = withQuery(objectPath(pods, reference, 'eviction'), { dryRun: dryRun ? 'All' : undefined });
+    evict: async (
+      reference,
+      { signal, timeoutMilliseconds, uid, gracePeriodSeconds, dryRun } = {},
+    ) => {
+      const path = withQuery(objectPath(pods, reference, 'eviction'), {
+        dryRun: dryRun ? 'All' : undefined,
+      });
       const deleteOptions = {
         ...(gracePeriodSeconds !== undefined && { gracePeriodSeconds }),
         ...(uid !== undefined && { preconditions: { uid } }),
@@ -227,7 +289,8 @@ export const createKubeClient = async (options: KubeClientOptions): Promise<Clos
 
 /** Go writes an empty list as null. */
 const itemsOf = <T extends KubeObject>(resource: Resource, items: unknown): readonly T[] => {
-  const list: readonly unknown[] = items === null || items === undefined ? [] : Array.isArray(items) ? items : [null];
+  const list: readonly unknown[] =
+    items === null || items === undefined ? [] : Array.isArray(items) ? items : [null];
   return list.map((item) => {
     if (isKubeObject(item)) return withKind(resource, item as T);
     throw new KubeError({

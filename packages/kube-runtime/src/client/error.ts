@@ -9,7 +9,11 @@ export interface KubeErrorFacts {
    */
   readonly reason: string;
   readonly message: string;
-  readonly causes: readonly { readonly reason?: string; readonly message?: string; readonly field?: string }[];
+  readonly causes: readonly {
+    readonly reason?: string;
+    readonly message?: string;
+    readonly field?: string;
+  }[];
   /** From the Retry-After header or the status details, at most 300. */
   readonly retryAfterSeconds: number | undefined;
   /** Of a list whose continue token has expired: a token that reads the remaining objects in their current state. */
@@ -25,7 +29,9 @@ export class KubeError extends Error implements KubeErrorFacts {
   readonly retryAfterSeconds: number | undefined;
   declare readonly continue?: string | undefined;
 
-  constructor(facts: Omit<KubeErrorFacts, 'causes' | 'retryAfterSeconds'> & Partial<KubeErrorFacts>) {
+  constructor(
+    facts: Omit<KubeErrorFacts, 'causes' | 'retryAfterSeconds'> & Partial<KubeErrorFacts>,
+  ) {
     super(facts.message);
     this.code = facts.code;
     this.reason = facts.reason;

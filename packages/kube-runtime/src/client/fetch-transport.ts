@@ -11,7 +11,12 @@ import { closed, type Transport, untilAborted } from './transport.js';
  */
 export type KubeFetch = (
   path: string,
-  request: { readonly method: string; readonly headers: Record<string, string>; readonly body?: string; readonly signal: AbortSignal },
+  request: {
+    readonly method: string;
+    readonly headers: Record<string, string>;
+    readonly body?: string;
+    readonly signal: AbortSignal;
+  },
 ) => Promise<{
   readonly status: number;
   readonly headers?: { get(name: string): string | null };
@@ -37,12 +42,23 @@ async function* chunksOf(answer: FetchAnswer, signal: AbortSignal): AsyncGenerat
 
 /** HTTP through the caller's own client. */
 export const transportThrough = (send: KubeFetch | undefined): Transport => {
-  if (typeof send !== 'function') throw new KubeError({ code: 0, reason: 'ClientConfiguration', message: 'fetch must be a function' });
+  if (typeof send !== 'function')
+    throw new KubeError({
+      code: 0,
+      reason: 'ClientConfiguration',
+      message: 'fetch must be a function',
+    });
   const running = new Set<() => void>();
   let isClosed = false;
   return {
     host: '',
-    open: async ({ method, path, headers: { 'Content-Length': _, ...headers }, body, signal: limit }) => {
+    open: async ({
+      method,
+      path,
+      headers: { 'Content-Length': _, ...headers },
+      body,
+      signal: limit,
+    }) => {
       if (isClosed) throw closed();
       const request = new AbortController();
       const { signal } = request;
@@ -60,16 +76,27 @@ export const transportThrough = (send: KubeFetch | undefined): Transport => {
       const sent = async (): Promise<FetchAnswer> => {
         signal.throwIfAborted();
         const answer = await untilAborted(
-          Promise.resolve(send(path, { method, headers, signal, ...(body !== undefined && { body }) })),
+          Promise.resolve(
+            send(path, { method, headers, signal, ...(body !== undefined && { body }) }),
+          ),
           signal,
         );
         if (typeof answer?.status === 'number' && typeof answer.text === 'function') return answer;
-        throw new KubeError({ code: 0, reason: 'ClientResponse', message: 'the fetch function must resolve to a Response' });
+        throw new KubeError({
+          code: 0,
+          reason: 'ClientResponse',
+          message: 'the fetch function must resolve to a Response',
+        });
       };
       const answer = await sent().catch(fail);
       return {
         statusCode: answer.status,
-        headers: Object.fromEntries(['date', 'retry-after', 'warning'].map((name) => [name, answer.headers?.get?.(name) ?? undefined])),
+        headers: Object.fromEntries(
+          ['date', 'retry-after', 'warning'].map((name) => [
+            name,
+            answer.headers?.get?.(name) ?? undefined,
+          ]),
+        ),
         async *[Symbol.asyncIterator]() {
           try {
             yield* chunksOf(answer, signal);

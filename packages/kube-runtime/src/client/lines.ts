@@ -2,7 +2,10 @@ import { StringDecoder } from 'node:string_decoder';
 import { KubeError } from './error.js';
 
 /** Splits a stream into its complete lines. A last line without an end was cut off and is dropped: the next watch brings it again. */
-export async function* lines(stream: AsyncIterable<Buffer>, maximumLength: number): AsyncGenerator<string, void, undefined> {
+export async function* lines(
+  stream: AsyncIterable<Buffer>,
+  maximumLength: number,
+): AsyncGenerator<string, void, undefined> {
   const decoder = new StringDecoder('utf8');
   let parts: string[] = [];
   let length = 0;
@@ -17,6 +20,10 @@ export async function* lines(stream: AsyncIterable<Buffer>, maximumLength: numbe
       if (line.trim() !== '') yield line;
     }
     if (length > maximumLength)
-      throw new KubeError({ code: 0, reason: 'ClientResponse', message: `an event is longer than ${maximumLength} characters` });
+      throw new KubeError({
+        code: 0,
+        reason: 'ClientResponse',
+        message: `an event is longer than ${maximumLength} characters`,
+      });
   }
 }

@@ -3,7 +3,8 @@ import type { KubeClient, KubeObject, ListOptions, ListResult, Resource } from '
 
 /** Whether the resourceVersion or the continue token has expired. */
 export const isExpired = (error: unknown): boolean =>
-  isKubeError(error) && (error.code === 410 || error.reason === 'Expired' || error.reason === 'Gone');
+  isKubeError(error) &&
+  (error.code === 410 || error.reason === 'Expired' || error.reason === 'Gone');
 
 /** Which objects `listAll` returns, and the size of its pages. */
 export interface ListAllOptions<T> extends Omit<ListOptions, 'continue'> {
@@ -31,14 +32,20 @@ export const listAll = async <T extends KubeObject>(
   const items: T[] = [];
   let firstVersion: string | undefined;
   try {
-    for await (const page of pagesOf((request) => client.list<T>(resource, request), resource, { ...options, limit })) {
+    for await (const page of pagesOf((request) => client.list<T>(resource, request), resource, {
+      ...options,
+      limit,
+    })) {
       firstVersion ??= page.resourceVersion;
       for (const item of page.items) items.push(transform(item));
     }
     return { items, resourceVersion: firstVersion ?? '' };
   } catch (error) {
     if (firstVersion === undefined || !isExpired(error)) throw error;
-    const { items: all, resourceVersion } = await client.list<T>(resource, { ...options, ...anyVersion });
+    const { items: all, resourceVersion } = await client.list<T>(resource, {
+      ...options,
+      ...anyVersion,
+    });
     return { items: all.map(transform), resourceVersion };
   }
 };
@@ -52,7 +59,11 @@ export async function* pagesOf<T extends KubeObject>(
   const used = new Set<string>();
   const readFrom = async (token: string): Promise<ListResult<T>> => {
     if (used.has(token))
-      throw new KubeError({ code: 0, reason: 'ClientResponse', message: `the list of ${plural} repeats a continue token` });
+      throw new KubeError({
+        code: 0,
+        reason: 'ClientResponse',
+        message: `the list of ${plural} repeats a continue token`,
+      });
     used.add(token);
     return read({ ...first, ...anyVersion, continue: token });
   };
@@ -60,7 +71,8 @@ export async function* pagesOf<T extends KubeObject>(
   yield page;
   while (page.continue !== undefined) {
     page = await readFrom(page.continue).catch((error: unknown) => {
-      if (isKubeError(error) && isExpired(error) && error.continue !== undefined) return readFrom(error.continue);
+      if (isKubeError(error) && isExpired(error) && error.continue !== undefined)
+        return readFrom(error.continue);
       throw error;
     });
     yield page;

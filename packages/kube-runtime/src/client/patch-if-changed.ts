@@ -5,13 +5,17 @@ type Json = Readonly<Record<string, unknown>>;
 
 const isEqual = (a: unknown, b: unknown): boolean => {
   if (Object.is(a, b)) return true;
-  if (Array.isArray(a) && Array.isArray(b)) return a.length === b.length && a.every((item, index) => isEqual(item, b[index]));
+  if (Array.isArray(a) && Array.isArray(b))
+    return a.length === b.length && a.every((item, index) => isEqual(item, b[index]));
   if (!isRecord(a) || !isRecord(b)) return false;
-  return [...new Set([...Object.keys(a), ...Object.keys(b)])].every((key) => isEqual(own(a, key), own(b, key)));
+  return [...new Set([...Object.keys(a), ...Object.keys(b)])].every((key) =>
+    isEqual(own(a, key), own(b, key)),
+  );
 };
 
 /** A label may be called `constructor`: what an object inherits is none of its fields. */
-const own = (object: Json, key: string): unknown => (Object.hasOwn(object, key) ? object[key] : undefined);
+const own = (object: Json, key: string): unknown =>
+  Object.hasOwn(object, key) ? object[key] : undefined;
 
 /**
  * Returns the smallest JSON merge patch (RFC 7386) that turns one object into the other; undefined when there is nothing to change. A field
@@ -58,5 +62,10 @@ export const patchIfChanged = async <T extends KubeObject>(
   if (patch === undefined) return before;
   const { name = '', namespace, resourceVersion } = before.metadata ?? {};
   const metadata = { ...(isRecord(patch['metadata']) ? patch['metadata'] : {}), resourceVersion };
-  return client.patch<T>(resource, { name, namespace }, { type: 'merge', body: { ...patch, metadata } }, options);
+  return client.patch<T>(
+    resource,
+    { name, namespace },
+    { type: 'merge', body: { ...patch, metadata } },
+    options,
+  );
 };

@@ -14,20 +14,31 @@ const segment = (text: string, what: string): string =>
     : encodeURIComponent(text);
 
 const root = ({ group, version }: Resource): string =>
-  group === '' ? `/api/${segment(version, 'version')}` : `/apis/${segment(group, 'group')}/${segment(version, 'version')}`;
+  group === ''
+    ? `/api/${segment(version, 'version')}`
+    : `/apis/${segment(group, 'group')}/${segment(version, 'version')}`;
 
 /** Path of a collection; all namespaces when `namespace` is absent. */
 export const collectionPath = (resource: Resource, namespace?: string): string => {
-  const within = resource.namespaced && namespace !== undefined ? `/namespaces/${segment(namespace, 'namespace')}` : '';
+  const within =
+    resource.namespaced && namespace !== undefined
+      ? `/namespaces/${segment(namespace, 'namespace')}`
+      : '';
   return `${root(resource)}${within}/${segment(resource.plural, 'resource')}`;
 };
 
 /** Path that objects of a resource are created under. */
 export const creationPath = (resource: Resource, namespace: string | undefined): string =>
-  resource.namespaced && namespace === undefined ? refuse(`${resource.kind} needs a namespace`) : collectionPath(resource, namespace);
+  resource.namespaced && namespace === undefined
+    ? refuse(`${resource.kind} needs a namespace`)
+    : collectionPath(resource, namespace);
 
 /** Path of one object, or of its subresource. */
-export const objectPath = (resource: Resource, reference: ObjectReference, subresource?: string): string => {
+export const objectPath = (
+  resource: Resource,
+  reference: ObjectReference,
+  subresource?: string,
+): string => {
   const { namespace, name } = reference ?? refuse(`the name of the ${resource.kind} is missing`);
   return `${creationPath(resource, namespace)}/${segment(name, 'name')}${subresource === undefined ? '' : `/${segment(subresource, 'subresource')}`}`;
 };
@@ -35,7 +46,9 @@ export const objectPath = (resource: Resource, reference: ObjectReference, subre
 /** Appends the parameters that have a value. */
 export const withQuery = (path: string, query: Query): string => {
   const parameters = Object.entries(query)
-    .filter((entry): entry is [string, string | number] => entry[1] !== undefined && entry[1] !== '')
+    .filter(
+      (entry): entry is [string, string | number] => entry[1] !== undefined && entry[1] !== '',
+    )
     .map(([name, value]) => `${name}=${encodeURIComponent(value)}`);
   return parameters.length === 0 ? path : `${path}?${parameters.join('&')}`;
 };

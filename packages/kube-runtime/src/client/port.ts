@@ -143,7 +143,9 @@ export type Subresource = 'status' | 'approval' | 'resize';
 /** The preconditions of a deletion, its grace period and what happens to dependents. */
 export interface DeleteOptions extends WriteOptions {
   /** Deletes the object only if it has this UID or resourceVersion; otherwise rejects with the reason `Conflict`. */
-  readonly preconditions?: { readonly uid?: string | undefined; readonly resourceVersion?: string | undefined } | undefined;
+  readonly preconditions?:
+    | { readonly uid?: string | undefined; readonly resourceVersion?: string | undefined }
+    | undefined;
   /** Time that a pod gets to terminate; 0 deletes it immediately. Default: the pod's own grace period. */
   readonly gracePeriodSeconds?: number | undefined;
   /** Whether dependents are deleted after the object, before it, or not at all. Default: the server's choice for the resource. */
@@ -166,11 +168,18 @@ export interface EvictOptions extends CallOptions {
  */
 export interface KubeClient {
   /** Reads one object from the server. Rejects with the reason `NotFound` if there is none. */
-  get<T extends KubeObject>(resource: Resource, reference: ObjectReference, options?: CallOptions): Promise<T>;
+  get<T extends KubeObject>(
+    resource: Resource,
+    reference: ObjectReference,
+    options?: CallOptions,
+  ): Promise<T>;
   /** One page. */
   list<T extends KubeObject>(resource: Resource, options?: ListOptions): Promise<ListResult<T>>;
   /** Ends when the server ends it; throws when it breaks. */
-  watch<T extends KubeObject>(resource: Resource, options?: WatchOptions): AsyncIterable<WatchEvent<T>>;
+  watch<T extends KubeObject>(
+    resource: Resource,
+    options?: WatchOptions,
+  ): AsyncIterable<WatchEvent<T>>;
   /** Resolves with the stored object. Rejects with the reason `AlreadyExists` if the name is taken. */
   create<T extends KubeObject>(resource: Resource, object: T, options?: WriteOptions): Promise<T>;
   /** Replaces the whole object: only for objects read as raw JSON an instant ago, with their resourceVersion. */

@@ -12,17 +12,30 @@ interface Workload extends KubeObject {
  */
 export async function readReplicas(
   client: Pick<KubeClient, 'get'>,
-  workloads: readonly { readonly uid: string; readonly resource: Resource; readonly object: ObjectReference }[],
+  workloads: readonly {
+    readonly uid: string;
+    readonly resource: Resource;
+    readonly object: ObjectReference;
+  }[],
   options?: CallOptions,
 ): Promise<Readonly<Record<string, number>>> {
-  const entries = workloads.map(async ({ uid, resource, object }): Promise<readonly (readonly [string, number])[]> => {
-    try {
-      const { metadata, spec } = await client.get<Workload>(resource, object, options);
-      return [[uid, metadata?.uid === uid && metadata.deletionTimestamp === undefined ? (spec?.replicas ?? 1) : 0]];
-    } catch (error) {
-      if (!isKubeError(error) || (error.code !== 403 && error.code !== 404)) throw error;
-      return error.code === 404 ? [[uid, 0]] : [];
-    }
-  });
+  const entries = workloads.map(
+    async ({ uid, resource, object }): Promise<readonly (readonly [string, number])[]> => {
+      try {
+        const { metadata, spec } = await client.get<Workload>(resource, object, options);
+        return [
+          [
+            uid,
+            metadata?.uid === uid && metadata.deletionTimestamp === undefined
+              ? (spec?.replicas ?? 1)
+              : 0,
+          ],
+        ];
+      } catch (error) {
+        if (!isKubeError(error) || (error.code !== 403 && error.code !== 404)) throw error;
+        return error.code === 404 ? [[uid, 0]] : [];
+      }
+    },
+  );
   return Object.fromEntries((await Promise.all(entries)).flat());
 }

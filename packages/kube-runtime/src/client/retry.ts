@@ -7,11 +7,15 @@ import { closed, isConnectionLost } from './transport.js';
 const mostRetries = 10;
 
 /** What one attempt came to. A failure with `waitSeconds` may be tried again after that time. */
-export type Attempt<T> = { readonly value: T } | { readonly failure: unknown; readonly waitSeconds: number | undefined };
+export type Attempt<T> =
+  | { readonly value: T }
+  | { readonly failure: unknown; readonly waitSeconds: number | undefined };
 
 /** An overloaded or starting server says when to come back. Without `Retry-After`, the failure is the caller's to judge. */
-export const waitAfterAnswer = (code: number, retryAfterSeconds: number | undefined): number | undefined =>
-  code === 429 || code >= 500 ? retryAfterSeconds : undefined;
+export const waitAfterAnswer = (
+  code: number,
+  retryAfterSeconds: number | undefined,
+): number | undefined => (code === 429 || code >= 500 ? retryAfterSeconds : undefined);
 
 /** Only a read is repeated after a lost connection: a write may have been stored. */
 export const waitAfterFailure = (method: string, failure: unknown): number | undefined =>
@@ -23,7 +27,11 @@ export const waitAfterFailure = (method: string, failure: unknown): number | und
  */
 export const withRetries = async <T>(
   attempt: () => Promise<Attempt<T>>,
-  { clock, limit, closing }: { readonly clock: Clock; readonly limit: TimeLimit; readonly closing: AbortSignal },
+  {
+    clock,
+    limit,
+    closing,
+  }: { readonly clock: Clock; readonly limit: TimeLimit; readonly closing: AbortSignal },
 ): Promise<T> => {
   for (let retries = 0; ; retries += 1) {
     const result = await attempt();
@@ -31,7 +39,9 @@ export const withRetries = async <T>(
     const wait = (result.waitSeconds ?? Infinity) * 1000;
     if (retries === mostRetries || wait >= limit.left()) throw result.failure;
     const waiting = new AbortController();
-    const listeners = [limit.signal, closing].map((signal) => onAbort(signal, () => waiting.abort()));
+    const listeners = [limit.signal, closing].map((signal) =>
+      onAbort(signal, () => waiting.abort()),
+    );
     await sleep(clock, wait, waiting.signal);
     for (const stopListening of listeners) stopListening();
     if (closing.aborted) throw closed();

@@ -26,7 +26,8 @@ const longestMessage = 2000;
 const longestRetryAfterSeconds = 300;
 
 type Fields = Readonly<Record<string, unknown>>;
-const fieldsOf = (value: unknown): Fields => (typeof value === 'object' && value !== null ? (value as Fields) : {});
+const fieldsOf = (value: unknown): Fields =>
+  typeof value === 'object' && value !== null ? (value as Fields) : {};
 const textOf = (value: unknown): string | undefined =>
   typeof value === 'string' && value !== '' ? value.slice(0, longestMessage) : undefined;
 
@@ -52,14 +53,20 @@ export const retryAfterOf = (headers: IncomingHttpHeaders, now: number): number 
 /** Turns a `Status` object, as an answer's body or inside a watch, into the error it describes. */
 export const errorOfStatus = (
   status: unknown,
-  fallback: { readonly code: number; readonly message: string; readonly retryAfterSeconds?: number | undefined },
+  fallback: {
+    readonly code: number;
+    readonly message: string;
+    readonly retryAfterSeconds?: number | undefined;
+  },
 ): KubeError => {
   const fields = fieldsOf(status);
   const isStatus = fields['kind'] === 'Status';
   const details = fieldsOf(isStatus ? fields['details'] : undefined);
   const code = isStatus && typeof fields['code'] === 'number' ? fields['code'] : fallback.code;
   const seconds = details['retryAfterSeconds'];
-  const retryAfterSeconds = fallback.retryAfterSeconds ?? (typeof seconds === 'number' && seconds > 0 ? seconds : undefined);
+  const retryAfterSeconds =
+    fallback.retryAfterSeconds ??
+    (typeof seconds === 'number' && seconds > 0 ? seconds : undefined);
   const token = fieldsOf(isStatus ? fields['metadata'] : undefined)['continue'];
   return new KubeError({
     code,
@@ -73,8 +80,10 @@ export const errorOfStatus = (
 
 /** Turns whatever went wrong before an answer was complete into a `KubeError`. */
 export const errorOfFailure = (failure: unknown, what: string, limit: TimeLimit): KubeError => {
-  if (limit.cause() === 'caller') return new KubeError({ code: 0, reason: 'ClientAborted', message: `${what} was cancelled` });
-  if (limit.cause() === 'timeout') return new KubeError({ code: 0, reason: 'ClientTimeout', message: `${what} timed out` });
+  if (limit.cause() === 'caller')
+    return new KubeError({ code: 0, reason: 'ClientAborted', message: `${what} was cancelled` });
+  if (limit.cause() === 'timeout')
+    return new KubeError({ code: 0, reason: 'ClientTimeout', message: `${what} timed out` });
   if (isKubeError(failure)) return failure;
   const { code, message } = fieldsOf(failure);
   const detail = textOf(code) ?? textOf(message) ?? 'unknown failure';

@@ -34,7 +34,8 @@ export interface Transport {
 /** Below the keep-alive time of API servers and of Node's own servers (whose announced time the agent honours). */
 const idleMilliseconds = 60_000;
 
-export const closed = (): KubeError => new KubeError({ code: 0, reason: 'ClientClosed', message: 'the client is closed' });
+export const closed = (): KubeError =>
+  new KubeError({ code: 0, reason: 'ClientClosed', message: 'the client is closed' });
 
 export const isConnectionLost = (failure: unknown): boolean =>
   ['ECONNRESET', 'EPIPE'].includes((failure as { code?: string } | undefined)?.code ?? '');
@@ -47,8 +48,15 @@ export const createTransport = (
   const { server } = access;
   const isSecure = server.protocol === 'https:';
   const proxy = proxyFor(server, options.env, access.proxyUrl);
-  const agentOptions = { keepAlive: true, keepAliveMsecs: keepAliveProbeMilliseconds, timeout: idleMilliseconds };
-  const [callAgent, watchAgent] = [agentFor(server, proxy, agentOptions), agentFor(server, proxy, agentOptions)];
+  const agentOptions = {
+    keepAlive: true,
+    keepAliveMsecs: keepAliveProbeMilliseconds,
+    timeout: idleMilliseconds,
+  };
+  const [callAgent, watchAgent] = [
+    agentFor(server, proxy, agentOptions),
+    agentFor(server, proxy, agentOptions),
+  ];
   const turns = createTurns(options.maximumRequestsInFlight || Infinity);
   const prefix = server.pathname.replace(/\/+$/, '');
   const running = new Set<(failure: Error) => void>();
@@ -94,12 +102,20 @@ export const createTransport = (
     // TLS facts are part of the agent's pool name: a rotated certificate opens new connections and leaves running ones alone.
     const request = (isSecure ? https : http).request({
       // As in Go, an intermediate authority is trusted without its root.
-      ...(isSecure && { allowPartialTrustChain: true, ...credentials.tls, ca: oneByOne(credentials.tls.ca) }),
+      ...(isSecure && {
+        allowPartialTrustChain: true,
+        ...credentials.tls,
+        ca: oneByOne(credentials.tls.ca),
+      }),
       host: hostOf(server),
       port: portOf(server),
       method: wire.method,
       path: `${prefix}${wire.path}`,
-      headers: { ...(!access.disableCompression && { 'Accept-Encoding': 'gzip' }), ...headersOf(credentials), ...wire.headers },
+      headers: {
+        ...(!access.disableCompression && { 'Accept-Encoding': 'gzip' }),
+        ...headersOf(credentials),
+        ...wire.headers,
+      },
       agent: wire.isWatch ? watchAgent : callAgent,
     });
     request.once('socket', (socket) => socket.setKeepAlive(true, keepAliveProbeMilliseconds));
@@ -110,20 +126,32 @@ export const createTransport = (
     });
     request.on('error', (failure) => {
       // A server may close an idle connection just as a request leaves. Reading again is harmless, writing again might not be.
-      if (wire.method !== 'GET' || isAnswered || !request.reusedSocket || !isConnectionLost(failure)) return reject(failure);
+      if (
+        wire.method !== 'GET' ||
+        isAnswered ||
+        !request.reusedSocket ||
+        !isConnectionLost(failure)
+      )
+        return reject(failure);
       isAnswered = true;
       // Not `resolve(attempt())`: if the request was cancelled, nothing would handle that promise's rejection.
       attempt(wire, credentials).then(resolve, reject);
     });
     // A server that switches protocols unasked has its socket destroyed without an error and without a response.
-    request.once('close', () => isAnswered || reject(new Error('the connection was closed without a response')));
+    request.once(
+      'close',
+      () => isAnswered || reject(new Error('the connection was closed without a response')),
+    );
     // With a string as the body, Node would encode the headers a second time.
     return request.end(wire.body === undefined ? undefined : Buffer.from(wire.body));
   };
 
   let waiting = 0;
   /** A plugin that hangs must outlive neither the call's limit nor the last one that waits for it. */
-  const credentialsFor = async ({ signal, hold }: WireRequest, request: { readonly rejected: boolean }): Promise<Credentials> => {
+  const credentialsFor = async (
+    { signal, hold }: WireRequest,
+    request: { readonly rejected: boolean },
+  ): Promise<Credentials> => {
     waiting += 1;
     const goOn = access.isAttended === true ? hold() : undefined;
     try {
@@ -164,7 +192,10 @@ const oneByOne = (bundle: string | Buffer | undefined): string[] | undefined =>
 /** Go sends names such as that of an impersonated user as UTF-8, and Node writes every character of a header as one byte. */
 const headersOf = ({ headers }: Credentials): Record<string, string[]> =>
   Object.fromEntries(
-    Object.entries(headers).map(([name, value]) => [name, [value].flat().map((text) => Buffer.from(text).toString('latin1'))]),
+    Object.entries(headers).map(([name, value]) => [
+      name,
+      [value].flat().map((text) => Buffer.from(text).toString('latin1')),
+    ]),
   );
 
 export const untilAborted = <T>(work: Promise<T>, signal: AbortSignal): Promise<T> =>

@@ -8,7 +8,9 @@ const warning = /\d{3}\s+\S+\s+"((?:[^"\\]|\\.)*)"/g;
 export const warningsOf = (headers: IncomingHttpHeaders): readonly string[] => {
   const header: unknown = headers['warning'];
   const text = Array.isArray(header) ? header.join(', ') : typeof header === 'string' ? header : '';
-  return [...text.matchAll(warning)].map((match) => decoded((match[1] ?? '').replace(/\\(.)/g, '$1')));
+  return [...text.matchAll(warning)].map((match) =>
+    decoded((match[1] ?? '').replace(/\\(.)/g, '$1')),
+  );
 };
 
 /** API servers write UTF-8, and Node reads every byte of a header as one character. */

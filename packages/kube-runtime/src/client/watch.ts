@@ -3,7 +3,11 @@ import type { KubeObject, Resource, WatchEvent } from './port.js';
 import { errorOfStatus } from './status.js';
 
 const unreadable = (): KubeError =>
-  new KubeError({ code: 0, reason: 'ClientResponse', message: 'the watch sent a line that is not an event' });
+  new KubeError({
+    code: 0,
+    reason: 'ClientResponse',
+    message: 'the watch sent a line that is not an event',
+  });
 
 /** May it be read as an object of Kubernetes? */
 export const isKubeObject = (value: unknown): value is KubeObject =>
@@ -15,10 +19,16 @@ export const isKubeObject = (value: unknown): value is KubeObject =>
 /** `apiVersion` and `kind` as the object carries them, or as its resource says. */
 export function withKind<T extends KubeObject>(resource: Resource, object: T): T {
   if (typeof object.kind === 'string' && typeof object.apiVersion === 'string') return object;
-  const apiVersion = resource.group === '' ? resource.version : `${resource.group}/${resource.version}`;
+  const apiVersion =
+    resource.group === '' ? resource.version : `${resource.group}/${resource.version}`;
   // Entries of lists carry neither. Put first they take half the memory of fields that are added to a copy.
-  if (!('kind' in object) && !('apiVersion' in object)) return { apiVersion, kind: resource.kind, ...object };
-  return { ...object, apiVersion: object.apiVersion ?? apiVersion, kind: object.kind ?? resource.kind };
+  if (!('kind' in object) && !('apiVersion' in object))
+    return { apiVersion, kind: resource.kind, ...object };
+  return {
+    ...object,
+    apiVersion: object.apiVersion ?? apiVersion,
+    kind: object.kind ?? resource.kind,
+  };
 }
 
 /** One line of a watch. An ERROR event is thrown as the error it carries. */
@@ -41,7 +51,12 @@ export const eventOf = <T extends KubeObject>(resource: Resource, line: string):
 const parseLine = (line: string): { readonly type: unknown; readonly object: KubeObject } => {
   try {
     const event: unknown = JSON.parse(line);
-    if (typeof event === 'object' && event !== null && 'object' in event && isKubeObject(event.object)) {
+    if (
+      typeof event === 'object' &&
+      event !== null &&
+      'object' in event &&
+      isKubeObject(event.object)
+    ) {
       return { type: 'type' in event ? event.type : undefined, object: event.object };
     }
   } catch (failure) {

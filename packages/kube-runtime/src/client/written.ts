@@ -3,7 +3,8 @@ import { KubeError } from './error.js';
 import type { KubeObject, Patch, Resource } from './port.js';
 import { withKind } from './watch.js';
 
-const unsendable = (message: string): KubeError => new KubeError({ code: 0, reason: 'ClientRequest', message });
+const unsendable = (message: string): KubeError =>
+  new KubeError({ code: 0, reason: 'ClientRequest', message });
 
 /** Prepares a whole object for sending. The server requires apiVersion and kind, which the resource provides. */
 export const wholeObject = (resource: Resource, object: unknown): KubeObject => {
@@ -22,11 +23,17 @@ export const patchTypes: Readonly<Record<Patch['type'], string>> = {
 /** What is sent for a patch. */
 export const patchBody = (resource: Resource, patch: Patch): unknown => {
   if (typeof patch !== 'object' || patch === null || !Object.hasOwn(patchTypes, patch.type))
-    throw unsendable(`a patch of a ${resource.kind} needs a type: ${Object.keys(patchTypes).join(', ')}`);
+    throw unsendable(
+      `a patch of a ${resource.kind} needs a type: ${Object.keys(patchTypes).join(', ')}`,
+    );
   if (
-    patch.type === 'json' ? !Array.isArray(patch.body) : typeof patch.body !== 'object' || patch.body === null || Array.isArray(patch.body)
+    patch.type === 'json'
+      ? !Array.isArray(patch.body)
+      : typeof patch.body !== 'object' || patch.body === null || Array.isArray(patch.body)
   )
-    throw unsendable(`the body of the ${patch.type} patch of a ${resource.kind} must be ${patch.type === 'json' ? 'a list' : 'an object'}`);
+    throw unsendable(
+      `the body of the ${patch.type} patch of a ${resource.kind} must be ${patch.type === 'json' ? 'a list' : 'an object'}`,
+    );
   // Only this one is a whole object, and says which.
   return patch.type === 'apply' ? withKind(resource, patch.body) : patch.body;
 };

@@ -25,7 +25,12 @@ export interface Backoff {
 
 /** Creates an exponential backoff with jitter. */
 export const createBackoff = (options: BackoffOptions = {}): Backoff => {
-  const { initialMilliseconds = 800, maximumMilliseconds = 30_000, factor = 2, resetAfterMilliseconds = 120_000 } = options ?? {};
+  const {
+    initialMilliseconds = 800,
+    maximumMilliseconds = 30_000,
+    factor = 2,
+    resetAfterMilliseconds = 120_000,
+  } = options ?? {};
   const { clock = systemClock, random = Math.random } = options ?? {};
   let ceiling = initialMilliseconds;
   let lastFailure = -Infinity;

@@ -53,13 +53,18 @@ export const createManualClock = (
     }
     return low;
   };
-  const next = (until: number): Pending | undefined => ((pending.at(-1)?.due ?? Infinity) <= until ? pending.pop() : undefined);
+  const next = (until: number): Pending | undefined =>
+    (pending.at(-1)?.due ?? Infinity) <= until ? pending.pop() : undefined;
 
   return {
     now: () => start + elapsed,
     monotonic: () => elapsed,
     startTimer: (milliseconds, callback) => {
-      const timer: Pending = { due: elapsed + Math.max(milliseconds, 0), sequence: sequence++, callback };
+      const timer: Pending = {
+        due: elapsed + Math.max(milliseconds, 0),
+        sequence: sequence++,
+        callback,
+      };
       pending.splice(positionOf(timer), 0, timer);
       return {
         cancel: () => {
@@ -87,4 +92,5 @@ export const createManualClock = (
   };
 };
 
-const isLater = (a: Pending, b: Pending): boolean => a.due > b.due || (a.due === b.due && a.sequence > b.sequence);
+const isLater = (a: Pending, b: Pending): boolean =>
+  a.due > b.due || (a.due === b.due && a.sequence > b.sequence);

@@ -31,12 +31,16 @@ export function createServerClock(local: Clock = systemClock): ServerClock {
       const most = least + resolutionMilliseconds + seconds * 1000;
       // Answers that agree narrow the range, so that the clock does not step back with a slow one.
       const agrees = offset !== undefined && least <= offset.most && most >= offset.least;
-      offset = agrees ? { least: Math.max(least, offset!.least), most: Math.min(most, offset!.most) } : { least, most };
+      offset = agrees
+        ? { least: Math.max(least, offset!.least), most: Math.min(most, offset!.most) }
+        : { least, most };
     },
     now: () => {
       const [now, monotonic] = [local.now(), local.monotonic()];
       if (offset === undefined) return now;
-      const isRight = now - monotonic >= offset.least - toleranceMilliseconds && now - monotonic <= offset.most + toleranceMilliseconds;
+      const isRight =
+        now - monotonic >= offset.least - toleranceMilliseconds &&
+        now - monotonic <= offset.most + toleranceMilliseconds;
       return isRight ? now : Math.round(monotonic + offset.least);
     },
   };

@@ -19,7 +19,11 @@ export interface TimeLimit {
 /**
  * Starts a limit. `AbortSignal.any` is avoided on purpose: on Node 20 a long-lived source keeps every derived signal alive.
  */
-export const startTimeLimit = (clock: Clock, milliseconds: number, caller?: AbortSignal): TimeLimit => {
+export const startTimeLimit = (
+  clock: Clock,
+  milliseconds: number,
+  caller?: AbortSignal,
+): TimeLimit => {
   const controller = new AbortController();
   let isReleased = false;
   let cause: 'timeout' | 'caller' | undefined;

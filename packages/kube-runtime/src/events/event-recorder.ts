@@ -6,7 +6,14 @@ import { type Clock, systemClock, type Timer } from '../clock/clock.js';
 import { microTime } from '../clock/micro-time.js';
 import { onAbort } from '../clock/on-abort.js';
 import { sleep } from '../clock/sleep.js';
-import { type Event, eventOf, eventReference, events, type Occurrence, seriesKey } from './event.js';
+import {
+  type Event,
+  eventOf,
+  eventReference,
+  events,
+  type Occurrence,
+  seriesKey,
+} from './event.js';
 import { configChecks } from '../process/config.js';
 import { demandOptions, has } from '../process/demand-options.js';
 import { createSpamFilter } from './spam-filter.js';
@@ -64,9 +71,15 @@ const quietMilliseconds = 6 * 60 * 1000;
  * recorder.record({ regarding: node, type: 'Warning', reason: 'BudgetBlocked', action: 'Evicting', note: 'budget cart allows no eviction' });
  */
 export const createEventRecorder = (options: EventRecorderOptions): EventRecorder => {
-  demandOptions('createEventRecorder', options, { client: has('create', 'patch'), reportingController: configChecks.text });
+  demandOptions('createEventRecorder', options, {
+    client: has('create', 'patch'),
+    reportingController: configChecks.text,
+  });
   const { client, clock = systemClock, random = Math.random, onDropped } = options;
-  const reporter = { controller: options.reportingController, instance: options.reportingInstance ?? `${hostname()}-${process.pid}` };
+  const reporter = {
+    controller: options.reportingController,
+    instance: options.reportingInstance ?? `${hostname()}-${process.pid}`,
+  };
   const isWelcome = createSpamFilter(clock);
   const series = new Map<string, Series>();
   const queue: (() => Promise<unknown>)[] = [];
@@ -81,7 +94,11 @@ export const createEventRecorder = (options: EventRecorderOptions): EventRecorde
         return;
       } catch (error) {
         if (tries >= mostTries || !isPassing(error)) return onDropped?.('refused', error);
-        await sleep(clock, Math.max(backoff.next(), isKubeError(error) ? (error.retryAfterSeconds ?? 0) * 1000 : 0), ended.signal);
+        await sleep(
+          clock,
+          Math.max(backoff.next(), isKubeError(error) ? (error.retryAfterSeconds ?? 0) * 1000 : 0),
+          ended.signal,
+        );
       }
     }
   };
@@ -104,11 +121,20 @@ export const createEventRecorder = (options: EventRecorderOptions): EventRecorde
     const state = { count: entry.count, lastObservedTime: microTime(entry.lastSeen) };
     enqueue(async () => {
       try {
-        await client.patch(events, { namespace, name }, { type: 'merge', body: { series: state } }, { signal: ended.signal });
+        await client.patch(
+          events,
+          { namespace, name },
+          { type: 'merge', body: { series: state } },
+          { signal: ended.signal },
+        );
       } catch (error) {
         // The Event expired meanwhile: the series goes on under a new object of the same name.
         if (!isKubeError(error) || error.code !== 404) throw error;
-        await client.create<Event>(events, { ...entry.event, series: state }, { signal: ended.signal });
+        await client.create<Event>(
+          events,
+          { ...entry.event, series: state },
+          { signal: ended.signal },
+        );
       }
     });
   };
@@ -137,7 +163,8 @@ export const createEventRecorder = (options: EventRecorderOptions): EventRecorde
   const repeat = (entry: Series) => {
     entry.count += 1;
     entry.lastSeen = clock.now();
-    if (entry.count === 2 || clock.monotonic() - entry.written >= refreshMilliseconds) writeSeries(entry);
+    if (entry.count === 2 || clock.monotonic() - entry.written >= refreshMilliseconds)
+      writeSeries(entry);
   };
 
   const begin = (key: string, occurrence: Occurrence) => {
@@ -146,7 +173,14 @@ export const createEventRecorder = (options: EventRecorderOptions): EventRecorde
     const event = eventOf(occurrence, reporter, clock.now());
     const oldest = series.keys().next();
     if (series.size >= mostSeries && !oldest.done) closeSeries(oldest.value);
-    series.set(key, { event, count: 1, lastSeen: clock.now(), written: clock.monotonic(), writtenCount: 1, close: closeWhenQuiet(key) });
+    series.set(key, {
+      event,
+      count: 1,
+      lastSeen: clock.now(),
+      written: clock.monotonic(),
+      writtenCount: 1,
+      close: closeWhenQuiet(key),
+    });
     enqueue(() => client.create<Event>(events, event, { signal: ended.signal }));
   };
 
@@ -174,4 +208,5 @@ export const createEventRecorder = (options: EventRecorderOptions): EventRecorde
 };
 
 const isPassing = (error: unknown): boolean =>
-  isKubeError(error) && (error.code === 0 || error.code === 401 || error.code === 429 || error.code >= 500);
+  isKubeError(error) &&
+  (error.code === 0 || error.code === 401 || error.code === 429 || error.code >= 500);

@@ -2,7 +2,13 @@ import { randomUUID } from 'node:crypto';
 import type { KubeObject, Resource } from '../client/port.js';
 import { microTime } from '../clock/micro-time.js';
 
-export const events: Resource = { group: 'events.k8s.io', version: 'v1', plural: 'events', kind: 'Event', namespaced: true };
+export const events: Resource = {
+  group: 'events.k8s.io',
+  version: 'v1',
+  plural: 'events',
+  kind: 'Event',
+  namespaced: true,
+};
 
 /** Identifies the object that an Event is about. */
 export interface EventReference {

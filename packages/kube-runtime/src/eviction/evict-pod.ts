@@ -79,14 +79,20 @@ export const evictionOutcomeOf = (error: KubeError): EvictionOutcome => {
     return isAboutBudgets(error)
       ? { outcome: 'blocked', budget: budgetIn(error), message, retryAfterSeconds }
       : { outcome: 'throttled', message, retryAfterSeconds };
-  if (code === 500 && message.includes('more than one PodDisruptionBudget')) return { outcome: 'severalBudgets', message };
+  if (code === 500 && message.includes('more than one PodDisruptionBudget'))
+    return { outcome: 'severalBudgets', message };
   if (code === 403) {
-    if (isAboutBudgets(error)) return { outcome: 'blocked', budget: budgetIn(error), message, retryAfterSeconds };
+    if (isAboutBudgets(error))
+      return { outcome: 'blocked', budget: budgetIn(error), message, retryAfterSeconds };
     return causes.some(({ reason }) => reason === 'NamespaceTerminating')
       ? { outcome: 'namespaceTerminating', retryAfterSeconds }
       : { outcome: 'forbidden', message };
   }
-  return { outcome: 'failed', error, mayRetry: code === 0 || code === 401 || code === 409 || code >= 500 };
+  return {
+    outcome: 'failed',
+    error,
+    mayRetry: code === 0 || code === 401 || code === 409 || code >= 500,
+  };
 };
 
 /**

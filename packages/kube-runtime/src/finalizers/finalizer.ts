@@ -14,9 +14,12 @@ export interface Finalizer<T> {
 }
 
 /** Whether the object is active or being deleted. */
-export type Finalized<T> = { readonly isLeaving: false; readonly object: T } | { readonly isLeaving: true };
+export type Finalized<T> =
+  | { readonly isLeaving: false; readonly object: T }
+  | { readonly isLeaving: true };
 
-const qualified = /^([a-z0-9]([-a-z0-9]*[a-z0-9])?\.)+[a-z0-9]([-a-z0-9]*[a-z0-9])?\/[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$/;
+const qualified =
+  /^([a-z0-9]([-a-z0-9]*[a-z0-9])?\.)+[a-z0-9]([-a-z0-9]*[a-z0-9])?\/[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$/;
 
 /**
  * Delays an object's deletion until its external resources are removed. Call it at the start of a reconcile, before creating anything. It
@@ -41,16 +44,31 @@ export async function finalize<T extends KubeObject>(
   { name, cleanUp }: Finalizer<T>,
   options: CallOptions = {},
 ): Promise<Finalized<T>> {
-  if (!qualified.test(name)) throw new TypeError(`finalizer ${JSON.stringify(name)} needs a domain prefix, as in example.org/disk`);
-  if (resource.group === '' && resource.plural === 'nodes') throw new TypeError('finalizers on Nodes are not supported');
-  if (typeof cleanUp !== 'function') throw new TypeError(`finalizer ${name} has no cleanUp: its objects could never be deleted`);
+  if (!qualified.test(name))
+    throw new TypeError(
+      `finalizer ${JSON.stringify(name)} needs a domain prefix, as in example.org/disk`,
+    );
+  if (resource.group === '' && resource.plural === 'nodes')
+    throw new TypeError('finalizers on Nodes are not supported');
+  if (typeof cleanUp !== 'function')
+    throw new TypeError(`finalizer ${name} has no cleanUp: its objects could never be deleted`);
   const { resourceVersion, deletionTimestamp } = object.metadata ?? {};
-  if (!resourceVersion) throw new TypeError(`the ${resource.kind} has no resourceVersion: pass the object as it was read from the server`);
+  if (!resourceVersion)
+    throw new TypeError(
+      `the ${resource.kind} has no resourceVersion: pass the object as it was read from the server`,
+    );
   const finalizers = object.metadata?.finalizers ?? [];
   const isHeld = finalizers.includes(name);
   const patched = (wanted: readonly string[]): Promise<T> =>
-    patchIfChanged(client, resource, object, { ...object, metadata: { ...object.metadata, finalizers: wanted } }, options);
-  if (!deletionTimestamp) return { isLeaving: false, object: isHeld ? object : await patched([...finalizers, name]) };
+    patchIfChanged(
+      client,
+      resource,
+      object,
+      { ...object, metadata: { ...object.metadata, finalizers: wanted } },
+      options,
+    );
+  if (!deletionTimestamp)
+    return { isLeaving: false, object: isHeld ? object : await patched([...finalizers, name]) };
   if (!isHeld) return { isLeaving: true };
   await cleanUp(object);
   try {

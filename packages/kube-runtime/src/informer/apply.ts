@@ -2,9 +2,11 @@ import type { KubeObject } from '../client/port.js';
 import type { HandlerSet } from './handlers.js';
 import { keyOf, type Store } from './store.js';
 
-export const isSameObject = (a: KubeObject, b: KubeObject): boolean => a.metadata?.uid === b.metadata?.uid;
+export const isSameObject = (a: KubeObject, b: KubeObject): boolean =>
+  a.metadata?.uid === b.metadata?.uid;
 export const isSameVersion = (a: KubeObject, b: KubeObject): boolean =>
-  a.metadata?.resourceVersion !== undefined && a.metadata.resourceVersion === b.metadata?.resourceVersion;
+  a.metadata?.resourceVersion !== undefined &&
+  a.metadata.resourceVersion === b.metadata?.resourceVersion;
 
 /** Applies lists and watch events to the store, and notifies the handlers. */
 export interface Applier<T> {
@@ -15,7 +17,10 @@ export interface Applier<T> {
   replace(objects: readonly T[], isInitial: boolean): number;
 }
 
-export const createApplier = <T extends KubeObject>(store: Store<T>, handlers: HandlerSet<T>): Applier<T> => {
+export const createApplier = <T extends KubeObject>(
+  store: Store<T>,
+  handlers: HandlerSet<T>,
+): Applier<T> => {
   const upsert = (object: T, isInitial: boolean): boolean => {
     const key = keyOf(object);
     const known = store.get(key);
@@ -43,10 +48,13 @@ export const createApplier = <T extends KubeObject>(store: Store<T>, handlers: H
     remove: (object) => {
       const key = keyOf(object);
       const known = store.get(key);
-      if (known !== undefined) removeKey(key, isSameObject(known, object) ? object : known, !isSameObject(known, object));
+      if (known !== undefined)
+        removeKey(key, isSameObject(known, object) ? object : known, !isSameObject(known, object));
     },
     replace: (objects, isInitial) => {
-      const listed = new Set(store.size === 0 ? [] : objects.map((object) => store.get(keyOf(object))));
+      const listed = new Set(
+        store.size === 0 ? [] : objects.map((object) => store.get(keyOf(object))),
+      );
       let changes = 0;
       for (const key of store.keys()) {
         const known = store.get(key);

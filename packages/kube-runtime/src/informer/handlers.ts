@@ -34,9 +34,12 @@ export const createHandlerSet = <T>(onError: (error: unknown) => void): HandlerS
     }
   };
   return {
-    added: (object, facts) => all.forEach((handlers) => guarded(() => handlers.added?.(object, facts))),
-    updated: (object, previous) => all.forEach((handlers) => guarded(() => handlers.updated?.(object, previous))),
-    deleted: (object, facts) => all.forEach((handlers) => guarded(() => handlers.deleted?.(object, facts))),
+    added: (object, facts) =>
+      all.forEach((handlers) => guarded(() => handlers.added?.(object, facts))),
+    updated: (object, previous) =>
+      all.forEach((handlers) => guarded(() => handlers.updated?.(object, previous))),
+    deleted: (object, facts) =>
+      all.forEach((handlers) => guarded(() => handlers.deleted?.(object, facts))),
     add: (handlers, existing) => {
       const own = { ...handlers };
       all.add(own);

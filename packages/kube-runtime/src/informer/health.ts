@@ -73,7 +73,8 @@ export const createHealthTracker = (clock: Clock): HealthTracker => {
       const isRefused = refusals !== undefined && now - refusals.last < refusalGapMilliseconds;
       return {
         quietMilliseconds: now - lastHeard,
-        ...(lastHeard === -Infinity && furthest !== undefined && { stalledMilliseconds: now - furthest.at }),
+        ...(lastHeard === -Infinity &&
+          furthest !== undefined && { stalledMilliseconds: now - furthest.at }),
         consecutiveFailures,
         lastFailure,
         refusedMilliseconds: isRefused && refusals !== undefined ? now - refusals.since : 0,

@@ -20,7 +20,10 @@ export const informerCheck =
       .map(([name, informer]) => troubleWith(name, informer.health()))
       .find((reason) => reason !== undefined);
 
-const troubleWith = (name: string, { isRunning, hasSynced, refusedMilliseconds, lastFailure }: InformerHealth): string | undefined => {
+const troubleWith = (
+  name: string,
+  { isRunning, hasSynced, refusedMilliseconds, lastFailure }: InformerHealth,
+): string | undefined => {
   if (!isRunning) return `the informer for ${name} is not running`;
   const failure = isKubeError(lastFailure) ? ` (${lastFailure.reason})` : '';
   if (!hasSynced) return `the informer for ${name} has not synced yet${failure}`;
@@ -56,7 +59,9 @@ export const waitForSync = async (
   const over = new AbortController();
   const stopListening = onAbort(signal, () => over.abort());
   const waiting = new Set(informers);
-  const synced = Promise.all(informers.map((informer) => informer.synced.finally(() => waiting.delete(informer))));
+  const synced = Promise.all(
+    informers.map((informer) => informer.synced.finally(() => waiting.delete(informer))),
+  );
   const watchProgress = async (): Promise<false> => {
     for (let stalled = 0; ;) {
       await sleep(clock, timeoutMilliseconds - stalled, over.signal);

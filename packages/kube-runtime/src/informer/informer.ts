@@ -77,12 +77,19 @@ const attemptOr = <R>(call: () => R, fallback: R, onError: (error: unknown) => v
   }
 };
 
-const guardedIndexers = <T>(indexers: Indexers<T> = {}, onError: (error: unknown) => void): Indexers<T> =>
+const guardedIndexers = <T>(
+  indexers: Indexers<T> = {},
+  onError: (error: unknown) => void,
+): Indexers<T> =>
   Object.fromEntries(
-    Object.entries(indexers).map(([name, valuesOf]) => [name, (object: T) => attemptOr(() => valuesOf(object), [], onError)]),
+    Object.entries(indexers).map(([name, valuesOf]) => [
+      name,
+      (object: T) => attemptOr(() => valuesOf(object), [], onError),
+    ]),
   );
 
-const isResource = (value: unknown): boolean => configChecks.text((value as Partial<Resource> | null | undefined)?.plural);
+const isResource = (value: unknown): boolean =>
+  configChecks.text((value as Partial<Resource> | null | undefined)?.plural);
 
 const twoBookmarksAndAHalf = 150_000;
 const tenHours = 10 * 60 * 60 * 1000;
@@ -103,9 +110,18 @@ export const createInformer = <T extends KubeObject>(
   resource: Resource,
   given: InformerOptions<T> = {},
 ): Informer<T> => {
-  demandOptions('createInformer', { client, resource }, { client: has('list', 'watch'), resource: isResource });
+  demandOptions(
+    'createInformer',
+    { client, resource },
+    { client: has('list', 'watch'), resource: isResource },
+  );
   const options = given ?? {};
-  const { clock = systemClock, random = Math.random, transform = (object: T) => object, onFailure } = options;
+  const {
+    clock = systemClock,
+    random = Math.random,
+    transform = (object: T) => object,
+    onFailure,
+  } = options;
   const onHandlerError = (error: unknown) => options.onHandlerError?.(error);
   const tracker = createHealthTracker(clock);
   const store = createStore<T>(guardedIndexers(options.indexers, onHandlerError));
@@ -114,7 +130,8 @@ export const createInformer = <T extends KubeObject>(
   const enter = (object: T): T => {
     // A relist keeps the stored copy of an unchanged object; otherwise the cache would be in memory twice until the list ends.
     const known = store.get(keyOf(object));
-    if (known !== undefined && isSameObject(known, object) && isSameVersion(known, object)) return known;
+    if (known !== undefined && isSameObject(known, object) && isSameVersion(known, object))
+      return known;
     const trimmed = withoutManagedFields(object);
     const entered = attemptOr(() => transform(trimmed), trimmed, onHandlerError);
     return options.freeze ? deepFreeze(entered) : entered;
@@ -151,12 +168,26 @@ export const createInformer = <T extends KubeObject>(
       if (state !== 'new') throw new Error('an informer can only be started once');
       state = 'running';
       const { namespace, labelSelector, fieldSelector, pageSize = 500 } = options;
-      const { relistMilliseconds = tenHours, idleMilliseconds = twoBookmarksAndAHalf, relistAfterFailure = false } = options;
+      const {
+        relistMilliseconds = tenHours,
+        idleMilliseconds = twoBookmarksAndAHalf,
+        relistAfterFailure = false,
+      } = options;
       await reflect(
         client,
         resource,
         sink,
-        { namespace, labelSelector, fieldSelector, pageSize, relistMilliseconds, idleMilliseconds, relistAfterFailure, clock, random },
+        {
+          namespace,
+          labelSelector,
+          fieldSelector,
+          pageSize,
+          relistMilliseconds,
+          idleMilliseconds,
+          relistAfterFailure,
+          clock,
+          random,
+        },
         signal,
       );
       state = 'stopped';
@@ -168,6 +199,11 @@ export const createInformer = <T extends KubeObject>(
     list: store.list,
     byIndex: store.byIndex,
     onChange: (changes) => handlers.add(changes, store.list()),
-    health: () => ({ hasSynced, isRunning: state === 'running', objects: store.size, ...tracker.facts() }),
+    health: () => ({
+      hasSynced,
+      isRunning: state === 'running',
+      objects: store.size,
+      ...tracker.facts(),
+    }),
   };
 };

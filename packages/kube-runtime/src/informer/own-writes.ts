@@ -41,12 +41,15 @@ export const createOwnWrites = <T extends KubeObject>(
   return {
     note: (before, written) => {
       const basedOn = versionOf(before);
-      if (versionOf(written) !== basedOn) noted.set(keyOf(written), { basedOn, at: clock.monotonic() });
+      if (versionOf(written) !== basedOn)
+        noted.set(keyOf(written), { basedOn, at: clock.monotonic() });
     },
     isBehind: (key) => {
       const write = noted.get(key);
       if (write === undefined) return false;
-      const isBehind = versionOf(cache.get(key)) === write.basedOn && clock.monotonic() - write.at < patienceMilliseconds;
+      const isBehind =
+        versionOf(cache.get(key)) === write.basedOn &&
+        clock.monotonic() - write.at < patienceMilliseconds;
       if (!isBehind) noted.delete(key);
       return isBehind;
     },

@@ -59,7 +59,14 @@ export const readState = async <T extends KubeObject>(
     for await (const page of pagesOf(read, resource, request)) {
       if (pages === 0) changes.version = page.resourceVersion;
       if (page.continue !== undefined)
-        following ??= follow(client, resource, { ...request, signal: over.signal }, changes, listener, timing);
+        following ??= follow(
+          client,
+          resource,
+          { ...request, signal: over.signal },
+          changes,
+          listener,
+          timing,
+        );
       for (const item of page.items) listed.push(listener.enter(item));
       listener.paged((pages += 1));
     }
@@ -71,7 +78,10 @@ export const readState = async <T extends KubeObject>(
   const { objects, version: resourceVersion } = changes;
   if (objects.size === 0) return { items: listed, resourceVersion };
   const changed = [...objects.values()].filter((object) => object !== undefined);
-  return { items: [...listed.filter((object) => !objects.has(keyOf(object))), ...changed], resourceVersion };
+  return {
+    items: [...listed.filter((object) => !objects.has(keyOf(object))), ...changed],
+    resourceVersion,
+  };
 };
 
 /** Repeats a later page that fails, so that a restart of the server does not cost the pages before it. */
@@ -87,9 +97,19 @@ const readPage = async <T extends KubeObject>(
     try {
       return await client.list<T>(resource, request);
     } catch (error) {
-      if (request.continue === undefined || attempt === attemptsPerPage || request.signal?.aborted || !mayPass(error)) throw error;
+      if (
+        request.continue === undefined ||
+        attempt === attemptsPerPage ||
+        request.signal?.aborted ||
+        !mayPass(error)
+      )
+        throw error;
       listener.failed(error);
-      await sleep(timing.clock, Math.max(backoff.next(), retryAfterMilliseconds(error)), request.signal);
+      await sleep(
+        timing.clock,
+        Math.max(backoff.next(), retryAfterMilliseconds(error)),
+        request.signal,
+      );
       if (request.signal?.aborted) throw error;
     }
   }
@@ -99,7 +119,12 @@ const readPage = async <T extends KubeObject>(
 const follow = async <T extends KubeObject>(
   client: Source,
   resource: Resource,
-  { namespace, labelSelector, fieldSelector, signal }: ListOptions & { readonly signal: AbortSignal },
+  {
+    namespace,
+    labelSelector,
+    fieldSelector,
+    signal,
+  }: ListOptions & { readonly signal: AbortSignal },
   changes: Changes<T>,
   { enter }: Listener<T>,
   { clock, random, idleMilliseconds }: Timing,
@@ -110,10 +135,16 @@ const follow = async <T extends KubeObject>(
   while (!signal.aborted) {
     let wait = 0;
     try {
-      for await (const event of client.watch<T>(resource, { ...request, resourceVersion: changes.version })) {
+      for await (const event of client.watch<T>(resource, {
+        ...request,
+        resourceVersion: changes.version,
+      })) {
         if (event.type === 'BOOKMARK') changes.version = event.resourceVersion ?? changes.version;
         else if (!isForeign(event.object, resource)) {
-          changes.objects.set(keyOf(event.object), event.type === 'DELETED' ? undefined : enter(event.object));
+          changes.objects.set(
+            keyOf(event.object),
+            event.type === 'DELETED' ? undefined : enter(event.object),
+          );
           changes.version = event.object.metadata?.resourceVersion ?? changes.version;
         }
       }

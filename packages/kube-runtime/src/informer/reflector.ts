@@ -44,7 +44,11 @@ const longWatchMilliseconds = 60_000;
 const watchSeconds = { least: 300, spread: 300 };
 
 const foreign = ({ kind }: KubeObject, { plural }: Resource): KubeError =>
-  new KubeError({ code: 0, reason: 'ClientResponse', message: `the watch of ${plural} sent an event of kind ${kind}; it was ignored` });
+  new KubeError({
+    code: 0,
+    reason: 'ClientResponse',
+    message: `the watch of ${plural} sent an event of kind ${kind}; it was ignored`,
+  });
 
 /**
  * Lists, then watches from the list's version, forever, until the signal aborts. There is never more than one watch at a
@@ -79,7 +83,10 @@ export const reflect = async <T extends KubeObject>(
       ...selection,
       limit: options.pageSize,
       // With a limit, the match defaults to Exact, which would ask for the version that has just expired.
-      ...(listFrom !== undefined && { resourceVersion: listFrom, resourceVersionMatch: 'NotOlderThan' as const }),
+      ...(listFrom !== undefined && {
+        resourceVersion: listFrom,
+        resourceVersionMatch: 'NotOlderThan' as const,
+      }),
     };
     const { items, resourceVersion } = await readState<T>(client, resource, request, sink, options);
     version = resourceVersion;
@@ -93,7 +100,13 @@ export const reflect = async <T extends KubeObject>(
     sink.started('watch');
     const timeoutSeconds = watchSeconds.least + Math.floor(random() * watchSeconds.spread);
     const { idleMilliseconds } = options;
-    const request = { ...selection, signal: limit?.signal ?? signal, resourceVersion: version, timeoutSeconds, idleMilliseconds };
+    const request = {
+      ...selection,
+      signal: limit?.signal ?? signal,
+      resourceVersion: version,
+      timeoutSeconds,
+      idleMilliseconds,
+    };
     // While the client repeated a failed start, the cache would look healthy.
     for await (const event of client.watch<T>(resource, { ...request, retry: false })) {
       if (signal.aborted) return;
@@ -115,7 +128,8 @@ export const reflect = async <T extends KubeObject>(
 
   /** Watches once. Silence that lasts too long is no failure, but calls for a list. */
   const follow = async (started: number): Promise<void> => {
-    const limit = silenceDue === Infinity ? undefined : startTimeLimit(clock, silenceDue - started, signal);
+    const limit =
+      silenceDue === Infinity ? undefined : startTimeLimit(clock, silenceDue - started, signal);
     try {
       await watch(limit);
       if (!signal.aborted && clock.monotonic() - started < shortWatchMilliseconds)
@@ -131,7 +145,8 @@ export const reflect = async <T extends KubeObject>(
   const recover = async (error: unknown, lasted: number): Promise<void> => {
     const remedy = remedyFor(error);
     const wasListing = version === undefined;
-    if (options.relistAfterFailure && !wasListing && lasted >= longWatchMilliseconds) backoff.reset();
+    if (options.relistAfterFailure && !wasListing && lasted >= longWatchMilliseconds)
+      backoff.reset();
     if (remedy !== 'resume' || options.relistAfterFailure) {
       // After an expired watch, list a state that is at least as new. If the list expires too, drop the version.
       listFrom = remedy === 'relist' && !wasListing ? version : undefined;

@@ -16,11 +16,19 @@ export interface Store<T extends KubeObject> {
 /** `namespace/name`, or `name` where there is no namespace. */
 export const keyOf = ({
   metadata,
-}: KubeObject | { readonly metadata?: Pick<NonNullable<KubeObject['metadata']>, 'name' | 'namespace'> }): string =>
-  metadata?.namespace === undefined || metadata.namespace === '' ? (metadata?.name ?? '') : `${metadata.namespace}/${metadata.name ?? ''}`;
+}:
+  | KubeObject
+  | {
+      readonly metadata?: Pick<NonNullable<KubeObject['metadata']>, 'name' | 'namespace'>;
+    }): string =>
+  metadata?.namespace === undefined || metadata.namespace === ''
+    ? (metadata?.name ?? '')
+    : `${metadata.namespace}/${metadata.name ?? ''}`;
 
 /** Splits a key into namespace and name. */
-export const referenceOf = (key: string): { readonly namespace?: string; readonly name: string } => {
+export const referenceOf = (
+  key: string,
+): { readonly namespace?: string; readonly name: string } => {
   const slash = key.indexOf('/');
   return slash < 0 ? { name: key } : { namespace: key.slice(0, slash), name: key.slice(slash + 1) };
 };
@@ -57,7 +65,9 @@ export const createStore = <T extends KubeObject>(indexers: Indexers<T> = {}): S
     byIndex: (name, value) => {
       const index = indexes.get(name);
       if (index === undefined) throw new RangeError(`there is no index ${JSON.stringify(name)}`);
-      return [...(index.get(value) ?? [])].map((key) => objects.get(key)).filter((object) => object !== undefined);
+      return [...(index.get(value) ?? [])]
+        .map((key) => objects.get(key))
+        .filter((object) => object !== undefined);
     },
     keys: () => objects.keys(),
     get size() {

@@ -3,7 +3,9 @@ import type { KubeObject } from '../client/port.js';
 /** Drops `managedFields`, which is often half of an object and is not needed in a cache. */
 export const withoutManagedFields = <T extends KubeObject>(object: T): T => {
   if (!object.metadata || !('managedFields' in object.metadata)) return object;
-  const { managedFields: _, ...metadata } = object.metadata as T['metadata'] & { managedFields?: unknown };
+  const { managedFields: _, ...metadata } = object.metadata as T['metadata'] & {
+    managedFields?: unknown;
+  };
   return { ...object, metadata };
 };
 

@@ -14,17 +14,24 @@ const isVersionTooLarge = (error: unknown): boolean =>
   (error.causes.some(({ reason }) => reason === 'ResourceVersionTooLarge') ||
     (error.code === 504 && error.message.includes('Too large resource version')));
 
-export const remedyFor = (error: unknown): Remedy => (isExpired(error) ? 'relist' : isVersionTooLarge(error) ? 'relistUnset' : 'resume');
+export const remedyFor = (error: unknown): Remedy =>
+  isExpired(error) ? 'relist' : isVersionTooLarge(error) ? 'relistUnset' : 'resume';
 
 /** Whether the same request may succeed later. */
 export const mayPass = (error: unknown): boolean =>
-  isKubeError(error) && error.reason !== 'ClientClosed' && remedyFor(error) === 'resume' && retryFor(error).kind !== 'never';
+  isKubeError(error) &&
+  error.reason !== 'ClientClosed' &&
+  remedyFor(error) === 'resume' &&
+  retryFor(error).kind !== 'never';
 
 /** Wait asked for by the server, in milliseconds. */
-export const retryAfterMilliseconds = (error: unknown): number => (isKubeError(error) ? (error.retryAfterSeconds ?? 0) * 1000 : 0);
+export const retryAfterMilliseconds = (error: unknown): number =>
+  isKubeError(error) ? (error.retryAfterSeconds ?? 0) * 1000 : 0;
 
 /** Whether authentication or authorization failed. */
-export const isRefusal = (error: unknown): boolean => isKubeError(error) && (error.code === 401 || error.code === 403);
+export const isRefusal = (error: unknown): boolean =>
+  isKubeError(error) && (error.code === 401 || error.code === 403);
 
 /** Whether a watch sent an object of another kind. */
-export const isForeign = ({ kind }: KubeObject, resource: Resource): boolean => kind !== undefined && kind !== resource.kind;
+export const isForeign = ({ kind }: KubeObject, resource: Resource): boolean =>
+  kind !== undefined && kind !== resource.kind;

@@ -50,7 +50,10 @@ export interface LeaderElector {
    * Acquires the lease, then renews it while `work` runs. Resolves with `stopped` once the work has ended and the lease is released, or
    * with `lost`. After `lost`, exit with an error so that the process is restarted. Rejects if `work` rejects.
    */
-  run(work: (leadership: Leadership) => Promise<void>, signal: AbortSignal): Promise<'stopped' | 'lost'>;
+  run(
+    work: (leadership: Leadership) => Promise<void>,
+    signal: AbortSignal,
+  ): Promise<'stopped' | 'lost'>;
   /** Whether this process holds the lease now. */
   isLeader(): boolean;
   /** Who holds the lease, as last seen. */
@@ -73,14 +76,40 @@ const healthGraceMilliseconds = 20_000;
  */
 export const createLeaderElector = (options: LeaderElectorOptions): LeaderElector => {
   const { text } = configChecks;
-  demandOptions('createLeaderElector', options, { client: has('get', 'create', 'replace'), namespace: text, name: text });
-  const { leaseMilliseconds = 15_000, renewDeadlineMilliseconds = 10_000, retryMilliseconds = 2000 } = options;
-  const { clock = systemClock, random = Math.random, identity = `${hostname()}_${randomUUID()}`, onFailure } = options;
-  if (!(leaseMilliseconds > renewDeadlineMilliseconds && renewDeadlineMilliseconds > retryMilliseconds * jitterFactor)) {
-    throw new RangeError('leaseMilliseconds must exceed renewDeadlineMilliseconds, which must exceed 1.2 times retryMilliseconds');
+  demandOptions('createLeaderElector', options, {
+    client: has('get', 'create', 'replace'),
+    namespace: text,
+    name: text,
+  });
+  const {
+    leaseMilliseconds = 15_000,
+    renewDeadlineMilliseconds = 10_000,
+    retryMilliseconds = 2000,
+  } = options;
+  const {
+    clock = systemClock,
+    random = Math.random,
+    identity = `${hostname()}_${randomUUID()}`,
+    onFailure,
+  } = options;
+  if (
+    !(
+      leaseMilliseconds > renewDeadlineMilliseconds &&
+      renewDeadlineMilliseconds > retryMilliseconds * jitterFactor
+    )
+  ) {
+    throw new RangeError(
+      'leaseMilliseconds must exceed renewDeadlineMilliseconds, which must exceed 1.2 times retryMilliseconds',
+    );
   }
   // Half the deadline, so that one call that hangs cannot lose the lease.
-  const lock = createLeaseLock({ ...options, identity, leaseMilliseconds, requestMilliseconds: renewDeadlineMilliseconds / 2, clock });
+  const lock = createLeaseLock({
+    ...options,
+    identity,
+    leaseMilliseconds,
+    requestMilliseconds: renewDeadlineMilliseconds / 2,
+    clock,
+  });
   let renewed: number | undefined;
 
   const attempt = async (signal: AbortSignal): Promise<boolean> => {
@@ -93,7 +122,8 @@ export const createLeaderElector = (options: LeaderElectorOptions): LeaderElecto
       return false;
     }
   };
-  const isCurrent = () => renewed !== undefined && clock.monotonic() - renewed < renewDeadlineMilliseconds;
+  const isCurrent = () =>
+    renewed !== undefined && clock.monotonic() - renewed < renewDeadlineMilliseconds;
 
   const acquire = async (signal: AbortSignal): Promise<boolean> => {
     while (!signal.aborted) {
@@ -120,7 +150,10 @@ export const createLeaderElector = (options: LeaderElectorOptions): LeaderElecto
       onAbort(lost, () => void sleep(clock, grace, finished).then(resolve));
     });
 
-  const lead = async (work: (leadership: Leadership) => Promise<void>, stopping: AbortSignal): Promise<'stopped' | 'lost'> => {
+  const lead = async (
+    work: (leadership: Leadership) => Promise<void>,
+    stopping: AbortSignal,
+  ): Promise<'stopped' | 'lost'> => {
     const stop = new AbortController();
     const lost = new AbortController();
     const finished = new AbortController();
@@ -133,7 +166,10 @@ export const createLeaderElector = (options: LeaderElectorOptions): LeaderElecto
     });
     try {
       // Work that ignores the loss is not waited for beyond the moment at which another may lead.
-      await Promise.race([work({ signal: stop.signal, lost: lost.signal, isCurrent }), afterLoss(lost.signal, finished.signal)]);
+      await Promise.race([
+        work({ signal: stop.signal, lost: lost.signal, isCurrent }),
+        afterLoss(lost.signal, finished.signal),
+      ]);
     } finally {
       stopListening();
       finished.abort();
@@ -150,7 +186,8 @@ export const createLeaderElector = (options: LeaderElectorOptions): LeaderElecto
     isLeader: () => renewed !== undefined,
     leader: lock.holder,
     check: () =>
-      renewed !== undefined && clock.monotonic() - renewed > leaseMilliseconds + healthGraceMilliseconds
+      renewed !== undefined &&
+      clock.monotonic() - renewed > leaseMilliseconds + healthGraceMilliseconds
         ? 'the lease expired and was not renewed'
         : undefined,
   };

@@ -29,7 +29,8 @@ export interface LeaseLock {
 }
 
 export const createLeaseLock = (options: LeaseLockOptions): LeaseLock => {
-  const { client, namespace, name, identity, leaseMilliseconds, requestMilliseconds, clock } = options;
+  const { client, namespace, name, identity, leaseMilliseconds, requestMilliseconds, clock } =
+    options;
   const reference = { namespace, name };
   /** What the next write builds on; undefined asks for a read. */
   let seen: Lease | undefined;
@@ -37,7 +38,10 @@ export const createLeaseLock = (options: LeaseLockOptions): LeaseLock => {
   let seenRecord = '';
   let unchangedSince = -Infinity;
 
-  const limited = async <T>(signal: AbortSignal | undefined, send: (call: CallOptions) => Promise<T>): Promise<T> => {
+  const limited = async <T>(
+    signal: AbortSignal | undefined,
+    send: (call: CallOptions) => Promise<T>,
+  ): Promise<T> => {
     const limit = startTimeLimit(clock, requestMilliseconds, signal);
     try {
       // A client that knows the limit begins no retry that would outlast it.
@@ -68,15 +72,25 @@ export const createLeaseLock = (options: LeaseLockOptions): LeaseLock => {
 
   /** Clocks of different machines are never compared: only how long we have seen the record unchanged. */
   const isHeldByAnother = ({ holderIdentity = '', leaseDurationSeconds = 0 }: LeaseSpec): boolean =>
-    holderIdentity !== '' && holderIdentity !== identity && clock.monotonic() - unchangedSince < leaseDurationSeconds * 1000;
+    holderIdentity !== '' &&
+    holderIdentity !== identity &&
+    clock.monotonic() - unchangedSince < leaseDurationSeconds * 1000;
 
   const write = async (current: Lease | undefined, signal: AbortSignal): Promise<number> => {
     const from = clock.monotonic();
     const spec = heldBy(identity, current?.spec, Math.ceil(leaseMilliseconds / 1000), clock.now());
-    const lease: Lease = { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata: reference, ...current, spec };
+    const lease: Lease = {
+      apiVersion: 'coordination.k8s.io/v1',
+      kind: 'Lease',
+      metadata: reference,
+      ...current,
+      spec,
+    };
     observe(
       await limited(signal, (call) =>
-        current === undefined ? client.create<Lease>(leases, lease, call) : client.replace<Lease>(leases, lease, call),
+        current === undefined
+          ? client.create<Lease>(leases, lease, call)
+          : client.replace<Lease>(leases, lease, call),
       ),
     );
     return from;

@@ -1,7 +1,13 @@
 import type { KubeObject, Resource } from '../client/port.js';
 import { microTime } from '../clock/micro-time.js';
 
-export const leases: Resource = { group: 'coordination.k8s.io', version: 'v1', plural: 'leases', kind: 'Lease', namespaced: true };
+export const leases: Resource = {
+  group: 'coordination.k8s.io',
+  version: 'v1',
+  plural: 'leases',
+  kind: 'Lease',
+  namespaced: true,
+};
 
 export interface LeaseSpec {
   readonly holderIdentity?: string;
@@ -16,7 +22,12 @@ export interface Lease extends KubeObject {
 }
 
 /** The record with which a candidate takes the lease, or renews its own: then the time of taking stays. */
-export const heldBy = (identity: string, before: LeaseSpec | undefined, leaseDurationSeconds: number, now: number): LeaseSpec => {
+export const heldBy = (
+  identity: string,
+  before: LeaseSpec | undefined,
+  leaseDurationSeconds: number,
+  now: number,
+): LeaseSpec => {
   const isRenewal = before?.holderIdentity === identity;
   return {
     ...before,
@@ -24,7 +35,8 @@ export const heldBy = (identity: string, before: LeaseSpec | undefined, leaseDur
     leaseDurationSeconds,
     acquireTime: (isRenewal ? before.acquireTime : undefined) ?? microTime(now),
     renewTime: microTime(now),
-    leaseTransitions: before === undefined ? 0 : (before.leaseTransitions ?? 0) + (isRenewal ? 0 : 1),
+    leaseTransitions:
+      before === undefined ? 0 : (before.leaseTransitions ?? 0) + (isRenewal ? 0 : 1),
   };
 };
 

@@ -24,7 +24,9 @@ export interface AccessManifestOptions {
 
 const apiGroup = 'rbac.authorization.k8s.io';
 
-export const labelsOf = (program: string): Readonly<Record<string, string>> => ({ 'app.kubernetes.io/name': program });
+export const labelsOf = (program: string): Readonly<Record<string, string>> => ({
+  'app.kubernetes.io/name': program,
+});
 
 /**
  * A Role or ClusterRole with exactly these rules, and its binding. Empty if there are no rules.

@@ -27,7 +27,9 @@ export interface ProgramManifestOptions {
   /** Port that a Service forwards 443 to. Default: no Service. */
   readonly httpsPort?: number;
   /** Secrets to mount, by volume name. */
-  readonly secrets?: Readonly<Record<string, { readonly secretName: string; readonly mountPath: string }>>;
+  readonly secrets?: Readonly<
+    Record<string, { readonly secretName: string; readonly mountPath: string }>
+  >;
   /**
    * For a program that is needed while the only node of its cluster is drained. The pods tolerate a cordon and the taint of the control
    * plane, have no PodDisruptionBudget, and have the label with which Cluster API's drain skips them. Default: false.
@@ -41,7 +43,10 @@ export interface ProgramManifestOptions {
 
 const configFolder = '/etc/gardener-inplace';
 
-const drainTolerations = ['node.kubernetes.io/unschedulable', 'node-role.kubernetes.io/control-plane'].map((key) => ({
+const drainTolerations = [
+  'node.kubernetes.io/unschedulable',
+  'node-role.kubernetes.io/control-plane',
+].map((key) => ({
   key,
   operator: 'Exists',
   effect: 'NoSchedule',
@@ -60,21 +65,46 @@ const skippedByClusterApi = { 'cluster.x-k8s.io/drain': 'skip' };
  * @example programManifests({ name: 'labeller', namespace: 'tools', image, configText, memoryMebibytes: 256, probePort: 8081 });
  */
 export function programManifests(options: ProgramManifestOptions): readonly Manifest[] {
-  const { name, namespace, configText, hostNetwork, replicas = hostNetwork ? 1 : 2, httpsPort } = options;
+  const {
+    name,
+    namespace,
+    configText,
+    hostNetwork,
+    replicas = hostNetwork ? 1 : 2,
+    httpsPort,
+  } = options;
   // Not `Recreate`, which would wait for ever for a pod on a node that is down.
-  const strategy = hostNetwork && { strategy: { type: 'RollingUpdate', rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } } };
+  const strategy = hostNetwork && {
+    strategy: { type: 'RollingUpdate', rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } },
+  };
   const labels = labelsOf(name);
   const metadata = { name, namespace, labels };
   const selector = { matchLabels: labels };
   const service = { selector: labels, ports: [{ name: 'https', port: 443, targetPort: 'https' }] };
   return [
     { apiVersion: 'v1', kind: 'ServiceAccount', metadata },
-    ...(configText === undefined ? [] : [{ apiVersion: 'v1', kind: 'ConfigMap', metadata, data: { 'config.yaml': configText } }]),
-    { apiVersion: 'apps/v1', kind: 'Deployment', metadata, spec: { replicas, ...strategy, selector, template: podTemplate(options) } },
+    ...(configText === undefined
+      ? []
+      : [{ apiVersion: 'v1', kind: 'ConfigMap', metadata, data: { 'config.yaml': configText } }]),
+    {
+      apiVersion: 'apps/v1',
+      kind: 'Deployment',
+      metadata,
+      spec: { replicas, ...strategy, selector, template: podTemplate(options) },
+    },
     ...(options.toleratesCordon
       ? []
-      : [{ apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata, spec: { maxUnavailable: 1, selector } }]),
-    ...(httpsPort === undefined ? [] : [{ apiVersion: 'v1', kind: 'Service', metadata, spec: service }]),
+      : [
+          {
+            apiVersion: 'policy/v1',
+            kind: 'PodDisruptionBudget',
+            metadata,
+            spec: { maxUnavailable: 1, selector },
+          },
+        ]),
+    ...(httpsPort === undefined
+      ? []
+      : [{ apiVersion: 'v1', kind: 'Service', metadata, spec: service }]),
   ];
 }
 
@@ -99,10 +129,15 @@ function podTemplate(options: ProgramManifestOptions): object {
   const dnsPolicy = apiServer === undefined ? hostNetwork && 'ClusterFirstWithHostNet' : 'Default';
   const labels = labelsOf(name);
   // Programs read their configuration once, so a change has to replace the pods.
-  const checksum = configText === undefined ? undefined : createHash('sha256').update(configText).digest('hex');
+  const checksum =
+    configText === undefined ? undefined : createHash('sha256').update(configText).digest('hex');
   return {
     metadata: {
-      labels: { ...labels, ...egressLabels(options.namespace), ...(options.toleratesCordon && skippedByClusterApi) },
+      labels: {
+        ...labels,
+        ...egressLabels(options.namespace),
+        ...(options.toleratesCordon && skippedByClusterApi),
+      },
       ...(checksum && { annotations: { [configChecksum]: checksum } }),
     },
     spec: {
@@ -114,13 +149,26 @@ function podTemplate(options: ProgramManifestOptions): object {
       terminationGracePeriodSeconds: 40,
       // The node of one replica may be the next to be drained.
       topologySpreadConstraints: [
-        { maxSkew: 1, topologyKey: 'kubernetes.io/hostname', whenUnsatisfiable: 'ScheduleAnyway', labelSelector: { matchLabels: labels } },
+        {
+          maxSkew: 1,
+          topologyKey: 'kubernetes.io/hostname',
+          whenUnsatisfiable: 'ScheduleAnyway',
+          labelSelector: { matchLabels: labels },
+        },
       ],
-      securityContext: { runAsNonRoot: true, runAsUser: 65532, runAsGroup: 65532, seccompProfile: { type: 'RuntimeDefault' } },
+      securityContext: {
+        runAsNonRoot: true,
+        runAsUser: 65532,
+        runAsGroup: 65532,
+        seccompProfile: { type: 'RuntimeDefault' },
+      },
       containers: [containerOf(options)],
       volumes: [
         ...(configText === undefined ? [] : [{ name: 'config', configMap: { name } }]),
-        ...Object.entries(secrets).map(([volume, { secretName }]) => ({ name: volume, secret: { secretName } })),
+        ...Object.entries(secrets).map(([volume, { secretName }]) => ({
+          name: volume,
+          secret: { secretName },
+        })),
       ],
     },
   };
@@ -135,22 +183,39 @@ function containerOf(options: ProgramManifestOptions): object {
     image,
     command,
     // Otherwise Node may size its heap for the whole machine, and get killed instead of collecting garbage.
-    env: [{ name: 'NODE_OPTIONS', value: heapOptions(memoryMebibytes) }, ...serverVariables(options.apiServer)],
+    env: [
+      { name: 'NODE_OPTIONS', value: heapOptions(memoryMebibytes) },
+      ...serverVariables(options.apiServer),
+    ],
     ports: [
       { name: 'probes', containerPort: probePort },
       { name: 'https', containerPort: httpsPort },
     ].filter(({ containerPort }) => containerPort !== undefined),
     ...(probePort !== undefined && {
-      livenessProbe: { httpGet: { path: '/healthz', port: 'probes' }, periodSeconds: 10, failureThreshold: 6 },
+      livenessProbe: {
+        httpGet: { path: '/healthz', port: 'probes' },
+        periodSeconds: 10,
+        failureThreshold: 6,
+      },
       readinessProbe: { httpGet: { path: '/readyz', port: 'probes' }, periodSeconds: 5 },
     }),
     // Requests keep arriving until every client has seen that the endpoint is gone.
     ...(httpsPort !== undefined && { lifecycle: { preStop: { sleep: { seconds: 5 } } } }),
     resources: { requests: { cpu: '100m', memory }, limits: { memory } },
-    securityContext: { allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: { drop: ['ALL'] } },
+    securityContext: {
+      allowPrivilegeEscalation: false,
+      readOnlyRootFilesystem: true,
+      capabilities: { drop: ['ALL'] },
+    },
     volumeMounts: [
-      ...(configText === undefined ? [] : [{ name: 'config', mountPath: configFolder, readOnly: true }]),
-      ...Object.entries(secrets).map(([volume, { mountPath }]) => ({ name: volume, mountPath, readOnly: true })),
+      ...(configText === undefined
+        ? []
+        : [{ name: 'config', mountPath: configFolder, readOnly: true }]),
+      ...Object.entries(secrets).map(([volume, { mountPath }]) => ({
+        name: volume,
+        mountPath,
+        readOnly: true,
+      })),
     ],
   };
 }

@@ -79,8 +79,11 @@ export function checkConfig(
   required: readonly string[] = [],
 ): asserts value is Readonly<Record<string, unknown>> {
   const help = helpFor(fields);
-  if (!isRecord(value)) throw new ConfigError('CONFIG_INVALID', { object, detail: 'is not an object', help });
-  const schema = { allOf: [schemaOf(fields), ...required.map((path) => requiring(path.split('.')))] };
+  if (!isRecord(value))
+    throw new ConfigError('CONFIG_INVALID', { object, detail: 'is not an object', help });
+  const schema = {
+    allOf: [schemaOf(fields), ...required.map((path) => requiring(path.split('.')))],
+  };
   const problems = defineConfig(schema, () => failedChecks(value, fields, '')).problems(value);
   const first = problems.find(({ detail }) => detail !== 'is required') ?? problems[0];
   if (first !== undefined) throw new ConfigError('CONFIG_INVALID', { object, ...first, help });
@@ -89,7 +92,10 @@ export function checkConfig(
 /** Lists the known fields. Their values are left to the caller's functions, which a schema cannot express. */
 const schemaOf = (fields: ConfigFields): ConfigSchema => ({
   properties: Object.fromEntries(
-    Object.entries(fields).map(([field, known]) => [field, typeof known === 'function' ? {} : schemaOf(known)]),
+    Object.entries(fields).map(([field, known]) => [
+      field,
+      typeof known === 'function' ? {} : schemaOf(known),
+    ]),
   ),
   additionalProperties: false,
 });
@@ -97,18 +103,27 @@ const schemaOf = (fields: ConfigFields): ConfigSchema => ({
 const requiring = ([field = '', ...rest]: readonly string[]): ConfigSchema =>
   rest.length === 0 ? { required: [field] } : { properties: { [field]: requiring(rest) } };
 
-const failedChecks = (value: Readonly<Record<string, unknown>>, fields: ConfigFields, prefix: string): readonly ConfigProblem[] =>
+const failedChecks = (
+  value: Readonly<Record<string, unknown>>,
+  fields: ConfigFields,
+  prefix: string,
+): readonly ConfigProblem[] =>
   Object.entries(value).flatMap(([field, entry]) => {
     const known = Object.hasOwn(fields, field) ? fields[field] : undefined;
     if (known === undefined || entry === undefined) return [];
-    if (typeof known !== 'function' && isRecord(entry)) return failedChecks(entry, known, `${prefix}${field}.`);
-    return typeof known === 'function' && known(entry) ? [] : [{ path: prefix + field, detail: `can't be ${shown(entry)}`, help: '' }];
+    if (typeof known !== 'function' && isRecord(entry))
+      return failedChecks(entry, known, `${prefix}${field}.`);
+    return typeof known === 'function' && known(entry)
+      ? []
+      : [{ path: prefix + field, detail: `can't be ${shown(entry)}`, help: '' }];
   });
 
 /** Values that were not parsed from YAML may not be serializable. */
 const shown = (entry: unknown): string => {
   try {
-    return (typeof entry === 'number' ? String(entry) : (JSON.stringify(entry) ?? typeof entry)).slice(0, 80);
+    return (
+      typeof entry === 'number' ? String(entry) : (JSON.stringify(entry) ?? typeof entry)
+    ).slice(0, 80);
   } catch {
     return typeof entry;
   }

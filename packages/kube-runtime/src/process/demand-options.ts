@@ -5,7 +5,9 @@ import type { ConfigCheck } from './config.js';
 export const has =
   (...methods: readonly string[]): ConfigCheck =>
   (value) =>
-    typeof value === 'object' && value !== null && methods.every((method) => typeof (value as never)[method] === 'function');
+    typeof value === 'object' &&
+    value !== null &&
+    methods.every((method) => typeof (value as never)[method] === 'function');
 
 /**
  * Checks a factory's required options up front. Later, a missing one would cause an unhandled rejection or a loop that fails silently.
@@ -13,11 +15,22 @@ export const has =
  *
  * @throws ConfigError naming the option.
  */
-export function demandOptions(factory: string, options: unknown, needed: Readonly<Record<string, ConfigCheck>>): void {
-  const given = (typeof options === 'object' && options !== null ? options : {}) as Readonly<Record<string, unknown>>;
+export function demandOptions(
+  factory: string,
+  options: unknown,
+  needed: Readonly<Record<string, ConfigCheck>>,
+): void {
+  const given = (typeof options === 'object' && options !== null ? options : {}) as Readonly<
+    Record<string, unknown>
+  >;
   const missing = Object.entries(needed).find(([name, isGiven]) => !isGiven(given[name]));
   if (missing === undefined) return;
   const [path] = missing;
   const detail = given[path] === undefined ? 'is required' : 'has the wrong type';
-  throw new ConfigError('CONFIG_INVALID', { object: factory, path, detail, help: `pass ${Object.keys(needed).join(', ')}` });
+  throw new ConfigError('CONFIG_INVALID', {
+    object: factory,
+    path,
+    detail,
+    help: `pass ${Object.keys(needed).join(', ')}`,
+  });
 }

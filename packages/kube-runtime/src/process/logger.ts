@@ -48,8 +48,10 @@ const secretPaths = secretNames.flatMap((name) => [name, `*.${name}`, `*.*.${nam
 
 /** An error as facts: a client's error with its code and reason, any other with name, message and stack, and never whatever else hangs on it. */
 const errorFields = (error: unknown): unknown => {
-  if (isKubeError(error)) return { type: error.name, code: error.code, reason: error.reason, message: error.message };
-  if (error instanceof Error) return { type: error.name, message: error.message, stack: error.stack };
+  if (isKubeError(error))
+    return { type: error.name, code: error.code, reason: error.reason, message: error.message };
+  if (error instanceof Error)
+    return { type: error.name, message: error.message, stack: error.stack };
   return typeof error === 'string' ? { type: 'string', message: error } : { type: typeof error };
 };
 

@@ -27,7 +27,9 @@ export interface Metrics {
   /** Pass this to `createWorkQueue` as `observer`. */
   readonly queue: (name: string) => QueueObserver;
   /** Pass this to `runController` as `onReconciled`. */
-  readonly observeReconcile: (report: Pick<ReconcileReport, 'controller' | 'result' | 'seconds'>) => void;
+  readonly observeReconcile: (
+    report: Pick<ReconcileReport, 'controller' | 'result' | 'seconds'>,
+  ) => void;
   /** Pass this to an admission server. Its metrics are registered on first use. */
   readonly webhook: WebhookObserver;
   /** Reports an informer's health from now on. */
@@ -74,7 +76,10 @@ const durations = [0.001, 0.005, 0.01, 0.05, 0.1, 0.5, 1, 5, 10, 30, 60, 300];
  * const client = await createKubeClient({ userAgent, onRequest: metrics.observeRequest });
  */
 export const createMetrics = (options: MetricsOptions): Metrics => {
-  demandOptions('createMetrics', options, { program: configChecks.text, version: configChecks.text });
+  demandOptions('createMetrics', options, {
+    program: configChecks.text,
+    version: configChecks.text,
+  });
   const { program, version, withProcess = true } = options;
   const registry = new Registry();
   const registers = [registry];
@@ -86,32 +91,65 @@ export const createMetrics = (options: MetricsOptions): Metrics => {
     new Histogram({ name, help, labelNames: [...labelNames], buckets: durations, registers });
 
   if (withProcess) collectDefaultMetrics({ register: registry });
-  gaugeOf('build_info', 'Always 1. The labels identify the program and its version.', ['program', 'version', 'node_version']).set(
-    { program, version, node_version: process.version },
-    1,
-  );
+  gaugeOf('build_info', 'Always 1. The labels identify the program and its version.', [
+    'program',
+    'version',
+    'node_version',
+  ]).set({ program, version, node_version: process.version }, 1);
 
-  const requests = counterOf('rest_client_requests_total', 'Requests to the API server by status code, method and host.', [
-    'code',
-    'method',
-    'host',
-  ]);
-  const requestSeconds = histogramOf('rest_client_request_duration_seconds', 'Time until the response headers arrive.', ['method', 'host']);
+  const requests = counterOf(
+    'rest_client_requests_total',
+    'Requests to the API server by status code, method and host.',
+    ['code', 'method', 'host'],
+  );
+  const requestSeconds = histogramOf(
+    'rest_client_request_duration_seconds',
+    'Time until the response headers arrive.',
+    ['method', 'host'],
+  );
   const depth = gaugeOf('workqueue_depth', 'Items waiting in the work queue.', ['name']);
   const adds = counterOf('workqueue_adds_total', 'Items added to the work queue.', ['name']);
-  const retries = counterOf('workqueue_retries_total', 'Items added again after a failure.', ['name']);
-  const queueSeconds = histogramOf('workqueue_queue_duration_seconds', 'How long items waited in the work queue.', ['name']);
-  const workSeconds = histogramOf('workqueue_work_duration_seconds', 'How long items were worked on.', ['name']);
-  const reconciles = counterOf('controller_runtime_reconcile_total', 'Reconciles by result.', ['controller', 'result']);
-  const reconcileErrors = counterOf('controller_runtime_reconcile_errors_total', 'Reconciles that failed.', ['controller']);
-  const terminalErrors = counterOf('controller_runtime_terminal_reconcile_errors_total', 'Reconciles that failed with a terminal error.', [
-    'controller',
+  const retries = counterOf('workqueue_retries_total', 'Items added again after a failure.', [
+    'name',
   ]);
-  const reconcileSeconds = histogramOf('controller_runtime_reconcile_time_seconds', 'Time of one reconcile.', ['controller']);
+  const queueSeconds = histogramOf(
+    'workqueue_queue_duration_seconds',
+    'How long items waited in the work queue.',
+    ['name'],
+  );
+  const workSeconds = histogramOf(
+    'workqueue_work_duration_seconds',
+    'How long items were worked on.',
+    ['name'],
+  );
+  const reconciles = counterOf('controller_runtime_reconcile_total', 'Reconciles by result.', [
+    'controller',
+    'result',
+  ]);
+  const reconcileErrors = counterOf(
+    'controller_runtime_reconcile_errors_total',
+    'Reconciles that failed.',
+    ['controller'],
+  );
+  const terminalErrors = counterOf(
+    'controller_runtime_terminal_reconcile_errors_total',
+    'Reconciles that failed with a terminal error.',
+    ['controller'],
+  );
+  const reconcileSeconds = histogramOf(
+    'controller_runtime_reconcile_time_seconds',
+    'Time of one reconcile.',
+    ['controller'],
+  );
   const leader = gaugeOf('leader_election_master_status', '1 on the active replica.', ['name']);
 
   const ages = new Map<string, () => readonly number[]>();
-  const collected = (name: string, help: string, label: string, reduce: (ages: readonly number[]) => number) =>
+  const collected = (
+    name: string,
+    help: string,
+    label: string,
+    reduce: (ages: readonly number[]) => number,
+  ) =>
     new Gauge({
       name,
       help,
@@ -121,9 +159,21 @@ export const createMetrics = (options: MetricsOptions): Metrics => {
         for (const [queue, read] of ages) this.set({ [label]: queue }, reduce(read()));
       },
     });
-  collected('workqueue_unfinished_work_seconds', 'Seconds of work in progress.', 'name', (all) => all.reduce((sum, age) => sum + age, 0));
-  collected('workqueue_longest_running_processor_seconds', 'Age of the longest running work.', 'name', (all) => Math.max(0, ...all));
-  collected('controller_runtime_active_workers', 'Reconciles in progress.', 'controller', (all) => all.length);
+  collected('workqueue_unfinished_work_seconds', 'Seconds of work in progress.', 'name', (all) =>
+    all.reduce((sum, age) => sum + age, 0),
+  );
+  collected(
+    'workqueue_longest_running_processor_seconds',
+    'Age of the longest running work.',
+    'name',
+    (all) => Math.max(0, ...all),
+  );
+  collected(
+    'controller_runtime_active_workers',
+    'Reconciles in progress.',
+    'controller',
+    (all) => all.length,
+  );
 
   const informers = new Map<string, { health(): InformerHealth }>();
   const totalOf = (name: string, help: string, read: (health: InformerHealth) => number) =>
@@ -134,13 +184,30 @@ export const createMetrics = (options: MetricsOptions): Metrics => {
       registers,
       collect() {
         this.reset();
-        for (const [informer, { health }] of informers) this.inc({ name: informer }, read(health()));
+        for (const [informer, { health }] of informers)
+          this.inc({ name: informer }, read(health()));
       },
     });
-  totalOf('reflector_lists_total', 'List requests that a cache has started.', ({ totals }) => totals.lists);
-  totalOf('reflector_watches_total', 'Watches that a cache has started.', ({ totals }) => totals.watches);
-  totalOf('reflector_failures_total', 'Lists and watches that failed.', ({ totals }) => totals.failures);
-  totalOf('reflector_missed_total', 'Changes that a watch missed and a periodic list found.', ({ totals }) => totals.missed);
+  totalOf(
+    'reflector_lists_total',
+    'List requests that a cache has started.',
+    ({ totals }) => totals.lists,
+  );
+  totalOf(
+    'reflector_watches_total',
+    'Watches that a cache has started.',
+    ({ totals }) => totals.watches,
+  );
+  totalOf(
+    'reflector_failures_total',
+    'Lists and watches that failed.',
+    ({ totals }) => totals.failures,
+  );
+  totalOf(
+    'reflector_missed_total',
+    'Changes that a watch missed and a periodic list found.',
+    ({ totals }) => totals.missed,
+  );
   const stateOf = (name: string, help: string, read: (health: InformerHealth) => number) =>
     new Gauge({
       name,
@@ -148,12 +215,17 @@ export const createMetrics = (options: MetricsOptions): Metrics => {
       labelNames: ['name'],
       registers,
       collect() {
-        for (const [informer, { health }] of informers) this.set({ name: informer }, read(health()));
+        for (const [informer, { health }] of informers)
+          this.set({ name: informer }, read(health()));
       },
     });
   stateOf('informer_objects', 'Objects in the cache.', ({ objects }) => objects);
   stateOf('informer_synced', '1 once the cache is filled.', ({ hasSynced }) => (hasSynced ? 1 : 0));
-  stateOf('informer_quiet_seconds', 'Time since the last response from the server.', ({ quietMilliseconds }) => quietMilliseconds / 1000);
+  stateOf(
+    'informer_quiet_seconds',
+    'Time since the last response from the server.',
+    ({ quietMilliseconds }) => quietMilliseconds / 1000,
+  );
 
   let webhook: WebhookObserver | undefined;
   return {
@@ -191,7 +263,10 @@ export const createMetrics = (options: MetricsOptions): Metrics => {
     },
     gauge: (name, help, labels) => {
       const own = gaugeOf(name, help, labels);
-      return { set: (value, values = {}) => own.set(values, value), remove: (values) => own.remove(values) };
+      return {
+        set: (value, values = {}) => own.set(values, value),
+        remove: (values) => own.remove(values),
+      };
     },
     histogram: (name, help, labels) => {
       const own = histogramOf(name, help, labels);

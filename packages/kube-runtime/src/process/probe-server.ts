@@ -36,7 +36,9 @@ interface Verdict {
 
 const judge = async ([name, check]: [string, Check], milliseconds: number): Promise<Verdict> => {
   let timer: NodeJS.Timeout | undefined;
-  const late = new Promise<string>((resolve) => (timer = setTimeout(resolve, milliseconds, `no answer within ${milliseconds} ms`)));
+  const late = new Promise<string>(
+    (resolve) => (timer = setTimeout(resolve, milliseconds, `no answer within ${milliseconds} ms`)),
+  );
   try {
     return { name, reason: await Promise.race([check(), late]) };
   } catch (error) {
@@ -46,8 +48,17 @@ const judge = async ([name, check]: [string, Check], milliseconds: number): Prom
   }
 };
 
-const send = (response: ServerResponse, code: number, text: string, contentType = 'text/plain; charset=utf-8') => {
-  response.writeHead(code, { 'content-type': contentType, 'cache-control': 'no-store', 'x-content-type-options': 'nosniff' });
+const send = (
+  response: ServerResponse,
+  code: number,
+  text: string,
+  contentType = 'text/plain; charset=utf-8',
+) => {
+  response.writeHead(code, {
+    'content-type': contentType,
+    'cache-control': 'no-store',
+    'x-content-type-options': 'nosniff',
+  });
   response.end(text);
 };
 
@@ -59,20 +70,44 @@ const send = (response: ServerResponse, code: number, text: string, contentType 
  * const probes = await startProbeServer({ readyz: { caches: () => (pods.hasSynced() ? undefined : 'pods not listed yet') } });
  */
 export const startProbeServer = async (options: ProbeServerOptions = {}): Promise<ProbeServer> => {
-  const { port = 8081, host, healthz = {}, readyz = {}, metrics, checkTimeoutMilliseconds = 2000 } = options ?? {};
+  const {
+    port = 8081,
+    host,
+    healthz = {},
+    readyz = {},
+    metrics,
+    checkTimeoutMilliseconds = 2000,
+  } = options ?? {};
   let isStopping = false;
   const checks: Readonly<Record<string, Readonly<Record<string, Check>>>> = {
     healthz: { ping: () => undefined, ...healthz },
     readyz: { ...readyz, shutdown: () => (isStopping ? 'shutting down' : undefined) },
   };
 
-  const probe = async (response: ServerResponse, kind: string, only: string | undefined, isVerbose: boolean) => {
-    const asked = Object.entries(checks[kind] ?? {}).filter(([name]) => only === undefined || name === only);
+  const probe = async (
+    response: ServerResponse,
+    kind: string,
+    only: string | undefined,
+    isVerbose: boolean,
+  ) => {
+    const asked = Object.entries(checks[kind] ?? {}).filter(
+      ([name]) => only === undefined || name === only,
+    );
     if (asked.length === 0) return send(response, 404, 'no such check\n');
-    const verdicts = await Promise.all(asked.map((entry) => judge(entry, checkTimeoutMilliseconds)));
+    const verdicts = await Promise.all(
+      asked.map((entry) => judge(entry, checkTimeoutMilliseconds)),
+    );
     const failed = verdicts.some(({ reason }) => reason !== undefined);
-    const lines = verdicts.map(({ name, reason }) => (reason === undefined ? `[+]${name} ok` : `[-]${name} failed: ${reason}`));
-    send(response, failed ? 503 : 200, failed || isVerbose ? `${lines.join('\n')}\n${kind} check ${failed ? 'failed' : 'passed'}\n` : 'ok');
+    const lines = verdicts.map(({ name, reason }) =>
+      reason === undefined ? `[+]${name} ok` : `[-]${name} failed: ${reason}`,
+    );
+    send(
+      response,
+      failed ? 503 : 200,
+      failed || isVerbose
+        ? `${lines.join('\n')}\n${kind} check ${failed ? 'failed' : 'passed'}\n`
+        : 'ok',
+    );
   };
 
   const answer = async (method: string, target: string, response: ServerResponse) => {
@@ -88,7 +123,9 @@ export const startProbeServer = async (options: ProbeServerOptions = {}): Promis
 
   const sockets = new Set<Socket>();
   const server = createServer((request, response) => {
-    answer(request.method ?? '', request.url ?? '/', response).catch(() => send(response, 500, 'internal error\n'));
+    answer(request.method ?? '', request.url ?? '/', response).catch(() =>
+      send(response, 500, 'internal error\n'),
+    );
   });
   server.on('connection', (socket) => {
     sockets.add(socket);

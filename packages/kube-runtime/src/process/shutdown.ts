@@ -58,8 +58,17 @@ const failures = ['unhandledRejection', 'uncaughtException'] as const;
  * const { signal } = onShutdown({ log, steps: [{ name: 'probes', stop: () => probes.stop() }, { name: 'client', stop: () => client.close() }] });
  */
 export const onShutdown = (options: ShutdownOptions): Shutdown => {
-  demandOptions('onShutdown', options, { steps: Array.isArray, log: has('info', 'error', 'fatal') });
-  const { steps, log, budgetMilliseconds = 30_000, clock = systemClock, process: target = process as ProcessLike } = options;
+  demandOptions('onShutdown', options, {
+    steps: Array.isArray,
+    log: has('info', 'error', 'fatal'),
+  });
+  const {
+    steps,
+    log,
+    budgetMilliseconds = 30_000,
+    clock = systemClock,
+    process: target = process as ProcessLike,
+  } = options;
   const begun = new AbortController();
   let ending: Promise<void> | undefined;
 
@@ -102,11 +111,18 @@ interface ShutdownOutcome {
   readonly failed: boolean;
 }
 
-const runSteps = async (steps: readonly ShutdownStep[], log: Logger, budget: AbortSignal): Promise<ShutdownOutcome> => {
+const runSteps = async (
+  steps: readonly ShutdownStep[],
+  log: Logger,
+  budget: AbortSignal,
+): Promise<ShutdownOutcome> => {
   let failed = false;
   for (const [index, step] of steps.entries()) {
-    const outcome = budget.aborted ? 'aborted' : await Promise.race([settled(() => step.stop(budget)), aborted(budget)]);
-    if (outcome === 'aborted') return { stillRunning: steps.slice(index).map(({ name }) => name), failed };
+    const outcome = budget.aborted
+      ? 'aborted'
+      : await Promise.race([settled(() => step.stop(budget)), aborted(budget)]);
+    if (outcome === 'aborted')
+      return { stillRunning: steps.slice(index).map(({ name }) => name), failed };
     if (outcome === undefined) continue;
     failed = true;
     log.error({ step: step.name, err: outcome.error }, 'Shutdown step failed');

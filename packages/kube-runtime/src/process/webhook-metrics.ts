@@ -35,7 +35,11 @@ export const webhookMetrics = (registry: Registry): WebhookObserver => {
     labelNames: ['webhook'],
     registers,
   });
-  const reads = new Counter({ name: 'certwatcher_read_certificate_total', help: 'How often the certificate was read.', registers });
+  const reads = new Counter({
+    name: 'certwatcher_read_certificate_total',
+    help: 'How often the certificate was read.',
+    registers,
+  });
   const failures = new Counter({
     name: 'certwatcher_read_certificate_errors_total',
     help: 'How often the certificate could not be used.',

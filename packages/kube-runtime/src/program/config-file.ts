@@ -14,16 +14,23 @@ const maximumBytes = 1024 * 1024;
  */
 export async function readConfigFile(path: string): Promise<string> {
   const unreadable = (detail: string): ConfigError =>
-    new ConfigError('CONFIG_UNREADABLE', { object: path, detail, help: 'name a readable YAML file with --config' });
+    new ConfigError('CONFIG_UNREADABLE', {
+      object: path,
+      detail,
+      help: 'name a readable YAML file with --config',
+    });
   const bytes = await firstBytes(path).catch((error: NodeJS.ErrnoException) => {
     throw unreadable(`the file can't be read (${error.code ?? 'unknown'})`);
   });
   if (bytes.length > maximumBytes) throw unreadable('the file is larger than 1 MiB');
   const mark = bytes.toString('hex', 0, 2);
-  return new TextDecoder(mark === 'fffe' ? 'utf-16le' : mark === 'feff' ? 'utf-16be' : 'utf-8').decode(bytes);
+  return new TextDecoder(
+    mark === 'fffe' ? 'utf-16le' : mark === 'feff' ? 'utf-16be' : 'utf-8',
+  ).decode(bytes);
 }
 
-const firstBytes = async (path: string): Promise<Buffer> => buffer(createReadStream(path, { end: maximumBytes }));
+const firstBytes = async (path: string): Promise<Buffer> =>
+  buffer(createReadStream(path, { end: maximumBytes }));
 
 const helps: Partial<Record<YamlError['code'], string>> = {
   TOO_DEEP: 'look for brackets that are never closed',
@@ -37,13 +44,20 @@ const helps: Partial<Record<YamlError['code'], string>> = {
  * @param isString The fields in which a word such as `no` stays a string.
  * @throws ConfigError `CONFIG_NOT_YAML`.
  */
-export function parseConfigYaml(text: string, object: string, isString: (path: readonly string[]) => boolean): unknown {
-  const notYaml = (detail: string, help: string): ConfigError => new ConfigError('CONFIG_NOT_YAML', { object, detail, help });
+export function parseConfigYaml(
+  text: string,
+  object: string,
+  isString: (path: readonly string[]) => boolean,
+): unknown {
+  const notYaml = (detail: string, help: string): ConfigError =>
+    new ConfigError('CONFIG_NOT_YAML', { object, detail, help });
   if (typeof text !== 'string') throw notYaml('is not a string', 'pass the content of a YAML file');
   try {
     return parseYaml(text, { isString });
   } catch (error) {
-    throw error instanceof YamlError ? notYaml(error.message, helps[error.code] ?? 'correct the YAML') : error;
+    throw error instanceof YamlError
+      ? notYaml(error.message, helps[error.code] ?? 'correct the YAML')
+      : error;
   }
 }
 

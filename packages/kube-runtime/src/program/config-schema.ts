@@ -29,11 +29,24 @@ export const configTypes = {
   /** 0 picks any free port. */
   port: field({ type: 'integer', minimum: 0, maximum: 65_535, title: 'a port from 0 to 65535' }),
   /** A port that others have to know. */
-  fixedPort: field({ type: 'integer', minimum: 1, maximum: 65_535, title: 'a port from 1 to 65535' }),
+  fixedPort: field({
+    type: 'integer',
+    minimum: 1,
+    maximum: 65_535,
+    title: 'a port from 1 to 65535',
+  }),
   /** The name of a namespace. */
-  label: field({ type: 'string', pattern: '^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$', title: 'a lowercase DNS label' }),
+  label: field({
+    type: 'string',
+    pattern: '^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$',
+    title: 'a lowercase DNS label',
+  }),
   /** The name of most other objects. */
-  name: field({ type: 'string', pattern: '^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$', title: 'a lowercase DNS name' }),
+  name: field({
+    type: 'string',
+    pattern: '^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$',
+    title: 'a lowercase DNS name',
+  }),
   image: field({ type: 'string', pattern: '^\\S+$', title: 'an image reference' }),
   /** The address of an API server. It is kept out of messages, because a URL may contain a password. */
   serverUrl: field({
@@ -50,10 +63,19 @@ export const configTypes = {
     writeOnly: true,
     title: 'an https URL without a path, such as https://192.0.2.1:6443',
   }),
-  mebibytes: field({ type: 'integer', minimum: 128, maximum: Number.MAX_SAFE_INTEGER, title: 'a whole number of MiB, at least 128' }),
+  mebibytes: field({
+    type: 'integer',
+    minimum: 128,
+    maximum: Number.MAX_SAFE_INTEGER,
+    title: 'a whole number of MiB, at least 128',
+  }),
   logLevel: field({ enum: ['debug', 'info', 'warn', 'error'] }),
   /** Unknown fields are refused. */
-  object: (description: string, properties: Readonly<Record<string, ConfigSchema>>, required: readonly string[] = []): ConfigSchema => ({
+  object: (
+    description: string,
+    properties: Readonly<Record<string, ConfigSchema>>,
+    required: readonly string[] = [],
+  ): ConfigSchema => ({
     type: 'object',
     description,
     properties,

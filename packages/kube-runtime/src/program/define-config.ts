@@ -31,7 +31,9 @@ export function defineConfig<Config>(
     validate ??= compile(schema);
     const errors = validate(value) ? [] : (validate.errors ?? []);
     // A field is often missing because it is misspelt, so the misspelling comes first.
-    const ordered = errors.toSorted((a, b) => Number(a.keyword === 'required') - Number(b.keyword === 'required'));
+    const ordered = errors.toSorted(
+      (a, b) => Number(a.keyword === 'required') - Number(b.keyword === 'required'),
+    );
     const byPath = new Map<string | undefined, ConfigProblem>();
     for (const problem of [...ordered.flatMap(problemOf), ...(isRecord(value) ? rules(value) : [])])
       if (!byPath.has(problem.path)) byPath.set(problem.path, problem);
@@ -44,7 +46,8 @@ export function defineConfig<Config>(
   };
   const parse = (text: string, object: string): Config => {
     const refused = problems(parseConfigYaml(text, object, () => false) ?? {});
-    const isString = (steps: readonly string[]): boolean => refused.some(({ path }) => path !== undefined && isWithin(pathOf(steps), path));
+    const isString = (steps: readonly string[]): boolean =>
+      refused.some(({ path }) => path !== undefined && isWithin(pathOf(steps), path));
     return check(parseConfigYaml(text, object, isString) ?? {}, object);
   };
   return { problems, check, parse };
@@ -62,7 +65,14 @@ const compile = (schema: ConfigSchema): ValidateFunction =>
     formats: { uri: (text) => URL.canParse(text) },
   }).compile(schema as object);
 
-function problemOf({ keyword, instancePath, params, parentSchema, data, message }: ErrorObject): readonly ConfigProblem[] {
+function problemOf({
+  keyword,
+  instancePath,
+  params,
+  parentSchema,
+  data,
+  message,
+}: ErrorObject): readonly ConfigProblem[] {
   const schema = (parentSchema ?? {}) as ConfigSchema;
   const steps = instancePath
     .split('/')
@@ -70,7 +80,13 @@ function problemOf({ keyword, instancePath, params, parentSchema, data, message 
     .map((step) => step.replaceAll('~1', '/').replaceAll('~0', '~'));
   if (keyword === 'required') {
     const name = String(params['missingProperty']);
-    return [{ path: pathOf([...steps, name]), detail: 'is required', help: schema.properties?.[name]?.description ?? 'add this field' }];
+    return [
+      {
+        path: pathOf([...steps, name]),
+        detail: 'is required',
+        help: schema.properties?.[name]?.description ?? 'add this field',
+      },
+    ];
   }
   if (keyword === 'additionalProperties') {
     const name = String(params['additionalProperty']);
@@ -79,27 +95,45 @@ function problemOf({ keyword, instancePath, params, parentSchema, data, message 
     return [{ path: pathOf([...steps, name]), detail: 'is not a known field', help }];
   }
   const expected =
-    schema.title ?? (schema.enum && `one of ${schema.enum.join(', ')}`) ?? (keyword === 'type' && typeNames[String(schema.type)]);
+    schema.title ??
+    (schema.enum && `one of ${schema.enum.join(', ')}`) ??
+    (keyword === 'type' && typeNames[String(schema.type)]);
   const detail = `${expected ? `must be ${expected}` : message}${schema.writeOnly ? '' : `, got ${shown(data)}`}`;
   const help =
-    schema.type === 'string' && typeof data === 'number' ? 'put the value in quotes' : (schema.description ?? 'correct the value');
+    schema.type === 'string' && typeof data === 'number'
+      ? 'put the value in quotes'
+      : (schema.description ?? 'correct the value');
   return [{ ...(steps.length > 0 && { path: pathOf(steps) }), detail, help }];
 }
 
-const typeNames: Readonly<Record<string, string>> = { object: 'an object', array: 'a list', string: 'a string', boolean: 'true or false' };
+const typeNames: Readonly<Record<string, string>> = {
+  object: 'an object',
+  array: 'a list',
+  string: 'a string',
+  boolean: 'true or false',
+};
 
 const pathOf = (steps: readonly string[]): string =>
   steps
-    .map((step) => (/^\d{1,9}$/.test(step) ? `[${step}]` : /^[\w-]{1,80}$/.test(step) ? `.${step}` : `[${shown(step)}]`))
+    .map((step) =>
+      /^\d{1,9}$/.test(step)
+        ? `[${step}]`
+        : /^[\w-]{1,80}$/.test(step)
+          ? `.${step}`
+          : `[${shown(step)}]`,
+    )
     .join('')
     .replace(/^\./, '');
 
-const isWithin = (path: string, outer: string): boolean => path === outer || path.startsWith(`${outer}[`);
+const isWithin = (path: string, outer: string): boolean =>
+  path === outer || path.startsWith(`${outer}[`);
 
 /** Never the content of an object: it may be a kubeconfig that was pasted where its path belongs. */
 function shown(value: unknown): string {
-  if (typeof value === 'string') return JSON.stringify(value.length > 60 ? `${value.slice(0, 60)}…` : value);
-  if (Array.isArray(value)) return value.length === 0 ? 'an empty list' : `a list of ${value.length}`;
+  if (typeof value === 'string')
+    return JSON.stringify(value.length > 60 ? `${value.slice(0, 60)}…` : value);
+  if (Array.isArray(value))
+    return value.length === 0 ? 'an empty list' : `a list of ${value.length}`;
   if (isRecord(value)) return 'an object';
   return typeof value === 'function' ? 'a function' : String(value);
 }

@@ -1,8 +1,17 @@
 import { parseArgs } from 'node:util';
 import type { KubeClientOptions } from '../client/client.js';
-import { createLogger, type LogFields, type Logger, type LoggerOptions } from '../process/logger.js';
+import {
+  createLogger,
+  type LogFields,
+  type Logger,
+  type LoggerOptions,
+} from '../process/logger.js';
 import { createMetrics, type Metrics } from '../process/metrics.js';
-import { type ProbeServer, type ProbeServerOptions, startProbeServer } from '../process/probe-server.js';
+import {
+  type ProbeServer,
+  type ProbeServerOptions,
+  startProbeServer,
+} from '../process/probe-server.js';
 import { onShutdown, type ShutdownStep } from '../process/shutdown.js';
 import { describeStartFailure, StartError } from '../process/start-failure.js';
 
@@ -45,7 +54,9 @@ export interface ProgramContext<Config> {
   /** Spread these into `createKubeClient`, so that requests carry the program's name and are counted. */
   readonly clientOptions: Pick<KubeClientOptions, 'userAgent' | 'fieldManager' | 'onRequest'>;
   /** Serves /healthz, /readyz and /metrics until shutdown. Call it once. Resolves to the URL, if a port is configured. */
-  readonly serveProbes: (checks?: Pick<ProbeServerOptions, 'healthz' | 'readyz'>) => Promise<string | undefined>;
+  readonly serveProbes: (
+    checks?: Pick<ProbeServerOptions, 'healthz' | 'readyz'>,
+  ) => Promise<string | undefined>;
   /** Registers a cleanup. Cleanups run after `run` has resolved, in reverse order. */
   readonly defer: (name: string, stop: ShutdownStep['stop']) => void;
 }
@@ -79,16 +90,23 @@ ${summary}
  * @example
  * await runProgram({ name: 'labeller', version, summary: 'Labels nodes.', readConfig, run: ({ config, signal }) => label(config, signal) });
  */
-export async function runProgram<Config extends CommonConfig>(program: Program<Config>): Promise<void> {
+export async function runProgram<Config extends CommonConfig>(
+  program: Program<Config>,
+): Promise<void> {
   try {
     const { values } = parseArgs({ options: flags });
     if (values.help) return console.log(usage(program.name, program.summary));
     if (values.version) return console.log(`${program.name} ${program.version}`);
     if (values.config === undefined)
-      throw new StartError('ARGUMENTS_INVALID', { where: 'command line', detail: '--config FILE is required', help: 'see --help' });
+      throw new StartError('ARGUMENTS_INVALID', {
+        where: 'command line',
+        detail: '--config FILE is required',
+        help: 'see --help',
+      });
     const config = await program.readConfig(values.config);
     if (!values.check) return await serve(program, config, values.config);
-    for (const warning of program.warningsOf?.(config) ?? []) console.error(`warning: ${values.config}: ${warning}`);
+    for (const warning of program.warningsOf?.(config) ?? [])
+      console.error(`warning: ${values.config}: ${warning}`);
     console.log(`${values.config} is valid.`);
   } catch (error) {
     // Exit even if sockets are still open, so that a supervisor can restart the program.
@@ -96,11 +114,19 @@ export async function runProgram<Config extends CommonConfig>(program: Program<C
   }
 }
 
-async function serve<Config extends CommonConfig>(program: Program<Config>, config: Config, configFile: string): Promise<void> {
+async function serve<Config extends CommonConfig>(
+  program: Program<Config>,
+  config: Config,
+  configFile: string,
+): Promise<void> {
   const { name, version } = program;
   const port = config.probePort ?? program.defaultProbePort;
-  const log = createLogger({ level: config.logLevel, fields: { component: name, ...program.logFields?.(config) } });
-  for (const warning of program.warningsOf?.(config) ?? []) log.warn({ file: configFile, warning }, 'Configuration has a warning');
+  const log = createLogger({
+    level: config.logLevel,
+    fields: { component: name, ...program.logFields?.(config) },
+  });
+  for (const warning of program.warningsOf?.(config) ?? [])
+    log.warn({ file: configFile, warning }, 'Configuration has a warning');
   const metrics = createMetrics({ program: name, version, withProcess: port !== undefined });
   let probes: ProbeServer | undefined;
   const first: readonly ShutdownStep[] = [
@@ -109,14 +135,22 @@ async function serve<Config extends CommonConfig>(program: Program<Config>, conf
   ];
   const steps = [...first, { name: 'probes', stop: () => probes?.stop() }];
   // Before any work: as process 1 of a container, Node ignores signals that have no handler.
-  const { signal, begin } = onShutdown({ log, steps, budgetMilliseconds: program.shutdownMilliseconds });
+  const { signal, begin } = onShutdown({
+    log,
+    steps,
+    budgetMilliseconds: program.shutdownMilliseconds,
+  });
   const running: Promise<number | void> = program.run({
     config,
     configFile,
     log,
     metrics,
     signal,
-    clientOptions: { userAgent: `${name}/${version}`, fieldManager: name, onRequest: metrics.observeRequest },
+    clientOptions: {
+      userAgent: `${name}/${version}`,
+      fieldManager: name,
+      onRequest: metrics.observeRequest,
+    },
     serveProbes: async (checks) => {
       if (port !== undefined) probes = await startProbeServer({ ...checks, port, metrics });
       return probes?.url;

@@ -36,7 +36,10 @@ export interface ControllerOptions {
   /** The keys to reconcile. The controller shuts the queue down when it stops. */
   readonly queue: WorkQueue;
   /** Moves the key's object toward its desired state. May be called repeatedly for the same key, but never concurrently. */
-  readonly reconcile: (key: string, context: ReconcileContext) => Promise<ReconcileResult> | ReconcileResult;
+  readonly reconcile: (
+    key: string,
+    context: ReconcileContext,
+  ) => Promise<ReconcileResult> | ReconcileResult;
   /** Stops the controller: it takes no more keys and waits for running reconciles. */
   readonly signal: AbortSignal;
   /** Also aborts running reconciles. Use it when the lease is lost. */
@@ -71,7 +74,14 @@ export const runController = async (options: ControllerOptions): Promise<void> =
     reconcile: (value) => typeof value === 'function',
     signal: has('addEventListener', 'removeEventListener'),
   });
-  const { queue, signal, cancelled, clock = systemClock, concurrency = 1, drainMilliseconds = 20_000 } = options;
+  const {
+    queue,
+    signal,
+    cancelled,
+    clock = systemClock,
+    concurrency = 1,
+    drainMilliseconds = 20_000,
+  } = options;
   const aborting = linkedController(cancelled);
   const stopping = linkedController(signal, aborting.signal);
   const shutDown = async (): Promise<void> => {
@@ -107,15 +117,26 @@ const linkedController = (...sources: readonly (AbortSignal | undefined)[]): Lin
 
 /** False when stopped before the caches filled. */
 const hasSynced = (
-  { informers = [], syncTimeoutMilliseconds: timeoutMilliseconds = 120_000, name }: ControllerOptions,
+  {
+    informers = [],
+    syncTimeoutMilliseconds: timeoutMilliseconds = 120_000,
+    name,
+  }: ControllerOptions,
   clock: Clock,
   signal: AbortSignal,
 ): Promise<boolean> =>
   waitForSync(informers, { signal, clock, timeoutMilliseconds }).catch((cause: Error) => {
-    throw new Error(`the caches of controller ${name} did not sync within ${timeoutMilliseconds / 1000} s: ${cause.message}`, { cause });
+    throw new Error(
+      `the caches of controller ${name} did not sync within ${timeoutMilliseconds / 1000} s: ${cause.message}`,
+      { cause },
+    );
   });
 
-const work = async (options: ControllerOptions, clock: Clock, aborting: AbortSignal): Promise<void> => {
+const work = async (
+  options: ControllerOptions,
+  clock: Clock,
+  aborting: AbortSignal,
+): Promise<void> => {
   for (let key = await options.queue.take(); key !== undefined; key = await options.queue.take()) {
     const report = await runOnce(options, clock, aborting, key);
     options.queue.done(key);

@@ -9,7 +9,10 @@ export class TerminalError extends Error {
 }
 
 /** Whether and when to retry after a failure. */
-export type Retry = { readonly kind: 'backoff' } | { readonly kind: 'after'; readonly milliseconds: number } | { readonly kind: 'never' };
+export type Retry =
+  | { readonly kind: 'backoff' }
+  | { readonly kind: 'after'; readonly milliseconds: number }
+  | { readonly kind: 'never' };
 
 /** Client errors that a later attempt can overcome: credentials get refreshed, rights granted, conflicts re-read, versions re-listed. */
 const passing = new Set([401, 403, 408, 409, 410, 429]);
@@ -21,6 +24,9 @@ const passing = new Set([401, 403, 408, 409, 410, 429]);
 export const retryFor = (error: unknown): Retry => {
   if (error instanceof TerminalError) return { kind: 'never' };
   if (!isKubeError(error)) return { kind: 'backoff' };
-  if (error.retryAfterSeconds !== undefined) return { kind: 'after', milliseconds: error.retryAfterSeconds * 1000 };
-  return error.code >= 400 && error.code < 500 && !passing.has(error.code) ? { kind: 'never' } : { kind: 'backoff' };
+  if (error.retryAfterSeconds !== undefined)
+    return { kind: 'after', milliseconds: error.retryAfterSeconds * 1000 };
+  return error.code >= 400 && error.code < 500 && !passing.has(error.code)
+    ? { kind: 'never' }
+    : { kind: 'backoff' };
 };

@@ -21,8 +21,16 @@ export interface FailureDelayOptions {
 }
 
 /** The longer of two waits: one that doubles per key and failure, and one that spreads all retries over time. */
-export const createFailureDelays = (clock: Clock, options: FailureDelayOptions = {}): FailureDelays => {
-  const { baseMilliseconds = 5, maximumMilliseconds = 1_000_000, perSecond = 10, burst = 100 } = options;
+export const createFailureDelays = (
+  clock: Clock,
+  options: FailureDelayOptions = {},
+): FailureDelays => {
+  const {
+    baseMilliseconds = 5,
+    maximumMilliseconds = 1_000_000,
+    perSecond = 10,
+    burst = 100,
+  } = options;
   const counts = new Map<string, number>();
   let tokens = burst;
   let counted = clock.monotonic();

@@ -65,7 +65,9 @@ export const createWorkQueue = (given: WorkQueueOptions = {}): WorkQueue => {
   let whenIdle: (() => void) | undefined;
   let isShutDown = false;
 
-  observer?.running?.(() => [...running.values()].map((since) => (clock.monotonic() - since) / 1000));
+  observer?.running?.(() =>
+    [...running.values()].map((since) => (clock.monotonic() - since) / 1000),
+  );
 
   /** A key that moved to the other lane leaves its old place behind; it is skipped when it comes up. */
   const next = (): string | undefined => {
@@ -163,9 +165,12 @@ export const createWorkQueue = (given: WorkQueueOptions = {}): WorkQueue => {
       waiting.clear();
       dirty.clear();
       [...wakeUps.keys()].forEach(cancelWakeUp);
-      for (let taker = takers.shift(); taker !== undefined; taker = takers.shift()) taker(undefined);
+      for (let taker = takers.shift(); taker !== undefined; taker = takers.shift())
+        taker(undefined);
       takersWaiting = 0;
-      return running.size === 0 ? Promise.resolve() : new Promise((resolve) => (whenIdle = resolve));
+      return running.size === 0
+        ? Promise.resolve()
+        : new Promise((resolve) => (whenIdle = resolve));
     },
   };
 };

@@ -16,7 +16,10 @@ export interface YamlDocument {
  *
  * @throws YamlError
  */
-export function parseYamlDocuments(text: string, options: YamlOptions = {}): readonly YamlDocument[] {
+export function parseYamlDocuments(
+  text: string,
+  options: YamlOptions = {},
+): readonly YamlDocument[] {
   const syntax = syntaxOf(text);
   const linesOf = locator(syntax.text);
   const documents: YamlDocument[] = [];
@@ -38,7 +41,13 @@ export function parseYamlDocuments(text: string, options: YamlOptions = {}): rea
  */
 export function parseYaml(text: string, options: YamlOptions = {}): unknown {
   const [first, second] = parseYamlDocuments(text, options).filter(({ value }) => value !== null);
-  if (second !== undefined) throw new YamlError('SEVERAL_DOCUMENTS', 'the file has more than one YAML document', second.line([]), 1);
+  if (second !== undefined)
+    throw new YamlError(
+      'SEVERAL_DOCUMENTS',
+      'the file has more than one YAML document',
+      second.line([]),
+      1,
+    );
   return first?.value ?? null;
 }
 
@@ -48,7 +57,12 @@ function locator(text: string): (firstEvent: number, start: number) => YamlDocum
   let syntax: Syntax | undefined;
   return (firstEvent, start) => {
     let root: Place | undefined;
-    return (path) => lineAt(path.length === 0 ? start : offsetOf((root ??= placesFrom((syntax ??= syntaxOf(text)), firstEvent)), path));
+    return (path) =>
+      lineAt(
+        path.length === 0
+          ? start
+          : offsetOf((root ??= placesFrom((syntax ??= syntaxOf(text)), firstEvent)), path),
+      );
   };
 }
 
@@ -62,12 +76,17 @@ function placesFrom({ text, events }: Syntax, first: number): Place {
   let next = first;
   const place = (): Place => {
     const event = events[next++];
-    if (event?.type !== EVENT_ID.MAPPING && event?.type !== EVENT_ID.SEQUENCE) return { offset: startOf(event) };
+    if (event?.type !== EVENT_ID.MAPPING && event?.type !== EVENT_ID.SEQUENCE)
+      return { offset: startOf(event) };
     const members = new Map<string, Place>();
     while (events[next]?.type !== EVENT_ID.POP) {
       const key = event.type === EVENT_ID.MAPPING ? events[next++] : undefined;
       if (key === undefined) members.set(String(members.size), place());
-      else members.set(key.type === EVENT_ID.SCALAR ? getScalarValue(text, key) : '', { ...place(), offset: startOf(key) });
+      else
+        members.set(key.type === EVENT_ID.SCALAR ? getScalarValue(text, key) : '', {
+          ...place(),
+          offset: startOf(key),
+        });
     }
     next += 1;
     return { offset: event.start, members };

@@ -1,10 +1,16 @@
 /** Words that kubectl's parser knows: `yeS` is a string. */
 const words = new Map<string, boolean | number | null>([
-  ...['y', 'Y', 'yes', 'Yes', 'YES', 'true', 'True', 'TRUE', 'on', 'On', 'ON'].map((word) => [word, true] as const),
-  ...['n', 'N', 'no', 'No', 'NO', 'false', 'False', 'FALSE', 'off', 'Off', 'OFF'].map((word) => [word, false] as const),
+  ...['y', 'Y', 'yes', 'Yes', 'YES', 'true', 'True', 'TRUE', 'on', 'On', 'ON'].map(
+    (word) => [word, true] as const,
+  ),
+  ...['n', 'N', 'no', 'No', 'NO', 'false', 'False', 'FALSE', 'off', 'Off', 'OFF'].map(
+    (word) => [word, false] as const,
+  ),
   ...['', '~', 'null', 'Null', 'NULL'].map((word) => [word, null] as const),
   ...['.nan', '.NaN', '.NAN'].map((word) => [word, Number.NaN] as const),
-  ...['.inf', '.Inf', '.INF'].flatMap((word) => [word, `+${word}`, `-${word}`]).map((word) => [word, Infinity] as const),
+  ...['.inf', '.Inf', '.INF']
+    .flatMap((word) => [word, `+${word}`, `-${word}`])
+    .map((word) => [word, Infinity] as const),
 ]);
 
 /** A leading zero means octal, as in the file mode 0644. */
@@ -17,7 +23,8 @@ function parseWithRadix(text: string): number | undefined {
   const [, sign, digits] = withRadix.exec(text.replace(/^0b([-+])/, '$10b')) ?? [];
   if (digits === undefined) return undefined;
   const size = BigInt(/^\d/.test(digits) ? `0o${digits}` : `0${digits}`);
-  if (size > (sign === '' ? 2n ** 64n - 1n : sign === '-' ? 2n ** 63n : 2n ** 63n - 1n)) return undefined;
+  if (size > (sign === '' ? 2n ** 64n - 1n : sign === '-' ? 2n ** 63n : 2n ** 63n - 1n))
+    return undefined;
   return Number(sign === '-' ? -size : size);
 }
 

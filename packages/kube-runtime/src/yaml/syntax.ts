@@ -25,9 +25,19 @@ export interface Syntax {
   readonly events: readonly Event[];
 }
 
-export function errorAt(text: string, offset: number, code: YamlError['code'], reason: string): YamlError {
+export function errorAt(
+  text: string,
+  offset: number,
+  code: YamlError['code'],
+  reason: string,
+): YamlError {
   const before = text.slice(0, Math.max(offset, 0));
-  return new YamlError(code, reason, before.split('\n').length, before.length - before.lastIndexOf('\n'));
+  return new YamlError(
+    code,
+    reason,
+    before.split('\n').length,
+    before.length - before.lastIndexOf('\n'),
+  );
 }
 
 /** The parser is recursive. */
@@ -47,7 +57,9 @@ export function syntaxOf(given: string): Syntax {
       if (!(error instanceof YAMLException)) throw error;
       const offset = Math.min(error.mark?.position ?? 0, text.length);
       // kubectl writes Unicode's separators of lines and paragraphs as they are, and goes on as after any other line break.
-      const mended = (error.reason === underIndented && indented(text, offset)) || text.replaceAll(/[\u2028\u2029]/g, '\n');
+      const mended =
+        (error.reason === underIndented && indented(text, offset)) ||
+        text.replaceAll(/[\u2028\u2029]/g, '\n');
       if (mended === text || repeated > maxRepeated) throw explained(text, offset, error.reason);
       text = mended;
     }
@@ -56,8 +68,10 @@ export function syntaxOf(given: string): Syntax {
 
 const underIndented = 'deficient indentation';
 
-const lineStart = (text: string, offset: number): number => (offset === 0 ? 0 : text.lastIndexOf('\n', offset - 1) + 1);
-const lineFrom = (text: string, start: number): string => /.*/.exec(text.slice(start, start + 1000))?.[0] ?? '';
+const lineStart = (text: string, offset: number): number =>
+  offset === 0 ? 0 : text.lastIndexOf('\n', offset - 1) + 1;
+const lineFrom = (text: string, start: number): string =>
+  /.*/.exec(text.slice(start, start + 1000))?.[0] ?? '';
 
 /**
  * kubectl ignores indentation between brackets or quotes, and people put a closing bracket below its key. The parser refuses that, so the
@@ -68,7 +82,8 @@ function indented(text: string, offset: number): string | undefined {
   // The parser also takes a tab before or between brackets for indentation.
   const tab = text.lastIndexOf('\t', offset - 1);
   if (tab >= start && tab < offset) return `${text.slice(0, tab)} ${text.slice(tab + 1)}`;
-  if (offset === text.length || /^\s*(?:- |[\w./-]+:(?:\s|$))/.test(lineFrom(text, start))) return undefined;
+  if (offset === text.length || /^\s*(?:- |[\w./-]+:(?:\s|$))/.test(lineFrom(text, start)))
+    return undefined;
   const above = lineFrom(text, lineStart(text, Math.max(start - 1, 0)));
   return text.slice(0, start) + ' '.repeat(above.search(/[^ -]|$/) + 1) + text.slice(start);
 }
@@ -78,21 +93,32 @@ const slips = [
   [/^```/, 'the line is a Markdown code fence: remove it'],
   [/^\s*\/\//, 'a comment starts with #, not with //'],
   [/^[^#]*[\u00A0\u2007\u202F]/, 'the line has a non-breaking space: replace it with a plain one'],
-  [/^[\p{L}\d$=][^:]*$/u, 'the line is not "key: value": if it is a title, remove it or start it with #'],
+  [
+    /^[\p{L}\d$=][^:]*$/u,
+    'the line is not "key: value": if it is a title, remove it or start it with #',
+  ],
 ] as const;
 
-const multilineKey = 'can not read a block mapping entry; a multiline key may not be an implicit key';
+const multilineKey =
+  'can not read a block mapping entry; a multiline key may not be an implicit key';
 
 const plainer = new Map([
   [underIndented, 'a quote or a bracket before this place is not closed'],
-  ['unexpected end of the stream within a flow collection', 'the text ends before a bracket is closed'],
-  ['end of the stream or a document separator is expected', 'the indentation is wrong, or --- is missing before this line'],
+  [
+    'unexpected end of the stream within a flow collection',
+    'the text ends before a bracket is closed',
+  ],
+  [
+    'end of the stream or a document separator is expected',
+    'the indentation is wrong, or --- is missing before this line',
+  ],
   [multilineKey, 'a line before this place is not "key: value"'],
   ['bad indentation of a mapping entry', 'the indentation is wrong, or the value needs quotes'],
 ]);
 
 function explained(text: string, offset: number, reason: string): YamlError {
-  if (reason.includes('maxDepth')) return errorAt(text, offset, 'TOO_DEEP', 'the YAML is nested too deeply');
+  if (reason.includes('maxDepth'))
+    return errorAt(text, offset, 'TOO_DEEP', 'the YAML is nested too deeply');
   // With 2>&1, JSON follows a warning. The parser takes all of it for a key.
   if (reason === multilineKey && text.startsWith('Warning: '))
     return errorAt(text, 0, 'SYNTAX', 'the line is a message of kubectl: remove it');

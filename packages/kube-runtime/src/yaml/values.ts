@@ -1,4 +1,11 @@
-import { type AliasEvent, type Event, EVENT_ID, getScalarValue, SCALAR_STYLE, type ScalarEvent } from 'js-yaml/browser';
+import {
+  type AliasEvent,
+  type Event,
+  EVENT_ID,
+  getScalarValue,
+  SCALAR_STYLE,
+  type ScalarEvent,
+} from 'js-yaml/browser';
 import { isRecord } from '../record.js';
 import { isStringElsewhere, plainValue } from './scalars.js';
 import { errorAt, type Syntax, type YamlError } from './syntax.js';
@@ -29,7 +36,10 @@ export const createAnchors = (): Anchors => ({ byName: new Map(), allowance: 4_0
 /** How a kubeconfig is read. Tools append to it, so keys may be repeated; a context may be called `no`. */
 export const kubeconfigYaml: YamlOptions = {
   repeatedKeys: true,
-  isString: (path) => !['insecure-skip-tls-verify', 'disable-compression', 'provideClusterInfo', 'colors'].includes(path.at(-1) ?? ''),
+  isString: (path) =>
+    !['insecure-skip-tls-verify', 'disable-compression', 'provideClusterInfo', 'colors'].includes(
+      path.at(-1) ?? '',
+    ),
 };
 
 /** What a value counts for, beside its characters. */
@@ -45,10 +55,14 @@ const typeChecks = new Map<string, (value: unknown) => boolean>([
 
 /** Offset of what an event stands for; -1 for a value that is left out. */
 export function startOf(event: Event | undefined): number {
-  if (event === undefined || event.type === EVENT_ID.POP || event.type === EVENT_ID.DOCUMENT) return -1;
+  if (event === undefined || event.type === EVENT_ID.POP || event.type === EVENT_ID.DOCUMENT)
+    return -1;
   if (event.type === EVENT_ID.ALIAS) return event.anchorStart - 1;
   if (event.type !== EVENT_ID.SCALAR) return event.start;
-  return event.valueStart - Number(event.style === SCALAR_STYLE.SINGLE_QUOTED || event.style === SCALAR_STYLE.DOUBLE_QUOTED);
+  return (
+    event.valueStart -
+    Number(event.style === SCALAR_STYLE.SINGLE_QUOTED || event.style === SCALAR_STYLE.DOUBLE_QUOTED)
+  );
 }
 
 /** Builds the value of one document. The library's own builder differs from kubectl in merges, tags and keys. */
@@ -70,14 +84,23 @@ export class DocumentBuilder {
   /** @throws YamlError */
   value(isKey = false): unknown {
     const event = this.syntax.events[this.next++];
-    if (event === undefined || event.type === EVENT_ID.POP || event.type === EVENT_ID.DOCUMENT) return null;
+    if (event === undefined || event.type === EVENT_ID.POP || event.type === EVENT_ID.DOCUMENT)
+      return null;
     if (event.type === EVENT_ID.ALIAS) return this.alias(event);
     const before = this.size;
     this.size += valueSize;
-    const value = event.type === EVENT_ID.SCALAR ? this.scalar(event, isKey) : event.type === EVENT_ID.MAPPING ? this.map() : this.list();
+    const value =
+      event.type === EVENT_ID.SCALAR
+        ? this.scalar(event, isKey)
+        : event.type === EVENT_ID.MAPPING
+          ? this.map()
+          : this.list();
     // Only a finished value has a name, so there are no cycles.
     if (event.anchorStart >= 0)
-      this.anchors.byName.set(this.syntax.text.slice(event.anchorStart, event.anchorEnd), { value, size: this.size - before });
+      this.anchors.byName.set(this.syntax.text.slice(event.anchorStart, event.anchorEnd), {
+        value,
+        size: this.size - before,
+      });
     return value;
   }
 
@@ -86,12 +109,19 @@ export class DocumentBuilder {
   }
 
   private alias(event: AliasEvent): unknown {
-    const anchor = this.anchors.byName.get(this.syntax.text.slice(event.anchorStart, event.anchorEnd));
+    const anchor = this.anchors.byName.get(
+      this.syntax.text.slice(event.anchorStart, event.anchorEnd),
+    );
     if (anchor === undefined)
-      throw this.error(event, 'ALIAS', 'an alias has no anchor before it; a string that starts with * needs quotes');
+      throw this.error(
+        event,
+        'ALIAS',
+        'an alias has no anchor before it; a string that starts with * needs quotes',
+      );
     this.size += anchor.size;
     this.anchors.allowance -= anchor.size;
-    if (this.anchors.allowance < 0) throw this.error(event, 'ALIAS', 'the aliases expand to more than 4 MB');
+    if (this.anchors.allowance < 0)
+      throw this.error(event, 'ALIAS', 'the aliases expand to more than 4 MB');
     return anchor.value;
   }
 
@@ -103,17 +133,29 @@ export class DocumentBuilder {
     if (event.style !== SCALAR_STYLE.PLAIN) return text;
     const value = this.plain(event, text);
     const { isString } = this.options;
-    return isString !== undefined && value !== text && isStringElsewhere(text) && (isKey || isString(this.path)) ? text : value;
+    return isString !== undefined &&
+      value !== text &&
+      isStringElsewhere(text) &&
+      (isKey || isString(this.path))
+      ? text
+      : value;
   }
 
   private plain(event: ScalarEvent, text: string): unknown {
     const value = plainValue(text);
     if (typeof value !== 'number' || Number.isFinite(value)) return value;
-    throw this.error(event, 'SYNTAX', 'infinity or NaN is not a value that a Kubernetes object can have');
+    throw this.error(
+      event,
+      'SYNTAX',
+      'infinity or NaN is not a value that a Kubernetes object can have',
+    );
   }
 
   private tagged(event: ScalarEvent, text: string): unknown {
-    const [, type = ''] = /^!(?:!|<tag:yaml\.org,2002:)(\w+)>?$/.exec(this.syntax.text.slice(event.tagStart, event.tagEnd)) ?? [];
+    const [, type = ''] =
+      /^!(?:!|<tag:yaml\.org,2002:)(\w+)>?$/.exec(
+        this.syntax.text.slice(event.tagStart, event.tagEnd),
+      ) ?? [];
     if (type === 'binary') return Buffer.from(text, 'base64').toString();
     const fits = typeChecks.get(type);
     if (fits === undefined) return text;
@@ -150,13 +192,21 @@ export class DocumentBuilder {
       const event = this.syntax.events[this.next];
       const key = this.value(true) as string | number | boolean | object | null;
       if (typeof key === 'object')
-        throw this.error(event, 'SYNTAX', 'a key is null, a list or a map; if this is a template, render it first');
+        throw this.error(
+          event,
+          'SYNTAX',
+          'a key is null, a list or a map; if this is a template, render it first',
+        );
       if (key === '<<' && event?.type === EVENT_ID.SCALAR && event.style === SCALAR_STYLE.PLAIN) {
         merged = this.merge(event, map, merged ?? new Set());
         continue;
       }
       const name = String(key);
-      if (Object.hasOwn(map, name) && merged?.delete(name) !== true && this.options.repeatedKeys !== true)
+      if (
+        Object.hasOwn(map, name) &&
+        merged?.delete(name) !== true &&
+        this.options.repeatedKeys !== true
+      )
         throw this.error(event, 'REPEATED_KEY', 'a key is given twice');
       set(map, name, this.member(name));
     }
@@ -168,7 +218,8 @@ export class DocumentBuilder {
     const given = this.value();
     // Of several sources the first one wins.
     for (const source of Array.isArray(given) ? given.toReversed() : [given]) {
-      if (!isRecord(source)) throw this.error(event, 'SYNTAX', 'only a map, or a list of maps, can follow <<');
+      if (!isRecord(source))
+        throw this.error(event, 'SYNTAX', 'only a map, or a list of maps, can follow <<');
       for (const [name, value] of Object.entries(source)) {
         if (!Object.hasOwn(map, name)) merged.add(name);
         set(map, name, value);
@@ -179,9 +230,16 @@ export class DocumentBuilder {
 }
 
 /** In V8, a piece of 13 characters or more keeps the whole text in memory. Joining makes a copy. */
-const detached = (piece: string): string => (piece.length < 13 ? piece : [piece[0], piece.slice(1)].join(''));
+const detached = (piece: string): string =>
+  piece.length < 13 ? piece : [piece[0], piece.slice(1)].join('');
 
 function set(map: Record<string, unknown>, name: string, value: unknown): void {
-  if (name === '__proto__') Object.defineProperty(map, name, { value, writable: true, enumerable: true, configurable: true });
+  if (name === '__proto__')
+    Object.defineProperty(map, name, {
+      value,
+      writable: true,
+      enumerable: true,
+      configurable: true,
+    });
   else map[name] = value;
 }

@@ -2,15 +2,23 @@ import { describe, expect, it } from '@jest/globals';
 import { createManualClock, KubeError, requireAccess } from '../../src/index.js';
 
 /** Answers one review after the other with a verdict or a status code. The last answer stays. */
-const outcomeOf = async (answers: readonly (boolean | number)[], patienceMilliseconds: number): Promise<unknown> => {
+const outcomeOf = async (
+  answers: readonly (boolean | number)[],
+  patienceMilliseconds: number,
+): Promise<unknown> => {
   const clock = createManualClock();
   let asked = 0;
   const create = async () => {
     const answer = answers[asked++] ?? answers.at(-1);
-    if (typeof answer === 'number') throw new KubeError({ code: answer, reason: 'Failure', message: 'failed' });
+    if (typeof answer === 'number')
+      throw new KubeError({ code: answer, reason: 'Failure', message: 'failed' });
     return { status: { allowed: answer } } as never;
   };
-  const outcome = requireAccess({ create }, [{ apiGroups: [''], resources: ['nodes'], verbs: ['patch'] }], { clock, patienceMilliseconds });
+  const outcome = requireAccess(
+    { create },
+    [{ apiGroups: [''], resources: ['nodes'], verbs: ['patch'] }],
+    { clock, patienceMilliseconds },
+  );
   const told = outcome.then(
     () => 'allowed',
     ({ code }: { readonly code: unknown }) => code,
@@ -27,10 +35,14 @@ describe('an access review while the API server restarts', () => {
     [[403, false], 'ACCESS_MISSING'],
     [[403], 403],
     [[400, true], 400],
-  ])('with patience, the answers %j end in %s', async (answers, outcome) => expect(await outcomeOf(answers, 60_000)).toBe(outcome));
+  ])('with patience, the answers %j end in %s', async (answers, outcome) =>
+    expect(await outcomeOf(answers, 60_000)).toBe(outcome),
+  );
 
   it.each<[readonly (boolean | number)[], unknown]>([
     [[500, true], 500],
     [[false, true], 'ACCESS_MISSING'],
-  ])('without patience, the answers %j end in %s', async (answers, outcome) => expect(await outcomeOf(answers, 0)).toBe(outcome));
+  ])('without patience, the answers %j end in %s', async (answers, outcome) =>
+    expect(await outcomeOf(answers, 0)).toBe(outcome),
+  );
 });

@@ -16,9 +16,12 @@ describe('connections', () => {
   });
 
   it('§5.3 no more than the allowed number of requests is in flight; the rest waits its turn', async () => {
-    const { server, client } = await start((_, response) => setImmediate(() => json(response, 200, node('worker-1'))), {
-      maximumRequestsInFlight: 3,
-    });
+    const { server, client } = await start(
+      (_, response) => setImmediate(() => json(response, 200, node('worker-1'))),
+      {
+        maximumRequestsInFlight: 3,
+      },
+    );
     await Promise.all(Array.from({ length: 20 }, () => client.get(nodes, { name: 'worker-1' })));
     expect(server.seen).toHaveLength(20);
     expect(server.connections().accepted).toBeLessThanOrEqual(3);
@@ -62,7 +65,9 @@ describe('connections', () => {
     const reading = [1, 2, 3].map(() => client.get(nodes, { name: 'worker-1' }));
     await until(() => server.seen.length === 1);
     await client.close();
-    expect(await Promise.all(reading.map(failureOf))).toMatchObject([1, 2, 3].map(() => ({ reason: 'ClientClosed' })));
+    expect(await Promise.all(reading.map(failureOf))).toMatchObject(
+      [1, 2, 3].map(() => ({ reason: 'ClientClosed' })),
+    );
     await until(() => server.connections().open === 0);
     // Somebody else's request comes after any connection that the closed client still opened.
     const other = get(server.url).on('error', () => undefined);
@@ -103,7 +108,9 @@ describe('connections', () => {
       const client = await createKubeClient({ server: { url: server.url }, userAgent: 'test' });
       await client.get(nodes, { name: 'worker-1' });
       await new Promise((resolve) => setImmediate(resolve));
-      const reading = expect(client.get(nodes, { name: 'worker-1' })).rejects.toMatchObject({ reason: 'ClientClosed' });
+      const reading = expect(client.get(nodes, { name: 'worker-1' })).rejects.toMatchObject({
+        reason: 'ClientClosed',
+      });
       for (let turn = 0; turn < turns; turn += 1) await Promise.resolve();
       await Promise.all([client.close(), reading]);
     }
@@ -128,7 +135,9 @@ describe('§5.2 a write whose fate is unknown', () => {
 
 describe('§9.m §9.n requests', () => {
   const call = async (send: (client: ClosableKubeClient) => Promise<unknown>) => {
-    const { server, client } = await start((_, response) => json(response, 200, { items: [], metadata: { resourceVersion: '7' } }));
+    const { server, client } = await start((_, response) =>
+      json(response, 200, { items: [], metadata: { resourceVersion: '7' } }),
+    );
     await send(client);
     const { method, url, headers, body } = server.seen[0]!;
     return {
@@ -139,8 +148,16 @@ describe('§9.m §9.n requests', () => {
     };
   };
 
-  it.each<[string, (client: ClosableKubeClient) => Promise<unknown>, string, string | undefined, unknown]>([
-    ['get', (client) => client.get(nodes, { name: 'a' }), 'GET /api/v1/nodes/a', undefined, undefined],
+  it.each<
+    [string, (client: ClosableKubeClient) => Promise<unknown>, string, string | undefined, unknown]
+  >([
+    [
+      'get',
+      (client) => client.get(nodes, { name: 'a' }),
+      'GET /api/v1/nodes/a',
+      undefined,
+      undefined,
+    ],
     [
       'get in a group',
       (client) => client.get(machines, { namespace: 'shoot', name: 'UPPER' }),
@@ -171,14 +188,21 @@ describe('§9.m §9.n requests', () => {
     ],
     [
       '§13.13 strategic patch of status',
-      (client) => client.patch(nodes, { name: 'a' }, { type: 'strategic', body: {} }, { subresource: 'status' }),
+      (client) =>
+        client.patch(
+          nodes,
+          { name: 'a' },
+          { type: 'strategic', body: {} },
+          { subresource: 'status' },
+        ),
       'PATCH /api/v1/nodes/a/status?fieldManager=spec',
       'application/strategic-merge-patch+json',
       {},
     ],
     [
       '§13.13 JSON patch',
-      (client) => client.patch(nodes, { name: 'a' }, { type: 'json', body: [] }, { fieldManager: 'other' }),
+      (client) =>
+        client.patch(nodes, { name: 'a' }, { type: 'json', body: [] }, { fieldManager: 'other' }),
       'PATCH /api/v1/nodes/a?fieldManager=other',
       'application/json-patch+json',
       [],
@@ -199,14 +223,25 @@ describe('§9.m §9.n requests', () => {
     ],
     [
       '§5.5 merge patch, dry and strict',
-      (client) => client.patch(nodes, { name: 'a' }, { type: 'merge', body: {} }, { dryRun: true, fieldValidation: 'Strict' }),
+      (client) =>
+        client.patch(
+          nodes,
+          { name: 'a' },
+          { type: 'merge', body: {} },
+          { dryRun: true, fieldValidation: 'Strict' },
+        ),
       'PATCH /api/v1/nodes/a?fieldManager=spec&dryRun=All&fieldValidation=Strict',
       'application/merge-patch+json',
       {},
     ],
     [
       '§5.5 replace, dry and strict',
-      (client) => client.replace(nodes, { metadata: { name: 'a' } }, { dryRun: true, fieldValidation: 'Strict' }),
+      (client) =>
+        client.replace(
+          nodes,
+          { metadata: { name: 'a' } },
+          { dryRun: true, fieldValidation: 'Strict' },
+        ),
       'PUT /api/v1/nodes/a?fieldManager=spec&dryRun=All&fieldValidation=Strict',
       'application/json',
       { apiVersion: 'v1', kind: 'Node', metadata: { name: 'a' } },
@@ -223,7 +258,12 @@ describe('§9.m §9.n requests', () => {
       (client) => client.evict({ namespace: 'shop', name: 'cart' }, { dryRun: true }),
       'POST /api/v1/namespaces/shop/pods/cart/eviction?dryRun=All',
       'application/json',
-      { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name: 'cart', namespace: 'shop' }, deleteOptions: {} },
+      {
+        apiVersion: 'policy/v1',
+        kind: 'Eviction',
+        metadata: { name: 'cart', namespace: 'shop' },
+        deleteOptions: {},
+      },
     ],
     [
       'bind',
@@ -277,7 +317,10 @@ describe('§9.m §9.n requests', () => {
 
   it.each(['', '.', '..'])('never sends a name that addresses something else: %j', async (name) => {
     const { server, client } = await start((_, response) => json(response, 200, {}));
-    expect(await failureOf(client.delete(nodes, { name }))).toMatchObject({ code: 0, reason: 'ClientRequest' });
+    expect(await failureOf(client.delete(nodes, { name }))).toMatchObject({
+      code: 0,
+      reason: 'ClientRequest',
+    });
     expect(server.seen).toHaveLength(0);
   });
 
@@ -288,10 +331,15 @@ describe('§9.m §9.n requests', () => {
 
   it('§9.d fills in apiVersion and kind, which servers leave out of lists', async () => {
     const { client } = await start((_, response) =>
-      json(response, 200, { metadata: { resourceVersion: '7', continue: 'next' }, items: [{ metadata: { name: 'a' } }] }),
+      json(response, 200, {
+        metadata: { resourceVersion: '7', continue: 'next' },
+        items: [{ metadata: { name: 'a' } }],
+      }),
     );
     expect(await client.list(machines)).toEqual({
-      items: [{ apiVersion: 'machine.sapcloud.io/v1alpha1', kind: 'Machine', metadata: { name: 'a' } }],
+      items: [
+        { apiVersion: 'machine.sapcloud.io/v1alpha1', kind: 'Machine', metadata: { name: 'a' } },
+      ],
       resourceVersion: '7',
       continue: 'next',
     });
@@ -299,9 +347,14 @@ describe('§9.m §9.n requests', () => {
 
   it('§9.c keeps fields that no client library knows', async () => {
     const { client } = await start((_, response) =>
-      json(response, 200, { ...node('a'), status: { declaredFeatures: ['GuaranteedQoSPodCPUResize'] } }),
+      json(response, 200, {
+        ...node('a'),
+        status: { declaredFeatures: ['GuaranteedQoSPodCPUResize'] },
+      }),
     );
-    expect(await client.get(nodes, { name: 'a' })).toMatchObject({ status: { declaredFeatures: ['GuaranteedQoSPodCPUResize'] } });
+    expect(await client.get(nodes, { name: 'a' })).toMatchObject({
+      status: { declaredFeatures: ['GuaranteedQoSPodCPUResize'] },
+    });
   });
 
   it('§5.6 hands the server’s warnings over, each once', async () => {

@@ -10,11 +10,16 @@ import { until } from '../support/until.js';
 
 const node = { kind: 'Node', apiVersion: 'v1', metadata: { name: 'wörker', resourceVersion: '1' } };
 const packed = (body: unknown) => gzipSync(JSON.stringify(body));
-const send = (response: ServerResponse, bytes: Buffer, code = 200) => response.writeHead(code, { 'Content-Encoding': 'gzip' }).end(bytes);
+const send = (response: ServerResponse, bytes: Buffer, code = 200) =>
+  response.writeHead(code, { 'Content-Encoding': 'gzip' }).end(bytes);
 
 const throughFetch = async (answer: Answerer, options: Partial<KubeClientOptions> = {}) => {
   const { server } = await startStubClient(answer);
-  const client = await createKubeClient({ fetch: (path, request) => fetch(server.url + path, request), userAgent: 'spec/1', ...options });
+  const client = await createKubeClient({
+    fetch: (path, request) => fetch(server.url + path, request),
+    userAgent: 'spec/1',
+    ...options,
+  });
   return { server, client };
 };
 
@@ -23,27 +28,41 @@ describe.each([
   ['fetch', throughFetch],
 ])('compression through %s', (_, start) => {
   it('is asked for and undone', async () => {
-    const { client, server } = await start((_, response) => send(response, packed({ items: [node] })));
+    const { client, server } = await start((_, response) =>
+      send(response, packed({ items: [node] })),
+    );
     expect((await client.list(nodes)).items).toEqual([node]);
     expect(server.seen[0]?.headers['accept-encoding']).toContain('gzip');
   });
 
   it('is undone in a refusal', async () => {
-    const { client } = await start((_, response) => send(response, packed(status(403, 'Forbidden', 'not you')), 403));
-    expect(await failureOf(client.list(nodes))).toMatchObject({ reason: 'Forbidden', message: 'not you' });
+    const { client } = await start((_, response) =>
+      send(response, packed(status(403, 'Forbidden', 'not you')), 403),
+    );
+    expect(await failureOf(client.list(nodes))).toMatchObject({
+      reason: 'Forbidden',
+      message: 'not you',
+    });
   });
 
   it('does not lift the bound on the size of a response', async () => {
     const bytes = packed({ items: [], filler: ' '.repeat(5_000_000) });
-    const { client } = await start((_, response) => send(response, bytes), { maximumResponseBytes: 100_000 });
-    expect(await failureOf(client.list(nodes))).toMatchObject({ reason: 'ClientResponse', message: expect.stringContaining('larger') });
+    const { client } = await start((_, response) => send(response, bytes), {
+      maximumResponseBytes: 100_000,
+    });
+    expect(await failureOf(client.list(nodes))).toMatchObject({
+      reason: 'ClientResponse',
+      message: expect.stringContaining('larger'),
+    });
   });
 
   it('delivers each event of a watch as it comes, and ends the request when the reader leaves', async () => {
     let isOpen = true;
     const { client } = await start((_, response) => {
       const gzip = createGzip();
-      gzip.pipe(response.writeHead(200, { 'Content-Encoding': 'gzip' }).on('close', () => (isOpen = false)));
+      gzip.pipe(
+        response.writeHead(200, { 'Content-Encoding': 'gzip' }).on('close', () => (isOpen = false)),
+      );
       gzip.write(`${JSON.stringify({ type: 'ADDED', object: node })}\n`);
       gzip.flush();
     });
@@ -70,7 +89,9 @@ describe('a compressed response', () => {
 
   it('is an error if its connection is cut', async () => {
     const { client } = await startStubClient((_, response) =>
-      response.writeHead(200, { 'Content-Encoding': 'gzip' }).write(whole, () => response.destroy()),
+      response
+        .writeHead(200, { 'Content-Encoding': 'gzip' })
+        .write(whole, () => response.destroy()),
     );
     expect(await failureOf(client.list(nodes))).toMatchObject({ reason: 'ClientNetwork' });
   });

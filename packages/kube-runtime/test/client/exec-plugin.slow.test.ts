@@ -3,7 +3,15 @@ import { readFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { describe, expect, it } from '@jest/globals';
 import { type ClosableKubeClient, createManualClock, type ManualClock } from '../../src/index.js';
-import { base64, kubeconfig, open, plugin, readNode, startServer, write } from '../support/access.js';
+import {
+  base64,
+  kubeconfig,
+  open,
+  plugin,
+  readNode,
+  startServer,
+  write,
+} from '../support/access.js';
 import { certificates } from '../support/certificates.js';
 import { failureOf } from '../support/failure-of.js';
 import { nodes } from '../support/resources.js';
@@ -14,7 +22,9 @@ describe('§9.r exec plugins', () => {
     const { tlsUrl, callers } = await startServer();
     const { script, runs } = await plugin('good', '{"token":"NUMBER"}');
     const client = await open({
-      kubeconfig: kubeconfig(tlsUrl, { exec: { command: script, apiVersion: 'client.authentication.k8s.io/v1' } }),
+      kubeconfig: kubeconfig(tlsUrl, {
+        exec: { command: script, apiVersion: 'client.authentication.k8s.io/v1' },
+      }),
     });
     await Promise.all([readNode(client), readNode(client), readNode(client)]);
     await readNode(client);
@@ -25,7 +35,10 @@ describe('§9.r exec plugins', () => {
   it('run again shortly before the credential expires', async () => {
     const { tlsUrl, callers } = await startServer();
     const soon = new Date(Date.now() + 20_000).toISOString();
-    const { script } = await plugin('expiring', `{"token":"NUMBER","expirationTimestamp":"${soon}"}`);
+    const { script } = await plugin(
+      'expiring',
+      `{"token":"NUMBER","expirationTimestamp":"${soon}"}`,
+    );
     const client = await open({ kubeconfig: kubeconfig(tlsUrl, { exec: { command: script } }) });
     await readNode(client);
     await readNode(client);
@@ -45,7 +58,11 @@ describe('§9.r exec plugins', () => {
     await readNode(
       await open({
         kubeconfig: kubeconfig(tlsUrl, {
-          exec: { command: script, apiVersion: 'client.authentication.k8s.io/v1', provideClusterInfo: true },
+          exec: {
+            command: script,
+            apiVersion: 'client.authentication.k8s.io/v1',
+            provideClusterInfo: true,
+          },
         }),
       }),
     );
@@ -68,31 +85,55 @@ describe('§9.r exec plugins', () => {
         { name: 'client.authentication.k8s.io/exec', extension: config },
       ],
     };
-    await readNode(await open({ kubeconfig: kubeconfig(tlsUrl, { exec: { command: script, provideClusterInfo: true } }, cluster) }));
+    await readNode(
+      await open({
+        kubeconfig: kubeconfig(
+          tlsUrl,
+          { exec: { command: script, provideClusterInfo: true } },
+          cluster,
+        ),
+      }),
+    );
     expect(await info()).toMatchObject({
-      spec: { cluster: { server: tlsUrl, config, 'certificate-authority-data': base64(certificates.authority) } },
+      spec: {
+        cluster: {
+          server: tlsUrl,
+          config,
+          'certificate-authority-data': base64(certificates.authority),
+        },
+      },
     });
   });
 
   it('say on standard error what people must read', async () => {
     const { tlsUrl } = await startServer();
     const answer = JSON.stringify({ status: { token: 't' } });
-    const exec = { command: '/bin/sh', args: ['-c', `echo 'open https://login.example' >&2; echo '${answer}'`] };
+    const exec = {
+      command: '/bin/sh',
+      args: ['-c', `echo 'open https://login.example' >&2; echo '${answer}'`],
+    };
     const script = `
       import { createKubeClient } from ${JSON.stringify(builtClient)};
       const client = await createKubeClient({ userAgent: 'spec/1', kubeconfig: process.argv[1] });
       await client.get(${JSON.stringify(nodes)}, { name: 'worker-1' });
       await client.close();`;
     const program = ['--input-type=module', '--eval', script, kubeconfig(tlsUrl, { exec })];
-    expect((await promisify(execFile)(process.execPath, program)).stderr).toBe('open https://login.example\n');
+    expect((await promisify(execFile)(process.execPath, program)).stderr).toBe(
+      'open https://login.example\n',
+    );
   });
 
   it('that must ask a person fail at once where nobody sits at a terminal', async () => {
     const { tlsUrl } = await startServer();
     const { script, runs } = await plugin('asking', '{"token":"NUMBER"}');
-    const client = await open({ kubeconfig: kubeconfig(tlsUrl, { exec: { command: script, interactiveMode: 'Always' } }) });
+    const client = await open({
+      kubeconfig: kubeconfig(tlsUrl, { exec: { command: script, interactiveMode: 'Always' } }),
+    });
     const failure = await withoutTerminal(() => failureOf(readNode(client)));
-    expect([failure.reason, failure.message]).toEqual(['ClientCredentials', expect.stringContaining('run the command in a terminal')]);
+    expect([failure.reason, failure.message]).toEqual([
+      'ClientCredentials',
+      expect.stringContaining('run the command in a terminal'),
+    ]);
     expect(await runs()).toBe(0);
   });
 
@@ -104,7 +145,11 @@ describe('§9.r exec plugins', () => {
   ])('get a variable with %s; the last of a name counts', async (_, variable, expected) => {
     const { tlsUrl, callers } = await startServer();
     const script = 'printf \'{"status":{"token":"got-%s"}}\' "${HELLO-nothing}"';
-    const exec = { command: '/bin/sh', args: ['-c', script], env: [{ name: 'HELLO', value: 'world' }, variable] };
+    const exec = {
+      command: '/bin/sh',
+      args: ['-c', script],
+      env: [{ name: 'HELLO', value: 'world' }, variable],
+    };
     await readNode(await open({ kubeconfig: kubeconfig(tlsUrl, { exec }) }));
     expect(callers).toEqual([`Bearer got-${expected}`]);
   });
@@ -113,10 +158,10 @@ describe('§9.r exec plugins', () => {
     const { tlsUrl, callers } = await startServer();
     const { script } = await plugin(
       'certificate',
-      JSON.stringify({ clientCertificateData: certificates.clientTwo, clientKeyData: certificates.clientTwoKey }).replaceAll(
-        '\\n',
-        '\\\\n',
-      ),
+      JSON.stringify({
+        clientCertificateData: certificates.clientTwo,
+        clientKeyData: certificates.clientTwoKey,
+      }).replaceAll('\\n', '\\\\n'),
     );
     await readNode(await open({ kubeconfig: kubeconfig(tlsUrl, { exec: { command: script } }) }));
     expect(callers).toEqual(['client-two']);
@@ -128,7 +173,9 @@ describe('§9.r exec plugins', () => {
     ['that says nothing of use', '/bin/echo', /no credential$/],
   ])('%s is an error in words', async (_, command, message) => {
     const { tlsUrl } = await startServer();
-    const client = await open({ kubeconfig: kubeconfig(tlsUrl, { exec: { command, args: ['hunter2'] } }) });
+    const client = await open({
+      kubeconfig: kubeconfig(tlsUrl, { exec: { command, args: ['hunter2'] } }),
+    });
     const failure = await failureOf(readNode(client));
     expect(failure).toMatchObject({ code: 0, reason: 'ClientCredentials' });
     expect(failure.message).toMatch(message);
@@ -137,12 +184,29 @@ describe('§9.r exec plugins', () => {
 
   it('that is missing comes with the hint of the kubeconfig on how to get it', async () => {
     const { tlsUrl } = await startServer();
-    const exec = { command: '/nowhere/plugin', installHint: 'Install it with: example install plugin' };
-    const failure = await failureOf(readNode(await open({ kubeconfig: kubeconfig(tlsUrl, { exec }) })));
-    expect(failure.message).toMatch(/did not start: ENOENT\. Install it with: example install plugin$/);
+    const exec = {
+      command: '/nowhere/plugin',
+      installHint: 'Install it with: example install plugin',
+    };
+    const failure = await failureOf(
+      readNode(await open({ kubeconfig: kubeconfig(tlsUrl, { exec }) })),
+    );
+    expect(failure.message).toMatch(
+      /did not start: ENOENT\. Install it with: example install plugin$/,
+    );
   });
 
-  it.each<[string, (parts: { clock: ManualClock; caller: AbortController; client: ClosableKubeClient }) => unknown, string]>([
+  it.each<
+    [
+      string,
+      (parts: {
+        clock: ManualClock;
+        caller: AbortController;
+        client: ClosableKubeClient;
+      }) => unknown,
+      string,
+    ]
+  >([
     ['times out', ({ clock }) => clock.advance(300), 'ClientTimeout'],
     ['is given up', ({ caller }) => caller.abort(), 'ClientAborted'],
     ['loses its client', ({ client }) => client.close(), 'ClientCredentials'],
@@ -151,8 +215,13 @@ describe('§9.r exec plugins', () => {
     const pidFile = await write(`hanging-${reason}`, '');
     const script = `echo $$ > ${pidFile}; sleep 60; true`;
     const [clock, caller] = [createManualClock(), new AbortController()];
-    const client = await open({ kubeconfig: kubeconfig(tlsUrl, { exec: { ...hanging, args: ['-c', script] } }), clock });
-    const failure = failureOf(client.get(nodes, { name: 'a' }, { timeoutMilliseconds: 300, signal: caller.signal }));
+    const client = await open({
+      kubeconfig: kubeconfig(tlsUrl, { exec: { ...hanging, args: ['-c', script] } }),
+      clock,
+    });
+    const failure = failureOf(
+      client.get(nodes, { name: 'a' }, { timeoutMilliseconds: 300, signal: caller.signal }),
+    );
     const pid = (): number => Number(readFileSync(pidFile, 'utf8'));
     await until(() => pid() > 0);
     await end({ clock, caller, client });

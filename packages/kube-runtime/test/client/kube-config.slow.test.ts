@@ -12,7 +12,8 @@ describe('a caller’s KubeConfig, by shape', () => {
     getCurrentCluster: () => ({ server }),
     getCurrentUser: () => user,
     setCurrentContext: () => undefined,
-    applyToHTTPSOptions: async (options: object) => apply(options as { headers: Record<string, string> } & Record<string, unknown>),
+    applyToHTTPSOptions: async (options: object) =>
+      apply(options as { headers: Record<string, string> } & Record<string, unknown>),
   });
 
   it('is asked before every request; its agents, one per call, are not used: 50 reads use 1 connection', async () => {
@@ -35,7 +36,10 @@ describe('a caller’s KubeConfig, by shape', () => {
       throw new Error('plugin said hunter2');
     });
     const failure = await failureOf(readNode(await open({ kubeconfig: config })));
-    expect(failure).toMatchObject({ reason: 'ClientCredentials', message: 'credentials could not be prepared' });
+    expect(failure).toMatchObject({
+      reason: 'ClientCredentials',
+      message: 'credentials could not be prepared',
+    });
   });
 
   it('the real one, with its plugin run once', async () => {
@@ -43,7 +47,11 @@ describe('a caller’s KubeConfig, by shape', () => {
     const { tlsUrl, callers } = await startServer();
     const { script, runs } = await plugin('real', '{"token":"NUMBER"}');
     const config = new KubeConfig();
-    config.loadFromString(kubeconfig(tlsUrl, { exec: { command: script, apiVersion: 'client.authentication.k8s.io/v1' } }));
+    config.loadFromString(
+      kubeconfig(tlsUrl, {
+        exec: { command: script, apiVersion: 'client.authentication.k8s.io/v1' },
+      }),
+    );
     const client = await open({ kubeconfig: config });
     await readNode(client);
     await readNode(client);

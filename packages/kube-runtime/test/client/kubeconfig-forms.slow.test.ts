@@ -2,7 +2,17 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { delimiter, join } from 'node:path';
 import { describe, expect, it } from '@jest/globals';
 import { readKubeconfigContexts } from '../../src/index.js';
-import { base64, folder, kubeconfig, open, plugin, readNode, startServer, toStop, write } from '../support/access.js';
+import {
+  base64,
+  folder,
+  kubeconfig,
+  open,
+  plugin,
+  readNode,
+  startServer,
+  toStop,
+  write,
+} from '../support/access.js';
 import { certificates } from '../support/certificates.js';
 import { failureOf } from '../support/failure-of.js';
 import { nodes } from '../support/resources.js';
@@ -31,7 +41,12 @@ describe('a kubeconfig that kubectl takes', () => {
     ['before something that is not YAML', `%YAML 1.1\n---\n${form()}...\n[`],
     ['as JSON before more JSON', kubeconfig('SERVER', { token: 't"}' }).repeat(2), 'Bearer t"}'],
     ['as JSON before something else', `\n${kubeconfig('SERVER', { token: 't' })}\nkind: [`],
-    ['with data as a list of bytes', form({ cluster: `certificate-authority-data: [${Buffer.from(certificates.authority).join(', ')}]` })],
+    [
+      'with data as a list of bytes',
+      form({
+        cluster: `certificate-authority-data: [${Buffer.from(certificates.authority).join(', ')}]`,
+      }),
+    ],
     [
       'with a damaged certificate before the authority',
       form({
@@ -41,15 +56,30 @@ describe('a kubeconfig that kubectl takes', () => {
     ['with carriage returns alone', `${form()}---\n[`.replaceAll('\n', '\r')],
     ['with the booleans of YAML 1.1', form({ cluster: 'insecure-skip-tls-verify: Yes' })],
     ['with a repeated key', form({ user: 'token: s, token: t' })],
-    ['with a key in the wrong case', form({ user: 'Token: t, username: u' }), `Basic ${base64('u:')}`],
+    [
+      'with a key in the wrong case',
+      form({ user: 'Token: t, username: u' }),
+      `Basic ${base64('u:')}`,
+    ],
     ['with a token that looks like a number', form({ user: 'token: 1e999' }), 'Bearer 1e999'],
-    ['with wrapped base64', form({ cluster: authority.replace(': ', ': |\n      ').replaceAll(/[\w+/]{64}/g, '$&\n      ') })],
+    [
+      'with wrapped base64',
+      form({
+        cluster: authority.replace(': ', ': |\n      ').replaceAll(/[\w+/]{64}/g, '$&\n      '),
+      }),
+    ],
     [
       'with nulls',
-      form({ cluster: `${authority}\n    extensions: [null]`, user: 'token: t, as: j, as-user-extra: {a: null}' }),
+      form({
+        cluster: `${authority}\n    extensions: [null]`,
+        user: 'token: t, as: j, as-user-extra: {a: null}',
+      }),
       'Bearer t j',
     ],
-    ['with a cluster that has no name', form().replace('cluster: a, ', '').replace('- name: a\n  cluster', '- cluster')],
+    [
+      'with a cluster that has no name',
+      form().replace('cluster: a, ', '').replace('- name: a\n  cluster', '- cluster'),
+    ],
     [
       'with no names at all',
       form()
@@ -58,17 +88,26 @@ describe('a kubeconfig that kubectl takes', () => {
     ],
     ['with a token whose file is missing', form({ user: 'token: t, tokenFile: missing' })],
     ['with a key that has no certificate', form({ user: 'token: t, client-key: missing' })],
-    ['with an address as the name of the server', form({ cluster: `${authority}\n    tls-server-name: 127.0.0.1` })],
+    [
+      'with an address as the name of the server',
+      form({ cluster: `${authority}\n    tls-server-name: 127.0.0.1` }),
+    ],
     ['with a login in the address', form().replace('SERVER', 'LOGIN'), `Basic ${base64('u:p@')}`],
   ])('%s', async (_, text, caller = 'Bearer t') => {
     const { tlsUrl, callers } = await startServer();
-    const path = await write('a:form', text.replace('SERVER', tlsUrl).replace('LOGIN', tlsUrl.replace('//', '//u:p%40@')));
+    const path = await write(
+      'a:form',
+      text.replace('SERVER', tlsUrl).replace('LOGIN', tlsUrl.replace('//', '//u:p%40@')),
+    );
     await readNode(await open({ kubeconfig: path }));
     expect(callers).toEqual([caller]);
   });
 
   it.each<[string, string | Buffer]>([
-    ['YAML', 'kind: ExecCredential\nstatus:\n  token: e\n  expirationTimestamp: 2099-01-01T00:00:00Z\n'],
+    [
+      'YAML',
+      'kind: ExecCredential\nstatus:\n  token: e\n  expirationTimestamp: 2099-01-01T00:00:00Z\n',
+    ],
     ['JSON after a byte order mark', '\uFEFF{"status":{"token":"e"}}'],
     ['UTF-16', utf16('{"status":{"token":"e"}}')],
   ])('with a plugin that answers in %s', async (_, answer) => {
@@ -82,23 +121,41 @@ describe('a kubeconfig that kubectl takes', () => {
   it('with an unknown user for plain HTTP, and without compression', async () => {
     const server = await startStubServer((_, response) => json(response, 200, {}));
     toStop.push(server.stop);
-    const text = form({ cluster: 'disable-compression: true' }).replace('user: a', 'user: gone').replace('SERVER', server.url);
+    const text = form({ cluster: 'disable-compression: true' })
+      .replace('user: a', 'user: gone')
+      .replace('SERVER', server.url);
     await readNode(await open({ kubeconfig: text }));
     expect(server.seen.map(({ headers }) => headers['accept-encoding'])).toEqual([undefined]);
   });
 
   it('with names beyond ASCII, which are sent as UTF-8', async () => {
     const { tlsUrl, seen } = await startServer();
-    const client = await open({ kubeconfig: kubeconfig(tlsUrl, { as: '山田', 'as-user-extra': { 'a/(b)': ['ä'] } }) });
+    const client = await open({
+      kubeconfig: kubeconfig(tlsUrl, { as: '山田', 'as-user-extra': { 'a/(b)': ['ä'] } }),
+    });
     await readNode(client);
     await client.create(nodes, { metadata: { name: 'ü' } });
-    const sent = seen.map(({ headers }) => `${String(headers['impersonate-user'])} ${String(headers['impersonate-extra-a%2f%28b%29'])}`);
-    expect(sent.map((text) => Buffer.from(text, 'latin1').toString())).toEqual(['山田 ä', '山田 ä']);
+    const sent = seen.map(
+      ({ headers }) =>
+        `${String(headers['impersonate-user'])} ${String(headers['impersonate-extra-a%2f%28b%29'])}`,
+    );
+    expect(sent.map((text) => Buffer.from(text, 'latin1').toString())).toEqual([
+      '山田 ä',
+      '山田 ä',
+    ]);
   });
 
   it('with a server whose own certificate is the authority', async () => {
     const { tlsUrl, callers } = await startServer();
-    await readNode(await open({ kubeconfig: kubeconfig(tlsUrl, {}, { 'certificate-authority-data': base64(certificates.server) }) }));
+    await readNode(
+      await open({
+        kubeconfig: kubeconfig(
+          tlsUrl,
+          {},
+          { 'certificate-authority-data': base64(certificates.server) },
+        ),
+      }),
+    );
     expect(callers).toEqual(['']);
   });
 });
@@ -111,7 +168,9 @@ describe('the environment that a client is given', () => {
     const named = await write('named', kubeconfig(tlsUrl, { token: 'named' }));
     const clients = [
       await open({ env: { HOME: folder, KUBECONFIG: '' } }),
-      await open({ env: { HOME: folder, KUBECONFIG: [join(folder, 'missing'), '', named].join(delimiter) } }),
+      await open({
+        env: { HOME: folder, KUBECONFIG: [join(folder, 'missing'), '', named].join(delimiter) },
+      }),
     ];
     for (const client of clients) await readNode(client);
     expect(callers).toEqual(['Bearer home', 'Bearer named']);
@@ -121,30 +180,54 @@ describe('the environment that a client is given', () => {
   it('reaches a login plugin', async () => {
     const { tlsUrl, callers } = await startServer();
     const { script } = await plugin('given', `{"token":"'"$GIVEN"'"}`);
-    await readNode(await open({ kubeconfig: kubeconfig(tlsUrl, { exec: { command: script } }), env: { GIVEN: 'given' } }));
+    await readNode(
+      await open({
+        kubeconfig: kubeconfig(tlsUrl, { exec: { command: script } }),
+        env: { GIVEN: 'given' },
+      }),
+    );
     expect(callers).toEqual(['Bearer given']);
   });
 
   it('names the files whose contexts are listed', async () => {
-    const KUBECONFIG = [await write('one', kubeconfig('https://a', {})), await write('two', form())].join(delimiter);
-    expect(await readKubeconfigContexts({ env: { KUBECONFIG } })).toEqual({ current: 'spec', names: ['a', 'spec'] });
-    expect(await readKubeconfigContexts({ kubeconfig: await write('broken', 'a: [') })).toEqual({ current: undefined, names: [] });
+    const KUBECONFIG = [
+      await write('one', kubeconfig('https://a', {})),
+      await write('two', form()),
+    ].join(delimiter);
+    expect(await readKubeconfigContexts({ env: { KUBECONFIG } })).toEqual({
+      current: 'spec',
+      names: ['a', 'spec'],
+    });
+    expect(await readKubeconfigContexts({ kubeconfig: await write('broken', 'a: [') })).toEqual({
+      current: undefined,
+      names: [],
+    });
   });
 });
 
-it.each(['https://jane:hunter2@a:x', 'https://jane:hunter2/@a', 'jane:hunter2@a/b', 'https://jane:a@hunter2@a:x'])(
-  'the address %s is refused without its password',
-  async (server) => {
-    const { reason, message } = await failureOf(open({ kubeconfig: kubeconfig(server, {}) }));
-    expect([reason, message]).toEqual(['ClientConfiguration', expect.not.stringContaining('hunter2')]);
-  },
-);
+it.each([
+  'https://jane:hunter2@a:x',
+  'https://jane:hunter2/@a',
+  'jane:hunter2@a/b',
+  'https://jane:a@hunter2@a:x',
+])('the address %s is refused without its password', async (server) => {
+  const { reason, message } = await failureOf(open({ kubeconfig: kubeconfig(server, {}) }));
+  expect([reason, message]).toEqual([
+    'ClientConfiguration',
+    expect.not.stringContaining('hunter2'),
+  ]);
+});
 
 it.each([{ 'as-groups': ['ops'] }, { 'as-uid': '7' }, { 'as-user-extra': { team: ['a'] } }])(
   '%j without a user to impersonate is refused, instead of acting with the full rights',
   async (user) => {
-    const { reason, message } = await failureOf(open({ kubeconfig: kubeconfig('https://a', user) }));
-    expect([reason, message]).toEqual(['ClientConfiguration', expect.stringContaining(Object.keys(user).join())]);
+    const { reason, message } = await failureOf(
+      open({ kubeconfig: kubeconfig('https://a', user) }),
+    );
+    expect([reason, message]).toEqual([
+      'ClientConfiguration',
+      expect.stringContaining(Object.keys(user).join()),
+    ]);
   },
 );
 
@@ -156,7 +239,9 @@ it('an auth provider that cannot renew its token says what to do', async () => {
     'refresh-token': 'r',
     'idp-issuer-url': tlsUrl,
   };
-  const client = await open({ kubeconfig: kubeconfig(tlsUrl, { 'auth-provider': { name: 'oidc', config } }) });
+  const client = await open({
+    kubeconfig: kubeconfig(tlsUrl, { 'auth-provider': { name: 'oidc', config } }),
+  });
   expect(await failureOf(readNode(client))).toMatchObject({
     reason: 'ClientCredentials',
     message: expect.stringContaining('run any kubectl'),

@@ -1,7 +1,13 @@
 import type * as api from '@gardener-inplace/api';
 import { resources } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
-import type { ClosableKubeClient, KubeClient, KubeObject, Logger, Resource } from '../../src/index.js';
+import type {
+  ClosableKubeClient,
+  KubeClient,
+  KubeObject,
+  Logger,
+  Resource,
+} from '../../src/index.js';
 import type { pino } from 'pino';
 
 /** Compiles only when every listed type is an object of the port. */
@@ -28,9 +34,14 @@ export type AcceptedKinds = Accepted<
 describe('the port', () => {
   it('takes the readonly types and the resources of the api package as they are', () => {
     const nodes: Resource = resources.nodes;
-    const read = (client: KubeClient): Promise<api.Node> => client.get<api.Node>(nodes, { name: 'worker-1' });
+    const read = (client: KubeClient): Promise<api.Node> =>
+      client.get<api.Node>(nodes, { name: 'worker-1' });
     const narrow = (client: ClosableKubeClient): KubeClient => client;
     const log = (logger: pino.Logger): Logger => logger;
-    expect([read, narrow, log].map((use) => typeof use)).toEqual(['function', 'function', 'function']);
+    expect([read, narrow, log].map((use) => typeof use)).toEqual([
+      'function',
+      'function',
+      'function',
+    ]);
   });
 });

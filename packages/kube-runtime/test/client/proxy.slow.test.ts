@@ -5,7 +5,16 @@ import { describe, expect, it } from '@jest/globals';
 import { proxyFor } from '../../src/client/proxy/choose-proxy.js';
 import { connectThrough } from '../../src/client/proxy/tunnel.js';
 import { createHttpAgent } from '../../src/index.js';
-import { base64, kubeconfig, open, plugin, readNode, startServer, toStop, write } from '../support/access.js';
+import {
+  base64,
+  kubeconfig,
+  open,
+  plugin,
+  readNode,
+  startServer,
+  toStop,
+  write,
+} from '../support/access.js';
 import { certificates } from '../support/certificates.js';
 import { failureOf } from '../support/failure-of.js';
 import { startProxy } from '../support/proxy.js';
@@ -17,23 +26,45 @@ import { until } from '../support/until.js';
 process.env['SSL_CERT_FILE'] = '/no/such/file';
 
 const idToken = `${base64('{}')}.${base64('{"exp":4102444800}')}.x`;
-const exec = (command: string) => ({ exec: { command, apiVersion: 'client.authentication.k8s.io/v1' } });
-const pem = { clientCertificateData: certificates.clientOne, clientKeyData: certificates.clientOneKey };
+const exec = (command: string) => ({
+  exec: { command, apiVersion: 'client.authentication.k8s.io/v1' },
+});
+const pem = {
+  clientCertificateData: certificates.clientOne,
+  clientKeyData: certificates.clientOneKey,
+};
 
 const users: [string, () => object | Promise<object>, string][] = [
   ['a token', () => ({ token: 't' }), 'Bearer t'],
-  ['a token file', async () => ({ tokenFile: await write('token', 'from-file\n') }), 'Bearer from-file'],
+  [
+    'a token file',
+    async () => ({ tokenFile: await write('token', 'from-file\n') }),
+    'Bearer from-file',
+  ],
   ['a password', () => ({ username: 'jane', password: 'p' }), `Basic ${base64('jane:p')}`],
   [
     'a certificate',
-    () => ({ 'client-certificate-data': base64(pem.clientCertificateData), 'client-key-data': base64(pem.clientKeyData) }),
+    () => ({
+      'client-certificate-data': base64(pem.clientCertificateData),
+      'client-key-data': base64(pem.clientKeyData),
+    }),
     'client-one',
   ],
-  ['impersonation', () => ({ token: 't', as: 'jane', 'as-groups': ['dev', 'ops'] }), 'Bearer t jane dev, ops'],
-  ['a plugin’s token', async () => exec((await plugin('login', '{"token":"NUMBER"}')).script), 'Bearer 1'],
+  [
+    'impersonation',
+    () => ({ token: 't', as: 'jane', 'as-groups': ['dev', 'ops'] }),
+    'Bearer t jane dev, ops',
+  ],
+  [
+    'a plugin’s token',
+    async () => exec((await plugin('login', '{"token":"NUMBER"}')).script),
+    'Bearer 1',
+  ],
   [
     'a plugin’s certificate',
-    async () => ({ exec: { command: 'cat', args: [await write('answer', JSON.stringify({ status: pem }))] } }),
+    async () => ({
+      exec: { command: 'cat', args: [await write('answer', JSON.stringify({ status: pem }))] },
+    }),
     'client-one',
   ],
   [
@@ -41,14 +72,20 @@ const users: [string, () => object | Promise<object>, string][] = [
     async () => ({
       'auth-provider': {
         name: 'exec',
-        config: { exec: { command: 'cat', args: [await write('answer', JSON.stringify({ status: pem }))] } },
+        config: {
+          exec: { command: 'cat', args: [await write('answer', JSON.stringify({ status: pem }))] },
+        },
       },
     }),
     'client-one',
   ],
   [
     'an auth provider, with impersonation',
-    () => ({ 'auth-provider': { name: 'oidc', config: { 'id-token': idToken } }, as: 'jane', 'as-groups': ['dev'] }),
+    () => ({
+      'auth-provider': { name: 'oidc', config: { 'id-token': idToken } },
+      as: 'jane',
+      'as-groups': ['dev'],
+    }),
     `Bearer ${idToken} jane dev`,
   ],
 ];
@@ -63,19 +100,34 @@ describe.each(['http', 'https', 'socks5'] as const)('a proxy that speaks %s', (s
     return { server, proxy, host, config };
   };
 
-  it.each(users)('carries %s, whether the kubeconfig or the environment names it', async (_, user, caller) => {
-    const { server, proxy, host, config } = await setUp();
-    await readNode(await open({ kubeconfig: config(await user(), { 'proxy-url': proxy.url }), env: { NO_PROXY: '*' } }));
-    await readNode(await open({ kubeconfig: config(await user()), env: { HTTPS_PROXY: proxy.url } }));
-    expect([server.callers, proxy.asked]).toEqual([
-      [caller, caller],
-      [host, host],
-    ]);
-  });
+  it.each(users)(
+    'carries %s, whether the kubeconfig or the environment names it',
+    async (_, user, caller) => {
+      const { server, proxy, host, config } = await setUp();
+      await readNode(
+        await open({
+          kubeconfig: config(await user(), { 'proxy-url': proxy.url }),
+          env: { NO_PROXY: '*' },
+        }),
+      );
+      await readNode(
+        await open({ kubeconfig: config(await user()), env: { HTTPS_PROXY: proxy.url } }),
+      );
+      expect([server.callers, proxy.asked]).toEqual([
+        [caller, caller],
+        [host, host],
+      ]);
+    },
+  );
 
   it('serves a server that is described directly, as a pod’s is, and a KubeConfig', async () => {
     const { server, proxy, host, config } = await setUp();
-    const direct = { url: `https://${host}`, serverName: 'localhost', caData: certificates.authority, token: 'pod' };
+    const direct = {
+      url: `https://${host}`,
+      serverName: 'localhost',
+      caData: certificates.authority,
+      token: 'pod',
+    };
     await readNode(await open({ server: direct, env: { https_proxy: proxy.url } }));
     const object = new (await import('@kubernetes/client-node')).KubeConfig();
     object.loadFromString(config({ token: 'object' }, { 'proxy-url': proxy.url }));
@@ -85,14 +137,21 @@ describe.each(['http', 'https', 'socks5'] as const)('a proxy that speaks %s', (s
 
   it('does not loosen the check of the server’s certificate', async () => {
     const { server, proxy, config } = await setUp();
-    const client = await open({ kubeconfig: config({ token: 't' }, { 'proxy-url': proxy.url, 'tls-server-name': undefined }) });
-    expect((await failureOf(readNode(client))).message).toContain(`through the proxy ${proxy.host} failed: ERR_TLS_CERT_ALTNAME_INVALID`);
+    const client = await open({
+      kubeconfig: config({ token: 't' }, { 'proxy-url': proxy.url, 'tls-server-name': undefined }),
+    });
+    expect((await failureOf(readNode(client))).message).toContain(
+      `through the proxy ${proxy.host} failed: ERR_TLS_CERT_ALTNAME_INVALID`,
+    );
     expect(server.callers).toEqual([]);
   });
 
   it('is asked for no more tunnels than requests may run, and they end with the client', async () => {
     const { server, proxy, config } = await setUp();
-    const client = await open({ kubeconfig: config({}, { 'proxy-url': proxy.url }), maximumRequestsInFlight: 3 });
+    const client = await open({
+      kubeconfig: config({}, { 'proxy-url': proxy.url }),
+      maximumRequestsInFlight: 3,
+    });
     await Promise.all(Array.from({ length: 20 }, () => readNode(client)));
     expect([server.callers.length, proxy.asked.length]).toEqual([20, 3]);
     await client.close();
@@ -101,21 +160,36 @@ describe.each(['http', 'https', 'socks5'] as const)('a proxy that speaks %s', (s
 
   it('gets its user and password, which reach neither the server nor an error', async () => {
     const { server, proxy, config } = await setUp({ login: 'jane:p@ss/word' });
-    const as = (password: string) => open({ kubeconfig: config({}), env: { HTTPS_PROXY: `${scheme}://jane:${password}@${proxy.host}` } });
+    const as = (password: string) =>
+      open({
+        kubeconfig: config({}),
+        env: { HTTPS_PROXY: `${scheme}://jane:${password}@${proxy.host}` },
+      });
     await readNode(await as('p%40ss%2Fword'));
     expect(server.seen.map(({ headers }) => headers['proxy-authorization'])).toEqual([undefined]);
     const failure = await failureOf(readNode(await as('hunter2')));
-    expect(failure).toMatchObject({ code: 0, reason: 'ClientNetwork', message: expect.stringContaining(`proxy ${proxy.host}`) });
+    expect(failure).toMatchObject({
+      code: 0,
+      reason: 'ClientNetwork',
+      message: expect.stringContaining(`proxy ${proxy.host}`),
+    });
     expect(inspect(failure, { depth: null, showHidden: true })).not.toContain('hunter2');
   });
 
   it('fails every waiting request if it is away', async () => {
     const { proxy, config } = await setUp();
     await proxy.stop();
-    const client = await open({ kubeconfig: config({}, { 'proxy-url': proxy.url }), maximumRequestsInFlight: 2 });
-    const failures = await Promise.all(Array.from({ length: 6 }, () => failureOf(readNode(client))));
+    const client = await open({
+      kubeconfig: config({}, { 'proxy-url': proxy.url }),
+      maximumRequestsInFlight: 2,
+    });
+    const failures = await Promise.all(
+      Array.from({ length: 6 }, () => failureOf(readNode(client))),
+    );
     expect(new Set(failures.map(({ message }) => message))).toEqual(
-      new Set([`GET /api/v1/nodes/worker-1 failed: no connection through the proxy ${proxy.host} (ECONNREFUSED)`]),
+      new Set([
+        `GET /api/v1/nodes/worker-1 failed: no connection through the proxy ${proxy.host} (ECONNREFUSED)`,
+      ]),
     );
   });
 
@@ -137,8 +211,14 @@ describe.each(['http', 'https', 'socks5'] as const)('a proxy that speaks %s', (s
 
   it('holds neither a cancelled request nor a closed client if it is silent', async () => {
     const { proxy, config } = await setUp({ isSilent: true });
-    const [client, cancelling] = [await open({ kubeconfig: config({}, { 'proxy-url': proxy.url }) }), new AbortController()];
-    const [cancelled, cutOff] = [failureOf(client.list(nodes, { signal: cancelling.signal })), failureOf(client.list(nodes))];
+    const [client, cancelling] = [
+      await open({ kubeconfig: config({}, { 'proxy-url': proxy.url }) }),
+      new AbortController(),
+    ];
+    const [cancelled, cutOff] = [
+      failureOf(client.list(nodes, { signal: cancelling.signal })),
+      failureOf(client.list(nodes)),
+    ];
     await until(() => proxy.openSockets() === 2);
     cancelling.abort();
     expect((await cancelled).reason).toBe('ClientAborted');
@@ -149,27 +229,46 @@ describe.each(['http', 'https', 'socks5'] as const)('a proxy that speaks %s', (s
 });
 
 describe('plain HTTP', () => {
-  it.each(['http', 'socks5'] as const)('passes a proxy that speaks %s, without the credentials of the kubeconfig', async (scheme) => {
-    const [server, proxy] = [await startStubServer((_, response) => json(response, 200, {})), await startProxy(scheme, { login: 'a:b' })];
-    toStop.push(server.stop);
-    const host = `api.cluster.test:${server.port}`;
-    const env = { HTTP_PROXY: `${scheme}://a:b@${proxy.host}` };
-    await readNode(await open({ kubeconfig: kubeconfig(`http://${host}`, { token: 't', as: 'jane' }), env }));
-    expect(proxy.asked).toEqual([scheme === 'socks5' ? host : `http://${host}/api/v1/nodes/worker-1`]);
-    expect(server.seen.map(({ headers }) => [headers.authorization, headers['impersonate-user']])).toEqual([[undefined, 'jane']]);
-  });
+  it.each(['http', 'socks5'] as const)(
+    'passes a proxy that speaks %s, without the credentials of the kubeconfig',
+    async (scheme) => {
+      const [server, proxy] = [
+        await startStubServer((_, response) => json(response, 200, {})),
+        await startProxy(scheme, { login: 'a:b' }),
+      ];
+      toStop.push(server.stop);
+      const host = `api.cluster.test:${server.port}`;
+      const env = { HTTP_PROXY: `${scheme}://a:b@${proxy.host}` };
+      await readNode(
+        await open({ kubeconfig: kubeconfig(`http://${host}`, { token: 't', as: 'jane' }), env }),
+      );
+      expect(proxy.asked).toEqual([
+        scheme === 'socks5' ? host : `http://${host}/api/v1/nodes/worker-1`,
+      ]);
+      expect(
+        server.seen.map(({ headers }) => [headers.authorization, headers['impersonate-user']]),
+      ).toEqual([[undefined, 'jane']]);
+    },
+  );
 
   it('of another client passes the same proxy with createHttpAgent', async () => {
-    const [server, proxy] = [await startStubServer((_, response) => json(response, 200, {})), await startProxy('http')];
+    const [server, proxy] = [
+      await startStubServer((_, response) => json(response, 200, {})),
+      await startProxy('http'),
+    ];
     toStop.push(server.stop);
     const url = `http://mirror.test:${server.port}/v2`;
-    const [response] = (await once(get(url, { agent: createHttpAgent(url, { http_proxy: proxy.host }) }), 'response')) as [IncomingMessage];
+    const [response] = (await once(
+      get(url, { agent: createHttpAgent(url, { http_proxy: proxy.host }) }),
+      'response',
+    )) as [IncomingMessage];
     expect([response.resume().statusCode, proxy.asked]).toEqual([200, [url]]);
   });
 });
 
 describe('the proxy of the environment', () => {
-  const chosen = (server: string, env: Record<string, string>) => proxyFor(new URL(server), env)?.address.host;
+  const chosen = (server: string, env: Record<string, string>) =>
+    proxyFor(new URL(server), env)?.address.host;
 
   it.each<[string, Record<string, string>, string | undefined]>([
     ['https://api.test', { HTTPS_PROXY: 'http://a:1', https_proxy: 'http://b:1' }, 'a:1'],
@@ -217,15 +316,25 @@ describe('the proxy of the environment', () => {
     ['[fd00::1]:6443', '[fd00::1]:443', true],
     ['[fd00::1]', 'fd00::/8', false],
   ])('for %s with NO_PROXY=%j is used: %s', (host, exceptions, isUsed) => {
-    expect(chosen(`https://${host}`, { HTTPS_PROXY: 'a:1', NO_PROXY: exceptions }) !== undefined).toBe(isUsed);
+    expect(
+      chosen(`https://${host}`, { HTTPS_PROXY: 'a:1', NO_PROXY: exceptions }) !== undefined,
+    ).toBe(isUsed);
   });
 
-  it.each(['ftp://jane:hunter2@a', 'http://jane:hunter2%@a', 'http://jane:hunter2/@a', 'http://hunter2:1#@a', 'http://jane:hunter2@'])(
-    'is refused without being quoted if it is %s',
-    async (HTTPS_PROXY) => {
-      const failure = await failureOf(open({ server: { url: 'https://api.test' }, env: { HTTPS_PROXY } }));
-      expect(failure).toMatchObject({ reason: 'ClientConfiguration', message: expect.stringMatching(/^HTTPS_PROXY is not/) });
-      expect(inspect(failure)).not.toContain('hunter2');
-    },
-  );
+  it.each([
+    'ftp://jane:hunter2@a',
+    'http://jane:hunter2%@a',
+    'http://jane:hunter2/@a',
+    'http://hunter2:1#@a',
+    'http://jane:hunter2@',
+  ])('is refused without being quoted if it is %s', async (HTTPS_PROXY) => {
+    const failure = await failureOf(
+      open({ server: { url: 'https://api.test' }, env: { HTTPS_PROXY } }),
+    );
+    expect(failure).toMatchObject({
+      reason: 'ClientConfiguration',
+      message: expect.stringMatching(/^HTTPS_PROXY is not/),
+    });
+    expect(inspect(failure)).not.toContain('hunter2');
+  });
 });

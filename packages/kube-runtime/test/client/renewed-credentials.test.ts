@@ -1,13 +1,23 @@
 import { rm } from 'node:fs/promises';
 import { describe, expect, it } from '@jest/globals';
-import { base64, kubeconfig, open, plugin, readNode, startServer, write } from '../support/access.js';
+import {
+  base64,
+  kubeconfig,
+  open,
+  plugin,
+  readNode,
+  startServer,
+  write,
+} from '../support/access.js';
 import { certificates } from '../support/certificates.js';
 import { failureOf } from '../support/failure-of.js';
 
 describe('a kubeconfig that changes on disk', () => {
   it('gives the next request its new credentials', async () => {
     const { tlsUrl, callers } = await startServer();
-    const client = await open({ kubeconfig: await write('renewed', kubeconfig(tlsUrl, { token: 'first' })) });
+    const client = await open({
+      kubeconfig: await write('renewed', kubeconfig(tlsUrl, { token: 'first' })),
+    });
     await readNode(client);
     await write('renewed', kubeconfig(tlsUrl, { token: 'the second' }));
     await readNode(client);
@@ -17,8 +27,16 @@ describe('a kubeconfig that changes on disk', () => {
   const otherContext = (url: string) =>
     JSON.stringify({
       'current-context': 'other',
-      contexts: ['spec', 'other'].map((name) => ({ name, context: { cluster: 'spec', user: name } })),
-      clusters: [{ name: 'spec', cluster: { server: url, 'certificate-authority-data': base64(certificates.authority) } }],
+      contexts: ['spec', 'other'].map((name) => ({
+        name,
+        context: { cluster: 'spec', user: name },
+      })),
+      clusters: [
+        {
+          name: 'spec',
+          cluster: { server: url, 'certificate-authority-data': base64(certificates.authority) },
+        },
+      ],
       users: [
         { name: 'spec', user: { token: 'first' } },
         { name: 'other', user: { token: 'other' } },
@@ -59,7 +77,10 @@ describe('a login plugin that has worked before', () => {
   /** Its credential is always about to expire, so every request runs it. */
   const failingAt = async (name: string, runs: string) => {
     const { tlsUrl, callers } = await startServer();
-    const { script } = await plugin(name, '{"token":"NUMBER","expirationTimestamp":"2000-01-01T00:00:00Z"}');
+    const { script } = await plugin(
+      name,
+      '{"token":"NUMBER","expirationTimestamp":"2000-01-01T00:00:00Z"}',
+    );
     const exec = { command: 'sh', args: ['-c', `${script} | grep -v '"token":"[${runs}]"'`] };
     const client = await open({ kubeconfig: kubeconfig(tlsUrl, { exec }) });
     await readNode(client);

@@ -1,6 +1,12 @@
 import type { ServerResponse } from 'node:http';
 import { describe, expect, it } from '@jest/globals';
-import { type Clock, createKubeClient, createManualClock, type KubeClient, type RequestFacts } from '../../src/index.js';
+import {
+  type Clock,
+  createKubeClient,
+  createManualClock,
+  type KubeClient,
+  type RequestFacts,
+} from '../../src/index.js';
 import { failureOf } from '../support/failure-of.js';
 import { nodes } from '../support/resources.js';
 import { startStubClient } from '../support/stub-client.js';
@@ -12,15 +18,23 @@ type Trouble = (response: ServerResponse) => void;
 const answer =
   (code: number, seconds?: number | string): Trouble =>
   (response) =>
-    json(response, code, status(code, 'Busy', 'busy'), seconds === undefined ? {} : { 'Retry-After': String(seconds) });
+    json(
+      response,
+      code,
+      status(code, 'Busy', 'busy'),
+      seconds === undefined ? {} : { 'Retry-After': String(seconds) },
+    );
 const reset: Trouble = (response) => void response.destroy();
-const damaged: Trouble = (response) => void response.writeHead(503, { 'Retry-After': '1', 'Content-Encoding': 'gzip' }).end();
-const cutOff: Trouble = (response) => void response.writeHead(429, { 'Retry-After': '1' }).write('{', () => response.destroy());
+const damaged: Trouble = (response) =>
+  void response.writeHead(503, { 'Retry-After': '1', 'Content-Encoding': 'gzip' }).end();
+const cutOff: Trouble = (response) =>
+  void response.writeHead(429, { 'Retry-After': '1' }).write('{', () => response.destroy());
 
 const calls = {
   get: (client: KubeClient) => client.get(nodes, { name: 'a' }),
   create: (client: KubeClient) => client.create(nodes, node),
-  patch: (client: KubeClient) => client.patch(nodes, { name: 'a' }, { type: 'merge', body: { spec: {} } }),
+  patch: (client: KubeClient) =>
+    client.patch(nodes, { name: 'a' }, { type: 'merge', body: { spec: {} } }),
   delete: (client: KubeClient) => client.delete(nodes, { name: 'a' }),
   evict: (client: KubeClient) => client.evict({ namespace: 'shop', name: 'a' }),
   'watch without retry': async (client: KubeClient) => {
@@ -44,10 +58,13 @@ const start = async (trouble: Trouble, times: number) => {
       return timer;
     },
   };
-  const started = await startStubClient((_, response, count) => (count <= times ? trouble(response) : json(response, 200, node)), {
-    clock,
-    onRequest: (facts) => requests.push(facts),
-  });
+  const started = await startStubClient(
+    (_, response, count) => (count <= times ? trouble(response) : json(response, 200, node)),
+    {
+      clock,
+      onRequest: (facts) => requests.push(facts),
+    },
+  );
   return { ...started, clock, waits, requests };
 };
 
@@ -85,14 +102,21 @@ describe('a request is repeated', () => {
 
   it('through a caller’s fetch too', async () => {
     const { server, clock } = await start(answer(429, 1), 1);
-    const client = await createKubeClient({ fetch: (path, request) => fetch(server.url + path, request), userAgent: 'spec/1', clock });
+    const client = await createKubeClient({
+      fetch: (path, request) => fetch(server.url + path, request),
+      userAgent: 'spec/1',
+      clock,
+    });
     expect(await calls.get(client)).toEqual(node);
   });
 
   it('unless it is cancelled or its client is closed during the wait', async () => {
     const { client, server, waits } = await start(answer(429, 20), Infinity);
     const cancelling = new AbortController();
-    const [cancelled, cutOff] = [failureOf(client.list(nodes, { signal: cancelling.signal })), failureOf(client.list(nodes))];
+    const [cancelled, cutOff] = [
+      failureOf(client.list(nodes, { signal: cancelling.signal })),
+      failureOf(client.list(nodes)),
+    ];
     await until(() => waits.length === 2);
     cancelling.abort();
     expect((await cancelled).reason).toBe('ClientAborted');
@@ -106,7 +130,11 @@ describe('a request is not repeated', () => {
     ['get', '429 without Retry-After', answer(429)],
     ['get', '500 without Retry-After', answer(500)],
     ['get', '403 with Retry-After', answer(403, 1)],
-    ['get', 'a wait that only the body asks for', (response) => json(response, 429, status(429, 'Busy', 'busy', { retryAfterSeconds: 1 }))],
+    [
+      'get',
+      'a wait that only the body asks for',
+      (response) => json(response, 429, status(429, 'Busy', 'busy', { retryAfterSeconds: 1 })),
+    ],
     ['watch without retry', '429 with Retry-After', answer(429, 1)],
     ['watch without retry', 'a lost connection', reset],
     ['create', 'a lost connection', reset],
@@ -120,7 +148,10 @@ describe('a request is not repeated', () => {
   });
 });
 
-it.each(['-1', '1.5', 'soon 5'])('a Retry-After of %j is no date in the past, and repeats nothing', async (header) => {
-  const { client, server } = await start(answer(503, header), 1);
-  expect([(await failureOf(calls.create(client))).code, server.seen.length]).toEqual([503, 1]);
-});
+it.each(['-1', '1.5', 'soon 5'])(
+  'a Retry-After of %j is no date in the past, and repeats nothing',
+  async (header) => {
+    const { client, server } = await start(answer(503, header), 1);
+    expect([(await failureOf(calls.create(client))).code, server.seen.length]).toEqual([503, 1]);
+  },
+);

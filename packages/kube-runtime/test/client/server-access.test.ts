@@ -10,13 +10,20 @@ import { failureOf } from '../support/failure-of.js';
 describe('a server described directly', () => {
   it('with a token', async () => {
     const { tlsUrl, callers } = await startServer();
-    await readNode(await open({ server: { url: tlsUrl, caData: certificates.authority, token: 't' } }));
+    await readNode(
+      await open({ server: { url: tlsUrl, caData: certificates.authority, token: 't' } }),
+    );
     expect(callers).toEqual(['Bearer t']);
   });
 
   it('with 0 as the number of requests in flight, which sets no limit', async () => {
     const { tlsUrl, callers } = await startServer();
-    await readNode(await open({ server: { url: tlsUrl, caData: certificates.authority }, maximumRequestsInFlight: 0 }));
+    await readNode(
+      await open({
+        server: { url: tlsUrl, caData: certificates.authority },
+        maximumRequestsInFlight: 0,
+      }),
+    );
     expect(callers).toEqual(['']);
   });
 
@@ -24,7 +31,12 @@ describe('a server described directly', () => {
     const { tlsUrl, callers } = await startServer();
     await readNode(
       await open({
-        server: { url: tlsUrl, caData: certificates.authority, certificate: certificates.clientOne, key: certificates.clientOneKey },
+        server: {
+          url: tlsUrl,
+          caData: certificates.authority,
+          certificate: certificates.clientOne,
+          key: certificates.clientOneKey,
+        },
       }),
     );
     expect(callers).toEqual(['client-one']);
@@ -32,15 +44,23 @@ describe('a server described directly', () => {
 
   it('refuses a server whose certificate nobody it knows has signed', async () => {
     const { tlsUrl, callers } = await startServer();
-    expect(await failureOf(readNode(await open({ server: { url: tlsUrl } })))).toMatchObject({ reason: 'ClientNetwork' });
+    expect(await failureOf(readNode(await open({ server: { url: tlsUrl } })))).toMatchObject({
+      reason: 'ClientNetwork',
+    });
     expect(callers).toEqual([]);
   });
 
   it('checks the certificate against serverName', async () => {
     const { tlsUrl, callers } = await startServer();
-    await readNode(await open({ server: { url: tlsUrl, caData: certificates.authority, serverName: 'kube.example' } }));
+    await readNode(
+      await open({
+        server: { url: tlsUrl, caData: certificates.authority, serverName: 'kube.example' },
+      }),
+    );
     expect(callers).toHaveLength(1);
-    const wrong = await open({ server: { url: tlsUrl, caData: certificates.authority, serverName: 'other.example' } });
+    const wrong = await open({
+      server: { url: tlsUrl, caData: certificates.authority, serverName: 'other.example' },
+    });
     expect(await failureOf(readNode(wrong))).toMatchObject({ reason: 'ClientNetwork' });
   });
 
@@ -49,14 +69,22 @@ describe('a server described directly', () => {
     ['another protocol', { url: 'ftp://127.0.0.1' }],
     ['no URL at all', { url: '127.0.0.1:6443' }],
   ])('refuses %s', async (_, server) => {
-    expect(await failureOf(createKubeClient({ userAgent: 'spec/1', server }))).toMatchObject({ code: 0, reason: 'ClientConfiguration' });
+    expect(await failureOf(createKubeClient({ userAgent: 'spec/1', server }))).toMatchObject({
+      code: 0,
+      reason: 'ClientConfiguration',
+    });
   });
 
   it('§9.s impersonates, groups included', async () => {
     const { tlsUrl, callers } = await startServer();
     await readNode(
       await open({
-        server: { url: tlsUrl, caData: certificates.authority, token: 't', impersonate: { user: 'jane', groups: ['dev', 'ops'] } },
+        server: {
+          url: tlsUrl,
+          caData: certificates.authority,
+          token: 't',
+          impersonate: { user: 'jane', groups: ['dev', 'ops'] },
+        },
       }),
     );
     expect(callers).toEqual(['Bearer t jane dev, ops']);
@@ -68,7 +96,9 @@ describe('§9.s credentials are asked before every request', () => {
     let valid = 'Bearer one';
     const { tlsUrl, callers } = await startServer((authorization) => authorization === valid);
     const tokenFile = await write('rotating', 'one');
-    const client = await open({ server: { url: tlsUrl, caData: certificates.authority, tokenFile } });
+    const client = await open({
+      server: { url: tlsUrl, caData: certificates.authority, tokenFile },
+    });
     await readNode(client);
     await write('rotating', 'two');
     valid = 'Bearer two';
@@ -78,7 +108,13 @@ describe('§9.s credentials are asked before every request', () => {
 
   it('a second 401 is the answer', async () => {
     const { tlsUrl, callers } = await startServer(() => false);
-    expect(await failureOf(readNode(await open({ server: { url: tlsUrl, caData: certificates.authority, token: 't' } })))).toMatchObject({
+    expect(
+      await failureOf(
+        readNode(
+          await open({ server: { url: tlsUrl, caData: certificates.authority, token: 't' } }),
+        ),
+      ),
+    ).toMatchObject({
       code: 401,
       reason: 'Unauthorized',
     });
@@ -87,8 +123,13 @@ describe('§9.s credentials are asked before every request', () => {
 
   it('a token file that is gone is an error without a request', async () => {
     const { tlsUrl, callers } = await startServer();
-    const client = await open({ server: { url: tlsUrl, caData: certificates.authority, tokenFile: join(folder, 'gone') } });
-    expect(await failureOf(readNode(client))).toMatchObject({ code: 0, reason: 'ClientCredentials' });
+    const client = await open({
+      server: { url: tlsUrl, caData: certificates.authority, tokenFile: join(folder, 'gone') },
+    });
+    expect(await failureOf(readNode(client))).toMatchObject({
+      code: 0,
+      reason: 'ClientCredentials',
+    });
     expect(callers).toEqual([]);
   });
 });
@@ -96,31 +137,55 @@ describe('§9.s credentials are asked before every request', () => {
 describe('the pod’s own account', () => {
   it('token and authority come from files, host and port from the environment', async () => {
     await write('token', 't');
-    expect(await inClusterServer({ KUBERNETES_SERVICE_HOST: '10.0.0.1', KUBERNETES_SERVICE_PORT: '443' }, folder)).toEqual({
+    expect(
+      await inClusterServer(
+        { KUBERNETES_SERVICE_HOST: '10.0.0.1', KUBERNETES_SERVICE_PORT: '443' },
+        folder,
+      ),
+    ).toEqual({
       url: 'https://10.0.0.1:443',
       tokenFile: `${folder}/token`,
       caFile: `${folder}/ca.crt`,
     });
-    expect(await inClusterServer({ KUBERNETES_SERVICE_HOST: 'fd00::1', KUBERNETES_SERVICE_PORT: '443' }, folder)).toMatchObject({
+    expect(
+      await inClusterServer(
+        { KUBERNETES_SERVICE_HOST: 'fd00::1', KUBERNETES_SERVICE_PORT: '443' },
+        folder,
+      ),
+    ).toMatchObject({
       url: 'https://[fd00::1]:443',
     });
     expect(await inClusterServer({}, folder)).toBeUndefined();
     expect(
-      await inClusterServer({ KUBERNETES_SERVICE_HOST: '10.0.0.1', KUBERNETES_SERVICE_PORT: '443' }, join(folder, 'none')),
+      await inClusterServer(
+        { KUBERNETES_SERVICE_HOST: '10.0.0.1', KUBERNETES_SERVICE_PORT: '443' },
+        join(folder, 'none'),
+      ),
     ).toBeUndefined();
   });
 
   it.each([
     ['is missing', undefined, 'https://10.0.0.1'],
     ['is empty', '', 'https://10.0.0.1'],
-    ['names no context', 'clusters: [{name: a, cluster: {server: "https://a.test"}}]', 'https://10.0.0.1'],
+    [
+      'names no context',
+      'clusters: [{name: a, cluster: {server: "https://a.test"}}]',
+      'https://10.0.0.1',
+    ],
     ['names a context', kubeconfig('https://a.test', {}), 'https://a.test'],
-  ])('the account is used unless a kubeconfig names a context: one that %s', async (_, text, origin) => {
-    await write('token', 't');
-    const KUBECONFIG = text === undefined ? join(folder, 'none') : await write('config', text);
-    const env = { KUBECONFIG, KUBERNETES_SERVICE_HOST: '10.0.0.1', KUBERNETES_SERVICE_PORT: '443' };
-    expect((await openAccess({ env }, folder)).server.origin).toBe(origin);
-  });
+  ])(
+    'the account is used unless a kubeconfig names a context: one that %s',
+    async (_, text, origin) => {
+      await write('token', 't');
+      const KUBECONFIG = text === undefined ? join(folder, 'none') : await write('config', text);
+      const env = {
+        KUBECONFIG,
+        KUBERNETES_SERVICE_HOST: '10.0.0.1',
+        KUBERNETES_SERVICE_PORT: '443',
+      };
+      expect((await openAccess({ env }, folder)).server.origin).toBe(origin);
+    },
+  );
 
   it('§9.s the namespace is trimmed', async () => {
     await write('namespace', 'garden\n');

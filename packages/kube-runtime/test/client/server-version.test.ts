@@ -2,7 +2,9 @@ import { expect, it } from '@jest/globals';
 import { type KubeClient, KubeError, readServerVersion } from '../../src/index.js';
 
 const read = (answer: object) =>
-  readServerVersion({ version: () => (answer instanceof Error ? Promise.reject(answer) : Promise.resolve(answer)) } as KubeClient);
+  readServerVersion({
+    version: () => (answer instanceof Error ? Promise.reject(answer) : Promise.resolve(answer)),
+  } as KubeClient);
 
 it.each([
   [{ gitVersion: 'v1.34.3+k3s1' }, 'v1.34.3+k3s1'],

@@ -9,20 +9,30 @@ const pem = (name: string) => `-----BEGIN CERTIFICATE-----\n${name}\n-----END CE
 
 describe('a server whose kubeconfig names no authority is checked with', () => {
   it.each<[string, () => Promise<NodeJS.ProcessEnv>, readonly string[]]>([
-    ['the file that SSL_CERT_FILE names', async () => ({ SSL_CERT_FILE: await write('bundle', pem('company')) }), ['company']],
+    [
+      'the file that SSL_CERT_FILE names',
+      async () => ({ SSL_CERT_FILE: await write('bundle', pem('company')) }),
+      ['company'],
+    ],
     [
       'the certificates in the folders that SSL_CERT_DIR names',
       async () => {
         await mkdir(join(folder, 'certs'));
         await write('certs/one', pem('one'));
         await write('certs/notes', 'not a certificate');
-        return { SSL_CERT_FILE: await write('bundle', pem('company')), SSL_CERT_DIR: `${join(folder, 'certs')}:/nowhere` };
+        return {
+          SSL_CERT_FILE: await write('bundle', pem('company')),
+          SSL_CERT_DIR: `${join(folder, 'certs')}:/nowhere`,
+        };
       },
       ['company', 'one'],
     ],
     [
       'those of NODE_EXTRA_CA_CERTS too',
-      async () => ({ SSL_CERT_FILE: await write('bundle', pem('company')), NODE_EXTRA_CA_CERTS: await write('extra', pem('extra')) }),
+      async () => ({
+        SSL_CERT_FILE: await write('bundle', pem('company')),
+        NODE_EXTRA_CA_CERTS: await write('extra', pem('extra')),
+      }),
       ['extra', 'company'],
     ],
   ])('%s, beside those of Node', async (_, surroundings, names) => {
@@ -32,7 +42,9 @@ describe('a server whose kubeconfig names no authority is checked with', () => {
 
   it('what Node lists where it can list the system', async () => {
     const listed = (type: string) => [pem(type), pem('both')];
-    expect(await readRoots({}, listed)).toBe([pem('default'), pem('both'), pem('system')].join('\n'));
+    expect(await readRoots({}, listed)).toBe(
+      [pem('default'), pem('both'), pem('system')].join('\n'),
+    );
   });
 
   it("Node's own where the system has none", async () => {

@@ -11,7 +11,13 @@ import {
   type WatchOptions,
 } from '../../src/index.js';
 import { node, nodes } from '../support/resources.js';
-import { type Answerer, json, startStubServer, status, type StubServer } from '../support/stub-server.js';
+import {
+  type Answerer,
+  json,
+  startStubServer,
+  status,
+  type StubServer,
+} from '../support/stub-server.js';
 import { until } from '../support/until.js';
 
 const opened: { server: StubServer; client: ClosableKubeClient }[] = [];
@@ -23,7 +29,10 @@ afterEach(async () => {
 });
 
 /** A server whose answer to a watch is played by the test. */
-const start = async (play: (response: ServerResponse, sequence: number) => void, answer?: Answerer) => {
+const start = async (
+  play: (response: ServerResponse, sequence: number) => void,
+  answer?: Answerer,
+) => {
   const clock = createManualClock();
   const server = await startStubServer((request, response, sequence) => {
     if (answer !== undefined) return answer(request, response, sequence);
@@ -31,7 +40,11 @@ const start = async (play: (response: ServerResponse, sequence: number) => void,
     response.flushHeaders();
     play(response, sequence);
   });
-  const client = await createKubeClient({ server: { url: server.url }, userAgent: 'spec/1', clock });
+  const client = await createKubeClient({
+    server: { url: server.url },
+    userAgent: 'spec/1',
+    clock,
+  });
   opened.push({ server, client });
   return { server, client, clock };
 };
@@ -52,12 +65,18 @@ const read = async (
   }
 };
 const describeEvent = (event: WatchEvent<KubeObject>) =>
-  event.type === 'BOOKMARK' ? `BOOKMARK ${event.resourceVersion}` : `${event.type} ${event.object.metadata?.name}`;
+  event.type === 'BOOKMARK'
+    ? `BOOKMARK ${event.resourceVersion}`
+    : `${event.type} ${event.object.metadata?.name}`;
 
 describe('§2.c §9.i the watch request', () => {
   it('asks for bookmarks, an end and the version', async () => {
     const { client, server } = await start((response) => response.end());
-    await read(client, { resourceVersion: '7', timeoutSeconds: 300, fieldSelector: 'metadata.name=a' });
+    await read(client, {
+      resourceVersion: '7',
+      timeoutSeconds: 300,
+      fieldSelector: 'metadata.name=a',
+    });
     const { pathname, searchParams } = new URL(server.seen[0]!.url, server.url);
     expect(pathname).toBe('/api/v1/nodes');
     expect(Object.fromEntries(searchParams)).toEqual({
@@ -83,7 +102,9 @@ describe('§2.d §9.l what a watch brings', () => {
       response.write(line('BOOKMARK', { kind: 'Node', metadata: { resourceVersion: '12' } }));
       response.end(line('DELETED', node('a')));
     });
-    expect(await read(client)).toEqual({ events: ['ADDED a', 'MODIFIED a', 'BOOKMARK 12', 'DELETED a'] });
+    expect(await read(client)).toEqual({
+      events: ['ADDED a', 'MODIFIED a', 'BOOKMARK 12', 'DELETED a'],
+    });
   });
 
   it('§9.d objects of the shape that lists have: with kind, and times as text', async () => {
@@ -91,12 +112,14 @@ describe('§2.d §9.l what a watch brings', () => {
     const { client } = await start(
       (response) => response.end(line('ADDED', { metadata })),
       ({ url }, response) => {
-        if (!url.includes('watch=true')) return json(response, 200, { metadata: {}, items: [{ metadata }] });
+        if (!url.includes('watch=true'))
+          return json(response, 200, { metadata: {}, items: [{ metadata }] });
         response.writeHead(200).end(line('ADDED', { metadata }));
       },
     );
     const listed = (await client.list(nodes)).items;
-    for await (const event of client.watch(nodes)) expect(event).toEqual({ type: 'ADDED', object: listed[0] });
+    for await (const event of client.watch(nodes))
+      expect(event).toEqual({ type: 'ADDED', object: listed[0] });
     expect(listed).toEqual([{ apiVersion: 'v1', kind: 'Node', metadata }]);
   });
 
@@ -115,7 +138,9 @@ describe('§2.d §9.l what a watch brings', () => {
   });
 
   it('§13.11 a line that was cut off is dropped', async () => {
-    const { client } = await start((response) => response.end(line('ADDED', node('a')) + line('ADDED', node('b')).slice(0, 20)));
+    const { client } = await start((response) =>
+      response.end(line('ADDED', node('a')) + line('ADDED', node('b')).slice(0, 20)),
+    );
     expect(await read(client)).toEqual({ events: ['ADDED a'] });
   });
 
@@ -131,7 +156,9 @@ describe('§2.d §9.l what a watch brings', () => {
   });
 
   it('§13.8 a 410 inside the stream is the error it says', async () => {
-    const { client } = await start((response) => response.end(line('ERROR', status(410, 'Expired', 'too old resource version: 1 (7)'))));
+    const { client } = await start((response) =>
+      response.end(line('ERROR', status(410, 'Expired', 'too old resource version: 1 (7)'))),
+    );
     expect(await read(client)).toMatchObject({
       events: [],
       error: { code: 410, reason: 'Expired', message: 'too old resource version: 1 (7)' },
@@ -151,7 +178,10 @@ describe('§2.d §9.l what a watch brings', () => {
       response.write(line('ADDED', node('a')));
       setImmediate(() => response.socket?.destroy());
     });
-    expect(await read(client)).toMatchObject({ events: ['ADDED a'], error: { code: 0, reason: 'ClientNetwork' } });
+    expect(await read(client)).toMatchObject({
+      events: ['ADDED a'],
+      error: { code: 0, reason: 'ClientNetwork' },
+    });
   });
 });
 
@@ -168,7 +198,10 @@ describe('§13.6 a reused connection', () => {
     const watching = read(client, {}, events);
     await until(() => events.length === 1);
     reset();
-    expect(await watching).toMatchObject({ events: ['ADDED a'], error: { code: 0, reason: 'ClientNetwork' } });
+    expect(await watching).toMatchObject({
+      events: ['ADDED a'],
+      error: { code: 0, reason: 'ClientNetwork' },
+    });
     await until(() => server.connections().open === 0);
     for (let turn = 0; turn < 50; turn++) await new Promise((resolve) => setImmediate(resolve));
     expect([server.seen.length, server.connections()]).toEqual([2, { accepted: 1, open: 0 }]);
@@ -177,7 +210,9 @@ describe('§13.6 a reused connection', () => {
 
 describe('§2.j limits of a watch', () => {
   it('§13.4 a connection on which nothing arrives ends a little after the server should have ended it', async () => {
-    const { client, clock, server } = await start((response) => response.write(line('ADDED', node('a'))));
+    const { client, clock, server } = await start((response) =>
+      response.write(line('ADDED', node('a'))),
+    );
     const events: string[] = [];
     const watching = read(client, { timeoutSeconds: 300 }, events);
     await until(() => events.length === 1);
@@ -204,12 +239,17 @@ describe('§2.j limits of a watch', () => {
   it('§13.4 a bookmark a minute keeps a quiet watch open', async () => {
     let bookmark: () => void = () => undefined;
     const { client, clock } = await start((response) => {
-      bookmark = () => void response.write(line('BOOKMARK', { metadata: { resourceVersion: '9' } }));
+      bookmark = () =>
+        void response.write(line('BOOKMARK', { metadata: { resourceVersion: '9' } }));
       bookmark();
     });
     const events: string[] = [];
     const controller = new AbortController();
-    const watching = read(client, { timeoutSeconds: 600, idleMilliseconds: 90_000, signal: controller.signal }, events);
+    const watching = read(
+      client,
+      { timeoutSeconds: 600, idleMilliseconds: 90_000, signal: controller.signal },
+      events,
+    );
     for (let minute = 1; minute <= 5; minute++) {
       await until(() => events.length === minute);
       await clock.advance(60_000);
@@ -251,7 +291,9 @@ describe('§2.j limits of a watch', () => {
   });
 
   it('leaving the loop closes the stream', async () => {
-    const { client, clock, server } = await start((response) => response.write(line('ADDED', node('a'))));
+    const { client, clock, server } = await start((response) =>
+      response.write(line('ADDED', node('a'))),
+    );
     for await (const event of client.watch(nodes)) {
       expect(event.type).toBe('ADDED');
       break;
@@ -261,7 +303,9 @@ describe('§2.j limits of a watch', () => {
   });
 
   it('§13.5 a thousand reconnects keep a handful of sockets', async () => {
-    const { client, server, clock } = await start((response) => response.end(line('ADDED', node('a'))));
+    const { client, server, clock } = await start((response) =>
+      response.end(line('ADDED', node('a'))),
+    );
     for (let watch = 0; watch < 1000; watch++) await read(client);
     expect(server.seen).toHaveLength(1000);
     expect(server.connections().accepted).toBeLessThanOrEqual(2);

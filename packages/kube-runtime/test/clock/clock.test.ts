@@ -1,7 +1,13 @@
 import { getEventListeners, getMaxListeners } from 'node:events';
 import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
-import { createBackoff, createManualClock, microTime, sleep, systemClock } from '../../src/index.js';
+import {
+  createBackoff,
+  createManualClock,
+  microTime,
+  sleep,
+  systemClock,
+} from '../../src/index.js';
 import { startTimeLimit } from '../../src/clock/time-limit.js';
 
 const listeners = (signal: AbortSignal) => getEventListeners(signal, 'abort').length;
@@ -16,14 +22,20 @@ describe('sleep', () => {
     expect([woke, clock.pendingTimers, listeners(controller.signal)]).toEqual([['in time'], 1, 1]);
     controller.abort();
     await clock.advance(0);
-    expect([woke, clock.pendingTimers, listeners(controller.signal)]).toEqual([['in time', 'by signal'], 0, 0]);
+    expect([woke, clock.pendingTimers, listeners(controller.signal)]).toEqual([
+      ['in time', 'by signal'],
+      0,
+      0,
+    ]);
     await sleep(clock, 1000, controller.signal);
     expect(clock.pendingTimers).toBe(0);
   });
 
   it('any number on one signal is no leak that Node would warn of', async () => {
     const controller = new AbortController();
-    const all = Promise.all(Array.from({ length: 3000 }, () => sleep(createManualClock(), 1000, controller.signal)));
+    const all = Promise.all(
+      Array.from({ length: 3000 }, () => sleep(createManualClock(), 1000, controller.signal)),
+    );
     expect(getMaxListeners(controller.signal)).toBe(Infinity);
     controller.abort();
     await all;
@@ -33,11 +45,17 @@ describe('sleep', () => {
 describe('a time limit', () => {
   it('says whether time or the caller ended it, and lets go of both', async () => {
     const [clock, controller] = [createManualClock(), new AbortController()];
-    const [late, cancelled, released] = [1000, 5000, 5000].map((limit) => startTimeLimit(clock, limit, controller.signal));
+    const [late, cancelled, released] = [1000, 5000, 5000].map((limit) =>
+      startTimeLimit(clock, limit, controller.signal),
+    );
     released?.release();
     await clock.advance(1000);
     controller.abort();
-    expect([late, cancelled, released].map((limit) => limit?.cause())).toEqual(['timeout', 'caller', undefined]);
+    expect([late, cancelled, released].map((limit) => limit?.cause())).toEqual([
+      'timeout',
+      'caller',
+      undefined,
+    ]);
     late?.release();
     cancelled?.release();
     expect([clock.pendingTimers, listeners(controller.signal)]).toEqual([0, 0]);
@@ -51,7 +69,11 @@ describe('a time limit', () => {
     await clock.advance(900);
     expect(limit.signal.aborted).toBe(false);
     await clock.advance(100);
-    expect([limit.signal.aborted, limit.cause(), clock.pendingTimers]).toEqual([true, 'timeout', 0]);
+    expect([limit.signal.aborted, limit.cause(), clock.pendingTimers]).toEqual([
+      true,
+      'timeout',
+      0,
+    ]);
   });
 });
 
@@ -59,7 +81,9 @@ describe('§2.i §12.3 backoff', () => {
   it('0.8 s to 30 s, factor 2, full jitter, reset after two quiet minutes', async () => {
     const clock = createManualClock();
     const ceilings = createBackoff({ clock, random: () => 1 });
-    expect(Array.from({ length: 7 }, () => ceilings.next())).toEqual([800, 1600, 3200, 6400, 12_800, 25_600, 30_000]);
+    expect(Array.from({ length: 7 }, () => ceilings.next())).toEqual([
+      800, 1600, 3200, 6400, 12_800, 25_600, 30_000,
+    ]);
     await clock.advance(149_999);
     expect(ceilings.next()).toBe(30_000);
     await clock.advance(150_000);
@@ -103,7 +127,9 @@ describe('a clock that is moved by hand', () => {
       fc.asyncProperty(fc.array(timer, { maxLength: 30 }), async (timers) => {
         const clock = createManualClock();
         const called: number[] = [];
-        const started = timers.map(({ after }, index) => clock.startTimer(after, () => called.push(index)));
+        const started = timers.map(({ after }, index) =>
+          clock.startTimer(after, () => called.push(index)),
+        );
         timers.forEach(({ isCancelled }, index) => isCancelled && started[index]?.cancel());
         await clock.advance(20);
         const expected = timers

@@ -8,10 +8,18 @@ const noon = Date.parse('2026-11-30T12:00:00Z');
 
 function clocks() {
   const local = { wall: noon, monotonic: 0 };
-  const clock = createServerClock({ ...systemClock, now: () => local.wall, monotonic: () => local.monotonic });
-  const answer = (serverTime: number, seconds = 0.01): void => clock.observe({ method: 'GET', host: '', code: 200, seconds, serverTime });
+  const clock = createServerClock({
+    ...systemClock,
+    now: () => local.wall,
+    monotonic: () => local.monotonic,
+  });
+  const answer = (serverTime: number, seconds = 0.01): void =>
+    clock.observe({ method: 'GET', host: '', code: 200, seconds, serverTime });
   const pass = (milliseconds: number): void =>
-    void Object.assign(local, { wall: local.wall + milliseconds, monotonic: local.monotonic + milliseconds });
+    void Object.assign(local, {
+      wall: local.wall + milliseconds,
+      monotonic: local.monotonic + milliseconds,
+    });
   return { local, clock, answer, pass };
 }
 
@@ -54,7 +62,11 @@ it('catches up with the next answer after the computer slept', () => {
 it("reads the time from a client's answers", async () => {
   const cluster = await startTestCluster();
   const clock = createServerClock({ ...systemClock, now: () => 0 });
-  const client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'test', onRequest: clock.observe });
+  const client = await createKubeClient({
+    server: { url: cluster.url },
+    userAgent: 'test',
+    onRequest: clock.observe,
+  });
   await client.list(resources.nodes);
   await Promise.all([client.close(), cluster.stop()]);
   expect(Math.abs(clock.now() - Date.now())).toBeLessThan(hour);

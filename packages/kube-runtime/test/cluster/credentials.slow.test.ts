@@ -16,9 +16,14 @@ it('§9.j credentials that fail while a watch reconnects are one more failure, a
   await writeFile(tokenFile, 'one');
   const cluster = await startTestCluster();
   const clock = createFastClock(300);
-  const client = await createKubeClient({ server: { url: cluster.url, tokenFile }, userAgent: 'spec/1', clock });
+  const client = await createKubeClient({
+    server: { url: cluster.url, tokenFile },
+    userAgent: 'spec/1',
+    clock,
+  });
   const reasons: unknown[] = [];
-  const onFailure = (error: unknown): void => void reasons.push((error as { reason?: string }).reason);
+  const onFailure = (error: unknown): void =>
+    void reasons.push((error as { reason?: string }).reason);
   const informer = createInformer(client, nodes, { clock, random: () => 0.01, onFailure });
   const stopping = new AbortController();
   const stopped = informer.start(stopping.signal);

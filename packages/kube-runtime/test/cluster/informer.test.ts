@@ -1,7 +1,16 @@
 import { type Node, resources } from '@gardener-inplace/api';
-import { type FaultEffect, startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
+import {
+  type FaultEffect,
+  startTestCluster,
+  type TestCluster,
+} from '@gardener-inplace/test-cluster';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import { type ClosableKubeClient, createInformer, createKubeClient, type Informer } from '../../src/index.js';
+import {
+  type ClosableKubeClient,
+  createInformer,
+  createKubeClient,
+  type Informer,
+} from '../../src/index.js';
 import { createFastClock } from '../support/fast-clock.js';
 import { until } from '../support/until.js';
 
@@ -19,7 +28,9 @@ afterEach(async () => {
   expect(clock.pendingTimers).toBe(0);
 });
 
-const run = async (test: (informer: Informer<Node>, told: string[], requests: string[]) => Promise<void>) => {
+const run = async (
+  test: (informer: Informer<Node>, told: string[], requests: string[]) => Promise<void>,
+) => {
   const [told, requests]: [string[], string[]] = [[], []];
   cluster.onRequest(({ verb }) => requests.push(verb));
   const informer = createInformer<Node>(client, nodes, { clock, freeze: true, random: () => 0 });
@@ -70,7 +81,10 @@ describe('§2.g §9.f over the wire', () => {
       cluster.watches.bookmark();
       cluster.store.compact();
       cluster.watches.drop('close');
-      await until(() => requests.filter((verb) => verb === 'watch').length >= 2 && cluster.watches.count === 1);
+      await until(
+        () =>
+          requests.filter((verb) => verb === 'watch').length >= 2 && cluster.watches.count === 1,
+      );
       expect(requests.filter((verb) => verb === 'list')).toHaveLength(listsBefore);
     }));
 
@@ -85,28 +99,34 @@ describe('§2.g §9.f over the wire', () => {
     ['hangs before it begins', { type: 'hang' }, false],
     ['is refused by a replica that is behind', { type: 'behind' }, true],
     ['is answered 401', { type: 'error', code: 401 }, false],
-  ])('a watch that %s costs no event, and a list only if its version is lost', (_, effect, needsList) =>
-    run(async (informer, told, requests) => {
-      const listsBefore = requests.filter((verb) => verb === 'list').length;
-      cluster.faults.add({ match: { verb: 'watch' }, times: 2, effect });
-      cluster.watches.drop('close');
-      for (let index = 0; index < 20; index++) {
-        seed(`n${index}`);
-        await new Promise((resolve) => setTimeout(resolve, 1));
-      }
-      await until(() => informer.list().length === 20);
-      cluster.store.remove(nodes, { name: 'n3' });
-      await until(() => isCurrent(informer));
-      expect(new Set(told.filter((line) => line.startsWith('added'))).size).toBe(20);
-      expect(told.filter((line) => line === 'deleted n3')).toHaveLength(1);
-      const listed = requests.filter((verb) => verb === 'list').length - listsBefore;
-      expect(needsList ? listed > 0 : listed === 0).toBe(true);
-    }),
+  ])(
+    'a watch that %s costs no event, and a list only if its version is lost',
+    (_, effect, needsList) =>
+      run(async (informer, told, requests) => {
+        const listsBefore = requests.filter((verb) => verb === 'list').length;
+        cluster.faults.add({ match: { verb: 'watch' }, times: 2, effect });
+        cluster.watches.drop('close');
+        for (let index = 0; index < 20; index++) {
+          seed(`n${index}`);
+          await new Promise((resolve) => setTimeout(resolve, 1));
+        }
+        await until(() => informer.list().length === 20);
+        cluster.store.remove(nodes, { name: 'n3' });
+        await until(() => isCurrent(informer));
+        expect(new Set(told.filter((line) => line.startsWith('added'))).size).toBe(20);
+        expect(told.filter((line) => line === 'deleted n3')).toHaveLength(1);
+        const listed = requests.filter((verb) => verb === 'list').length - listsBefore;
+        expect(needsList ? listed > 0 : listed === 0).toBe(true);
+      }),
   );
 
   it('a first list that is refused five times (§13.10), then works', async () => {
     seed('a');
-    cluster.faults.add({ match: { verb: 'list' }, times: 5, effect: { type: 'error', code: 429, retryAfterSeconds: 1 } });
+    cluster.faults.add({
+      match: { verb: 'list' },
+      times: 5,
+      effect: { type: 'error', code: 429, retryAfterSeconds: 1 },
+    });
     await run(async (informer) => expect(informer.list()).toHaveLength(1));
   });
 
@@ -115,7 +135,10 @@ describe('§2.g §9.f over the wire', () => {
       seed('a');
       seed('b');
       await until(() => informer.list().length === 2);
-      const removeFault = cluster.faults.add({ match: { verb: 'watch' }, effect: { type: 'error', code: 500 } });
+      const removeFault = cluster.faults.add({
+        match: { verb: 'watch' },
+        effect: { type: 'error', code: 500 },
+      });
       cluster.watches.drop('reset');
       await until(() => cluster.watches.count === 0);
       cluster.store.remove(nodes, { name: 'a' });

@@ -24,20 +24,37 @@ afterEach(async () => {
 });
 
 const candidate = async (identity: string, options: Partial<LeaderElectorOptions> = {}) => {
-  const client = await createKubeClient({ server: { url: cluster.url }, userAgent: `${identity}/1`, clock });
+  const client = await createKubeClient({
+    server: { url: cluster.url },
+    userAgent: `${identity}/1`,
+    clock,
+  });
   clients.push(client);
-  const elector = createLeaderElector({ client, namespace: 'default', name: 'spec', identity, clock, ...options });
+  const elector = createLeaderElector({
+    client,
+    namespace: 'default',
+    name: 'spec',
+    identity,
+    clock,
+    ...options,
+  });
   const stop = new AbortController();
   let state = 'waiting';
   const ended = elector.run(async ({ signal }) => {
     state = 'leading';
-    await new Promise<void>((resolve) => (signal.aborted ? resolve() : signal.addEventListener('abort', () => resolve(), { once: true })));
+    await new Promise<void>((resolve) =>
+      signal.aborted
+        ? resolve()
+        : signal.addEventListener('abort', () => resolve(), { once: true }),
+    );
   }, stop.signal);
   void ended.then((end) => (state = end));
   return { stop, ended, state: () => state };
 };
 const lease = () =>
-  cluster.store.get(resources.leases, { namespace: 'default', name: 'spec' }) as { spec: Record<string, unknown> } | undefined;
+  cluster.store.get(resources.leases, { namespace: 'default', name: 'spec' }) as
+    | { spec: Record<string, unknown> }
+    | undefined;
 
 describe('§13.3 two replicas over the wire', () => {
   it('one leads; on SIGTERM it releases and the other follows', async () => {
@@ -47,7 +64,11 @@ describe('§13.3 two replicas over the wire', () => {
     await until(() => a.state() === 'leading');
     const b = await candidate('b', lasting);
     await new Promise((resolve) => setTimeout(resolve, 100));
-    expect([a.state(), b.state(), lease()?.spec['holderIdentity']]).toEqual(['leading', 'waiting', 'a']);
+    expect([a.state(), b.state(), lease()?.spec['holderIdentity']]).toEqual([
+      'leading',
+      'waiting',
+      'a',
+    ]);
     expect(lease()?.spec['renewTime']).toMatch(/\.\d{6}Z$/);
     a.stop.abort();
     expect(await a.ended).toBe('stopped');
@@ -61,7 +82,10 @@ describe('§13.3 two replicas over the wire', () => {
     const [a, b] = [await candidate('a'), await candidate('b')];
     await until(() => [a.state(), b.state()].includes('leading'));
     const [leader, other] = a.state() === 'leading' ? [a, b] : [b, a];
-    cluster.faults.add({ match: { userAgent: leader === a ? 'a/1' : 'b/1' }, effect: { type: 'hang' } });
+    cluster.faults.add({
+      match: { userAgent: leader === a ? 'a/1' : 'b/1' },
+      effect: { type: 'hang' },
+    });
     await until(() => other.state() === 'leading');
     expect(await leader.ended).toBe('lost');
     cluster.faults.clear();
@@ -72,15 +96,35 @@ describe('§13.3 two replicas over the wire', () => {
 
 describe('§6.5 events over the wire', () => {
   it('are stored where people look for them', async () => {
-    const client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'spec/1', clock });
+    const client = await createKubeClient({
+      server: { url: cluster.url },
+      userAgent: 'spec/1',
+      clock,
+    });
     clients.push(client);
-    const recorder = createEventRecorder({ client, reportingController: 'example.org/spec', reportingInstance: 'spec-1', clock });
+    const recorder = createEventRecorder({
+      client,
+      reportingController: 'example.org/spec',
+      reportingInstance: 'spec-1',
+      clock,
+    });
     const node = cluster.store.put(resources.nodes, { metadata: { name: 'worker-1' } });
     for (let time = 0; time < 3; time++)
-      recorder.record({ regarding: node, type: 'Warning', reason: 'BudgetBlocked', action: 'Evicting', note: 'no eviction allowed' });
+      recorder.record({
+        regarding: node,
+        type: 'Warning',
+        reason: 'BudgetBlocked',
+        action: 'Evicting',
+        note: 'no eviction allowed',
+      });
     await recorder.stop();
     expect(cluster.store.list(resources.events)).toMatchObject([
-      { metadata: { namespace: 'default' }, regarding: { kind: 'Node', name: 'worker-1' }, reason: 'BudgetBlocked', series: { count: 3 } },
+      {
+        metadata: { namespace: 'default' },
+        regarding: { kind: 'Node', name: 'worker-1' },
+        reason: 'BudgetBlocked',
+        series: { count: 3 },
+      },
     ]);
   });
 });

@@ -48,9 +48,12 @@ const troubles: readonly FaultEffect[] = [
 ];
 
 const byKey = (objects: readonly KubeObject[]) =>
-  objects.map((object) => [keyOf(object), object] as const).toSorted(([a], [b]) => (a < b ? -1 : 1));
+  objects
+    .map((object) => [keyOf(object), object] as const)
+    .toSorted(([a], [b]) => (a < b ? -1 : 1));
 
-const versions = (objects: readonly KubeObject[]) => byKey(objects).map(([key, { metadata }]) => [key, metadata?.resourceVersion]);
+const versions = (objects: readonly KubeObject[]) =>
+  byKey(objects).map(([key, { metadata }]) => [key, metadata?.resourceVersion]);
 
 describe('soak: §1.2 §9.f whatever events were lost or came twice', () => {
   it(
@@ -59,12 +62,23 @@ describe('soak: §1.2 §9.f whatever events were lost or came twice', () => {
       const random = seededRandom(seed);
       const pick = <T>(list: readonly T[]): T => list[Math.floor(random() * list.length)]!;
       const clock = createFastClock(speed);
-      const cluster = await startTestCluster({ compactAfter: 200, bookmarkIntervalMilliseconds: 200 });
-      const client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'soak/1', clock });
+      const cluster = await startTestCluster({
+        compactAfter: 200,
+        bookmarkIntervalMilliseconds: 200,
+      });
+      const client = await createKubeClient({
+        server: { url: cluster.url },
+        userAgent: 'soak/1',
+        clock,
+      });
       const stopping = new AbortController();
       const cacheStopping = new AbortController();
 
-      const nodeCache = createInformer<Node>(client, nodes, { clock, freeze: true, relistMilliseconds: 600_000 });
+      const nodeCache = createInformer<Node>(client, nodes, {
+        clock,
+        freeze: true,
+        relistMilliseconds: 600_000,
+      });
       const podCache = createInformer<Pod>(client, pods, {
         clock,
         freeze: true,
@@ -74,19 +88,31 @@ describe('soak: §1.2 §9.f whatever events were lost or came twice', () => {
       const mirror = mirrorOf(podCache);
       const queue = createWorkQueue({ clock, baseMilliseconds: 50 });
       nodeCache.onChange({
-        added: (node, { isInitial }) => queue.add(keyOf(node), { priority: isInitial ? 'low' : 'normal' }),
+        added: (node, { isInitial }) =>
+          queue.add(keyOf(node), { priority: isInitial ? 'low' : 'normal' }),
         updated: (node) => queue.add(keyOf(node)),
       });
-      const recorder = createEventRecorder({ client, reportingController: 'example.org/soak', clock });
+      const recorder = createEventRecorder({
+        client,
+        reportingController: 'example.org/soak',
+        clock,
+      });
       const running = new Map<string, number>();
 
       const caches = [nodeCache.start(cacheStopping.signal), podCache.start(cacheStopping.signal)];
       const lead = async (): Promise<void> => {
         while (!stopping.signal.aborted) {
-          const elector = createLeaderElector({ client, namespace: 'default', name: 'soak', clock });
+          const elector = createLeaderElector({
+            client,
+            namespace: 'default',
+            name: 'soak',
+            clock,
+          });
           const ended = elector.run(async ({ signal }) => {
             await new Promise<void>((resolve) =>
-              signal.aborted ? resolve() : signal.addEventListener('abort', () => resolve(), { once: true }),
+              signal.aborted
+                ? resolve()
+                : signal.addEventListener('abort', () => resolve(), { once: true }),
             );
           }, stopping.signal);
           await ended;
@@ -107,10 +133,25 @@ describe('soak: §1.2 §9.f whatever events were lost or came twice', () => {
           try {
             const node = nodeCache.get(key);
             if (node === undefined) return;
-            const labels = { ...node.metadata?.labels, seen: String(node.spec?.unschedulable ?? false) };
-            const written = await patchIfChanged(client, nodes, node, { ...node, metadata: { ...node.metadata, labels } }, { signal });
+            const labels = {
+              ...node.metadata?.labels,
+              seen: String(node.spec?.unschedulable ?? false),
+            };
+            const written = await patchIfChanged(
+              client,
+              nodes,
+              node,
+              { ...node, metadata: { ...node.metadata, labels } },
+              { signal },
+            );
             if (written !== node)
-              recorder.record({ regarding: node, type: 'Normal', reason: 'Labelled', action: 'Labelling', note: 'label set' });
+              recorder.record({
+                regarding: node,
+                type: 'Normal',
+                reason: 'Labelled',
+                action: 'Labelling',
+                note: 'label set',
+              });
           } finally {
             running.delete(key);
           }
@@ -134,8 +175,13 @@ describe('soak: §1.2 §9.f whatever events were lost or came twice', () => {
             metadata: { name: `p${Math.floor(random() * 60)}`, namespace: pick(['shop', 'bank']) },
             spec: { nodeName: name },
           } as Pod);
-        else if (roll < 0.85) cluster.store.remove(pods, { name: `p${Math.floor(random() * 60)}`, namespace: pick(['shop', 'bank']) });
-        else if (roll < 0.94) cluster.faults.add({ effect: pick(troubles), times: 1 + Math.floor(random() * 3) });
+        else if (roll < 0.85)
+          cluster.store.remove(pods, {
+            name: `p${Math.floor(random() * 60)}`,
+            namespace: pick(['shop', 'bank']),
+          });
+        else if (roll < 0.94)
+          cluster.faults.add({ effect: pick(troubles), times: 1 + Math.floor(random() * 3) });
         else if (roll < 0.95)
           cluster.faults.add({
             effect: { type: 'stale', resourceVersion: cluster.store.resourceVersion },
@@ -150,15 +196,27 @@ describe('soak: §1.2 §9.f whatever events were lost or came twice', () => {
       const isSettled = () =>
         isDeepStrictEqual(versions(nodeCache.list()), versions(cluster.store.list(nodes))) &&
         isDeepStrictEqual(versions(podCache.list()), versions(cluster.store.list(pods))) &&
-        nodeCache.list().every((node) => node.metadata?.labels?.['seen'] === String(node.spec?.unschedulable ?? false));
+        nodeCache
+          .list()
+          .every(
+            (node) => node.metadata?.labels?.['seen'] === String(node.spec?.unschedulable ?? false),
+          );
       while (!isSettled()) await new Promise((resolve) => setTimeout(resolve, 10));
 
       expect(byKey(nodeCache.list())).toEqual(byKey(cluster.store.list(nodes)));
       expect(byKey(podCache.list())).toEqual(byKey(cluster.store.list(pods)));
       expect(mirror()).toEqual(byKey(podCache.list()));
-      expect(nodeCache.list().filter((node) => node.metadata?.labels?.['seen'] !== String(node.spec?.unschedulable ?? false))).toEqual([]);
+      expect(
+        nodeCache
+          .list()
+          .filter(
+            (node) => node.metadata?.labels?.['seen'] !== String(node.spec?.unschedulable ?? false),
+          ),
+      ).toEqual([]);
       for (const name of names) {
-        const expected = cluster.store.list(pods).filter((pod) => (pod as Pod).spec?.nodeName === name);
+        const expected = cluster.store
+          .list(pods)
+          .filter((pod) => (pod as Pod).spec?.nodeName === name);
         expect(byKey(podCache.byIndex('node', name))).toEqual(byKey(expected));
       }
 
@@ -174,7 +232,9 @@ describe('soak: §1.2 §9.f whatever events were lost or came twice', () => {
         timers: clock.pendingTimers,
         connections: cluster.connections,
         watches: cluster.watches.count,
-        listeners: [stopping, cacheStopping, giveUp].flatMap(({ signal }) => getEventListeners(signal, 'abort')).length,
+        listeners: [stopping, cacheStopping, giveUp].flatMap(({ signal }) =>
+          getEventListeners(signal, 'abort'),
+        ).length,
         running: queue.running,
       }).toEqual({ timers: 0, connections: 0, watches: 0, listeners: 0, running: 0 });
       await cluster.stop();

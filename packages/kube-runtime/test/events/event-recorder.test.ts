@@ -21,7 +21,10 @@ const blocked: Occurrence = {
 type Sent = { readonly verb: string; readonly body: Record<string, unknown> };
 
 const open = (
-  answer: (sent: Sent, count: number) => KubeError | undefined | Promise<KubeError | undefined> = () => undefined,
+  answer: (
+    sent: Sent,
+    count: number,
+  ) => KubeError | undefined | Promise<KubeError | undefined> = () => undefined,
   options: Partial<EventRecorderOptions> = {},
 ) => {
   const clock = createManualClock({ now: start });
@@ -68,9 +71,18 @@ describe('§6.5 one event', () => {
         body: {
           apiVersion: 'events.k8s.io/v1',
           kind: 'Event',
-          metadata: { name: expect.stringMatching(/^worker-1\.[0-9a-f]{16}$/), namespace: 'default' },
+          metadata: {
+            name: expect.stringMatching(/^worker-1\.[0-9a-f]{16}$/),
+            namespace: 'default',
+          },
           eventTime: '2026-03-01T12:00:00.000000Z',
-          regarding: { apiVersion: 'v1', kind: 'Node', name: 'worker-1', uid: 'uid-worker-1', resourceVersion: '1' },
+          regarding: {
+            apiVersion: 'v1',
+            kind: 'Node',
+            name: 'worker-1',
+            uid: 'uid-worker-1',
+            resourceVersion: '1',
+          },
           type: 'Warning',
           reason: 'BudgetBlocked',
           action: 'Evicting',
@@ -101,11 +113,19 @@ describe('§6.6 §12.3 a series instead of new objects', () => {
       await clock.advance(60_000);
     }
     expect(sent.slice(1)).toEqual([
-      { verb: 'patch default', body: { series: { count: 2, lastObservedTime: '2026-03-01T12:01:00.000000Z' } } },
-      { verb: 'patch default', body: { series: { count: 32, lastObservedTime: '2026-03-01T12:31:00.000000Z' } } },
+      {
+        verb: 'patch default',
+        body: { series: { count: 2, lastObservedTime: '2026-03-01T12:01:00.000000Z' } },
+      },
+      {
+        verb: 'patch default',
+        body: { series: { count: 32, lastObservedTime: '2026-03-01T12:31:00.000000Z' } },
+      },
     ]);
     await recorder.stop();
-    expect(sent.at(-1)?.body).toEqual({ series: { count: 37, lastObservedTime: '2026-03-01T12:36:00.000000Z' } });
+    expect(sent.at(-1)?.body).toEqual({
+      series: { count: 37, lastObservedTime: '2026-03-01T12:36:00.000000Z' },
+    });
     expect(clock.pendingTimers).toBe(0);
   });
 
@@ -120,7 +140,9 @@ describe('§6.6 §12.3 a series instead of new objects', () => {
 
   it('a series whose Event expired goes on under a new object', async () => {
     const gone = new KubeError({ code: 404, reason: 'NotFound', message: 'x' });
-    const { recorder, verbs, dropped, sent } = open(({ verb }) => (verb.startsWith('patch') ? gone : undefined));
+    const { recorder, verbs, dropped, sent } = open(({ verb }) =>
+      verb.startsWith('patch') ? gone : undefined,
+    );
     recorder.record(blocked);
     recorder.record(blocked);
     await recorder.stop();
@@ -145,7 +167,8 @@ describe('§6.6 bounded', () => {
     let open_: () => void = () => undefined;
     const gate = new Promise<undefined>((resolve) => (open_ = () => resolve(undefined)));
     const { recorder, dropped, sent } = open(() => gate);
-    for (let index = 0; index < 1500; index++) recorder.record({ ...blocked, regarding: node(`n${index}`) });
+    for (let index = 0; index < 1500; index++)
+      recorder.record({ ...blocked, regarding: node(`n${index}`) });
     expect(dropped.filter((reason) => reason === 'full').length).toBe(499);
     open_();
     await recorder.stop();
@@ -153,7 +176,12 @@ describe('§6.6 bounded', () => {
   });
 
   it('at most 12 tries, honouring Retry-After', async () => {
-    const busy = new KubeError({ code: 429, reason: 'TooManyRequests', message: 'x', retryAfterSeconds: 60 });
+    const busy = new KubeError({
+      code: 429,
+      reason: 'TooManyRequests',
+      message: 'x',
+      retryAfterSeconds: 60,
+    });
     const { recorder, sent, clock, dropped } = open(() => busy);
     recorder.record(blocked);
     await clock.advance(59_000);
@@ -163,7 +191,9 @@ describe('§6.6 bounded', () => {
   });
 
   it('what the server will never accept is tried once', async () => {
-    const { recorder, sent, dropped } = open(() => new KubeError({ code: 403, reason: 'Forbidden', message: 'x' }));
+    const { recorder, sent, dropped } = open(
+      () => new KubeError({ code: 403, reason: 'Forbidden', message: 'x' }),
+    );
     recorder.record(blocked);
     await recorder.stop();
     expect([sent.length, dropped]).toEqual([1, ['refused']]);
@@ -171,7 +201,8 @@ describe('§6.6 bounded', () => {
 
   it('25 new events per object at once, then one per 5 minutes', async () => {
     const { recorder, sent, clock, dropped } = open();
-    for (let index = 0; index < 30; index++) recorder.record({ ...blocked, reason: `Reason${index}` });
+    for (let index = 0; index < 30; index++)
+      recorder.record({ ...blocked, reason: `Reason${index}` });
     await recorder.flush();
     expect([sent.length, dropped.length]).toEqual([25, 5]);
     await clock.advance(5 * 60_000);
@@ -181,7 +212,9 @@ describe('§6.6 bounded', () => {
   });
 
   it('stopping with an aborted signal drops what waits', async () => {
-    const { recorder, clock } = open(() => new KubeError({ code: 503, reason: 'ServiceUnavailable', message: 'x' }));
+    const { recorder, clock } = open(
+      () => new KubeError({ code: 503, reason: 'ServiceUnavailable', message: 'x' }),
+    );
     recorder.record(blocked);
     const giveUp = new AbortController();
     const stopped = recorder.stop(giveUp.signal);

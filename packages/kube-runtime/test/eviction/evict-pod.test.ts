@@ -3,7 +3,8 @@ import { evictPod, KubeError } from '../../src/index.js';
 
 const pod = { namespace: 'shop', name: 'cart-0', uid: 'uid-1' };
 type Facts = ConstructorParameters<typeof KubeError>[0];
-const refusedWith = (facts: Facts) => evictPod({ evict: () => Promise.reject(new KubeError(facts)) }, pod);
+const refusedWith = (facts: Facts) =>
+  evictPod({ evict: () => Promise.reject(new KubeError(facts)) }, pod);
 
 const budget = (message: string) => [{ reason: 'DisruptionBudget', message }];
 const cannot = "Cannot evict pod as it would violate the pod's disruption budget.";
@@ -11,7 +12,12 @@ const cannot = "Cannot evict pod as it would violate the pod's disruption budget
 describe('§6.8 §9.o evictPod tells what the server made of it', () => {
   it('§6.9 accepted, under the pod’s uid', async () => {
     const sent: unknown[] = [];
-    expect(await evictPod({ evict: async (...call) => void sent.push(call) }, pod, { gracePeriodSeconds: 10, dryRun: true })).toEqual({
+    expect(
+      await evictPod({ evict: async (...call) => void sent.push(call) }, pod, {
+        gracePeriodSeconds: 10,
+        dryRun: true,
+      }),
+    ).toEqual({
       outcome: 'accepted',
     });
     expect(sent).toEqual([
@@ -23,7 +29,11 @@ describe('§6.8 §9.o evictPod tells what the server made of it', () => {
   });
 
   it.each<[string, Facts, object]>([
-    ['404: gone', { code: 404, reason: 'NotFound', message: 'pods "cart-0" not found' }, { outcome: 'gone' }],
+    [
+      '404: gone',
+      { code: 404, reason: 'NotFound', message: 'pods "cart-0" not found' },
+      { outcome: 'gone' },
+    ],
     [
       '409 uid: another pod has the name',
       {
@@ -36,7 +46,11 @@ describe('§6.8 §9.o evictPod tells what the server made of it', () => {
     ],
     [
       '409 uid, found out at storage',
-      { code: 409, reason: 'Conflict', message: 'Precondition failed: UID in precondition: uid-1, UID in object meta: uid-2' },
+      {
+        code: 409,
+        reason: 'Conflict',
+        message: 'Precondition failed: UID in precondition: uid-1, UID in object meta: uid-2',
+      },
       { outcome: 'replaced' },
     ],
     [
@@ -76,11 +90,13 @@ describe('§6.8 §9.o evictPod tells what the server made of it', () => {
       {
         code: 500,
         reason: 'InternalError',
-        message: 'This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.',
+        message:
+          'This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.',
       },
       {
         outcome: 'severalBudgets',
-        message: 'This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.',
+        message:
+          'This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.',
       },
     ],
     [
@@ -116,17 +132,34 @@ describe('§6.8 §9.o evictPod tells what the server made of it', () => {
     ],
     [
       '403 in a namespace that is being deleted',
-      { code: 403, reason: 'Forbidden', message: 'being terminated', causes: [{ reason: 'NamespaceTerminating' }] },
+      {
+        code: 403,
+        reason: 'Forbidden',
+        message: 'being terminated',
+        causes: [{ reason: 'NamespaceTerminating' }],
+      },
       { outcome: 'namespaceTerminating', retryAfterSeconds: 5 },
     ],
-    ['500 otherwise: may be tried again', { code: 500, reason: 'InternalError', message: 'x' }, { outcome: 'failed', mayRetry: true }],
+    [
+      '500 otherwise: may be tried again',
+      { code: 500, reason: 'InternalError', message: 'x' },
+      { outcome: 'failed', mayRetry: true },
+    ],
     [
       '409 otherwise: may be tried again',
       { code: 409, reason: 'Conflict', message: 'the object has been modified' },
       { outcome: 'failed', mayRetry: true },
     ],
-    ['no answer: may be tried again', { code: 0, reason: 'ClientTimeout', message: 'x' }, { outcome: 'failed', mayRetry: true }],
-    ['422: not worth another try', { code: 422, reason: 'Invalid', message: 'x' }, { outcome: 'failed', mayRetry: false }],
+    [
+      'no answer: may be tried again',
+      { code: 0, reason: 'ClientTimeout', message: 'x' },
+      { outcome: 'failed', mayRetry: true },
+    ],
+    [
+      '422: not worth another try',
+      { code: 422, reason: 'Invalid', message: 'x' },
+      { outcome: 'failed', mayRetry: false },
+    ],
   ])('%s', async (_, facts, outcome) => {
     expect(await refusedWith(facts)).toMatchObject(outcome);
   });

@@ -1,6 +1,11 @@
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import { type ClosableKubeClient, createKubeClient, finalize, type KubeObject } from '../../src/index.js';
+import {
+  type ClosableKubeClient,
+  createKubeClient,
+  finalize,
+  type KubeObject,
+} from '../../src/index.js';
 import { failureOf } from '../support/failure-of.js';
 import { machines, nodes } from '../support/resources.js';
 
@@ -19,11 +24,14 @@ afterEach(async () => {
 });
 
 const create = (finalizers?: readonly string[]): Promise<KubeObject> =>
-  client.create<KubeObject>(machines, { metadata: { ...reference, ...(finalizers && { finalizers }) } });
+  client.create<KubeObject>(machines, {
+    metadata: { ...reference, ...(finalizers && { finalizers }) },
+  });
 const read = (): Promise<KubeObject> => client.get<KubeObject>(machines, reference);
 const stored = (): readonly KubeObject[] => cluster.store.list(machines) as readonly KubeObject[];
 const cleaned: string[] = [];
-const cleanUp = async ({ metadata }: KubeObject): Promise<void> => void cleaned.push(`${metadata?.name} ${stored().length}`);
+const cleanUp = async ({ metadata }: KubeObject): Promise<void> =>
+  void cleaned.push(`${metadata?.name} ${stored().length}`);
 const run = (object: KubeObject) => finalize(client, machines, object, { name: disk, cleanUp });
 
 describe('§6.7 a finalizer', () => {
@@ -54,7 +62,9 @@ describe('§6.7 a finalizer', () => {
     await run(await create());
     await client.delete(machines, reference);
     const fails = () => Promise.reject(new Error('the disk is busy'));
-    await expect(finalize(client, machines, await read(), { name: disk, cleanUp: fails })).rejects.toThrow('the disk is busy');
+    await expect(
+      finalize(client, machines, await read(), { name: disk, cleanUp: fails }),
+    ).rejects.toThrow('the disk is busy');
     expect((await read()).metadata?.finalizers).toEqual([disk]);
   });
 
@@ -67,7 +77,10 @@ describe('§6.7 a finalizer', () => {
 
   it('is changed only under the version that was read', async () => {
     const stale = await create();
-    await client.patch(machines, reference, { type: 'merge', body: { metadata: { labels: { a: '1' } } } });
+    await client.patch(machines, reference, {
+      type: 'merge',
+      body: { metadata: { labels: { a: '1' } } },
+    });
     expect(await failureOf(run(stale))).toMatchObject({ code: 409, reason: 'Conflict' });
   });
 
@@ -75,7 +88,10 @@ describe('§6.7 a finalizer', () => {
     await run(await create());
     await client.delete(machines, reference);
     const leaving = await read();
-    await client.patch(machines, reference, { type: 'merge', body: { metadata: { finalizers: null } } });
+    await client.patch(machines, reference, {
+      type: 'merge',
+      body: { metadata: { finalizers: null } },
+    });
     expect(await run(leaving)).toEqual({ isLeaving: true });
   });
 
@@ -87,13 +103,16 @@ describe('§6.7 a finalizer', () => {
     expect((await read()).metadata?.finalizers).toEqual(['example.com/other']);
   });
 
-  it.each([null, ''])('cleans nothing up while the deletionTimestamp is %j', async (deletionTimestamp) => {
-    await run(await create());
-    const { metadata } = await read();
-    const living = { metadata: { ...metadata, deletionTimestamp } } as KubeObject;
-    expect(await run(living)).toEqual({ isLeaving: false, object: living });
-    expect([cleaned, (await read()).metadata?.finalizers]).toEqual([[], [disk]]);
-  });
+  it.each([null, ''])(
+    'cleans nothing up while the deletionTimestamp is %j',
+    async (deletionTimestamp) => {
+      await run(await create());
+      const { metadata } = await read();
+      const living = { metadata: { ...metadata, deletionTimestamp } } as KubeObject;
+      expect(await run(living)).toEqual({ isLeaving: false, object: living });
+      expect([cleaned, (await read()).metadata?.finalizers]).toEqual([[], [disk]]);
+    },
+  );
 
   it('is put beside none where the list is null', async () => {
     const { metadata } = await create();
@@ -103,10 +122,24 @@ describe('§6.7 a finalizer', () => {
 
   const asRead = { metadata: { name: 'm1', resourceVersion: '1' } };
   it.each<[string, typeof nodes, string, typeof cleanUp, string]>([
-    ['needs a domain', machines, 'disk', cleanUp, 'finalizer "disk" needs a domain prefix, as in example.org/disk'],
+    [
+      'needs a domain',
+      machines,
+      'disk',
+      cleanUp,
+      'finalizer "disk" needs a domain prefix, as in example.org/disk',
+    ],
     ['is for no Node', nodes, disk, cleanUp, 'finalizers on Nodes are not supported'],
-    ['needs a clean-up', machines, disk, undefined as never, `finalizer ${disk} has no cleanUp: its objects could never be deleted`],
+    [
+      'needs a clean-up',
+      machines,
+      disk,
+      undefined as never,
+      `finalizer ${disk} has no cleanUp: its objects could never be deleted`,
+    ],
   ])('%s', async (_, resource, name, undo, message) => {
-    await expect(finalize(client, resource, asRead, { name, cleanUp: undo })).rejects.toThrow(new TypeError(message));
+    await expect(finalize(client, resource, asRead, { name, cleanUp: undo })).rejects.toThrow(
+      new TypeError(message),
+    );
   });
 });

@@ -23,7 +23,9 @@ describe('§2 §9.f trouble', () => {
   });
 
   it('with relistAfterFailure, lists after a failed watch, without a longer delay each time that a watch had been working', async () => {
-    const { informer, source, clock, current } = await play([page('10'), page('11'), page('12')], { relistAfterFailure: true });
+    const { informer, source, clock, current } = await play([page('10'), page('11'), page('12')], {
+      relistAfterFailure: true,
+    });
     for (const lists of [2, 3]) {
       await clock.advance(60_000);
       current().fail(failure(0, 'ClientTimeout'));
@@ -37,33 +39,48 @@ describe('§2 §9.f trouble', () => {
   it.each([
     [true, 2],
     [false, 1],
-  ])('with relistAfterFailure: %s, silence across two watches leads to %i lists', async (relistAfterFailure, lists) => {
-    const { source, failures, clock, current } = await play([page('10'), page('11')], { relistAfterFailure, idleMilliseconds: 75_000 });
-    await clock.advance(50_000);
-    current().end();
-    await clock.advance(20_000);
-    current().send({ type: 'BOOKMARK', resourceVersion: '11' });
-    await clock.advance(50_000);
-    current().end();
-    await clock.advance(24_999);
-    expect(source.lists).toHaveLength(1);
-    await clock.advance(1);
-    expect([source.lists.length, failures]).toEqual([lists, []]);
-  });
+  ])(
+    'with relistAfterFailure: %s, silence across two watches leads to %i lists',
+    async (relistAfterFailure, lists) => {
+      const { source, failures, clock, current } = await play([page('10'), page('11')], {
+        relistAfterFailure,
+        idleMilliseconds: 75_000,
+      });
+      await clock.advance(50_000);
+      current().end();
+      await clock.advance(20_000);
+      current().send({ type: 'BOOKMARK', resourceVersion: '11' });
+      await clock.advance(50_000);
+      current().end();
+      await clock.advance(24_999);
+      expect(source.lists).toHaveLength(1);
+      await clock.advance(1);
+      expect([source.lists.length, failures]).toEqual([lists, []]);
+    },
+  );
 
   it('an event of another kind stays out of the cache and is reported', async () => {
     const { informer, failures, clock, current } = await play([page('10')]);
-    current().send({ type: 'ADDED', object: { kind: 'Status', metadata: { name: 'a', resourceVersion: '99' } } });
+    current().send({
+      type: 'ADDED',
+      object: { kind: 'Status', metadata: { name: 'a', resourceVersion: '99' } },
+    });
     current().send({ type: 'ADDED', object: node('b', '11') });
     await clock.advance(0);
     expect(informer.list()).toEqual([node('b', '11')]);
     expect(failures).toMatchObject([
-      { reason: 'ClientResponse', message: 'the watch of nodes sent an event of kind Status; it was ignored' },
+      {
+        reason: 'ClientResponse',
+        message: 'the watch of nodes sent an event of kind Status; it was ignored',
+      },
     ]);
   });
 
   it('§2.g §13.10 waits at least as long as Retry-After says', async () => {
-    const { source, clock } = await play([failure(429, 'TooManyRequests', { retryAfterSeconds: 5 }), page('10')]);
+    const { source, clock } = await play([
+      failure(429, 'TooManyRequests', { retryAfterSeconds: 5 }),
+      page('10'),
+    ]);
     await clock.advance(4999);
     expect(source.lists).toHaveLength(1);
     await clock.advance(1);
@@ -81,26 +98,42 @@ describe('§2 §9.f trouble', () => {
 
   it('§13.10 five refused lists, then it converges', async () => {
     const refused = failure(429, 'TooManyRequests', { retryAfterSeconds: 1 });
-    const { informer, clock } = await play([refused, refused, refused, refused, refused, page('10', node('a'))]);
+    const { informer, clock } = await play([
+      refused,
+      refused,
+      refused,
+      refused,
+      refused,
+      page('10', node('a')),
+    ]);
     await clock.advance(120_000);
     expect(informer.hasSynced()).toBe(true);
     expect(informer.list()).toHaveLength(1);
   });
 
-  it.each(['Expired', 'Gone'])('§2.e §13.8 %s relists from the last version, then with it unset', async (reason) => {
-    const { source, clock, current } = await play([page('10', node('a')), failure(410, reason), page('30', node('a', '25'))]);
-    current().fail(failure(410, reason));
-    await clock.advance(10_000);
-    expect(source.lists).toEqual([
-      { limit: 500 },
-      { limit: 500, resourceVersion: '10', resourceVersionMatch: 'NotOlderThan' },
-      { limit: 500 },
-    ]);
-    expect(source.watches.at(-1)?.options.resourceVersion).toBe('30');
-  });
+  it.each(['Expired', 'Gone'])(
+    '§2.e §13.8 %s relists from the last version, then with it unset',
+    async (reason) => {
+      const { source, clock, current } = await play([
+        page('10', node('a')),
+        failure(410, reason),
+        page('30', node('a', '25')),
+      ]);
+      current().fail(failure(410, reason));
+      await clock.advance(10_000);
+      expect(source.lists).toEqual([
+        { limit: 500 },
+        { limit: 500, resourceVersion: '10', resourceVersionMatch: 'NotOlderThan' },
+        { limit: 500 },
+      ]);
+      expect(source.watches.at(-1)?.options.resourceVersion).toBe('30');
+    },
+  );
 
   it('§2.f a replica behind on its cache ("resourceVersion too large"): waits, then lists with it unset', async () => {
-    const tooLarge = failure(504, 'Timeout', { causes: [{ reason: 'ResourceVersionTooLarge', message: 'Too large resource version' }] });
+    const tooLarge = failure(504, 'Timeout', {
+      causes: [{ reason: 'ResourceVersionTooLarge', message: 'Too large resource version' }],
+    });
     const { source, clock, current } = await play([page('10'), page('30')]);
     current().fail(tooLarge);
     await clock.advance(0);
@@ -110,7 +143,11 @@ describe('§2 §9.f trouble', () => {
   });
 
   it('a relist that is not to be older than the last version says so on its first page only', async () => {
-    const pages = [page('10'), { ...page('30', node('a')), continue: 'more' }, page('30', node('b'))];
+    const pages = [
+      page('10'),
+      { ...page('30', node('a')), continue: 'more' },
+      page('30', node('b')),
+    ];
     const { source, clock, current } = await play(pages, { pageSize: 1 });
     current().fail(failure(410, 'Expired'));
     await clock.advance(1000);
@@ -122,7 +159,10 @@ describe('§2 §9.f trouble', () => {
   });
 
   it('§2.l what was deleted while nobody watched is delivered with the last known object', async () => {
-    const { told, clock, current } = await play([page('10', node('a'), node('b')), page('30', node('b'))]);
+    const { told, clock, current } = await play([
+      page('10', node('a'), node('b')),
+      page('30', node('b')),
+    ]);
     current().fail(failure(410, 'Expired'));
     await clock.advance(1000);
     expect(told.slice(2)).toEqual(['deleted a@1 last known']);
@@ -130,19 +170,25 @@ describe('§2 §9.f trouble', () => {
 
   it('a relist does not build a second copy of unchanged objects', async () => {
     const transformed: unknown[] = [];
-    const { clock, current } = await play([page('10', node('a'), node('b')), page('30', node('a'), node('b', '20'))], {
-      transform: (object) => {
-        transformed.push(object.metadata?.name);
-        return object;
+    const { clock, current } = await play(
+      [page('10', node('a'), node('b')), page('30', node('a'), node('b', '20'))],
+      {
+        transform: (object) => {
+          transformed.push(object.metadata?.name);
+          return object;
+        },
       },
-    });
+    );
     current().fail(failure(410, 'Expired'));
     await clock.advance(1000);
     expect(transformed).toEqual(['a', 'b', 'b']);
   });
 
   it('§2.m a namesake that came while nobody watched is a deletion and an addition', async () => {
-    const { told, clock, current } = await play([page('10', node('a', '1', 'first')), page('30', node('a', '20', 'second'))]);
+    const { told, clock, current } = await play([
+      page('10', node('a', '1', 'first')),
+      page('30', node('a', '20', 'second')),
+    ]);
     current().fail(failure(410, 'Expired'));
     await clock.advance(1000);
     expect(told.slice(1)).toEqual(['deleted a@1 last known', 'added a@20']);
@@ -164,7 +210,10 @@ describe('§2 §9.f trouble', () => {
 
   it('§2.i waits grow to 30 s and start small again after two quiet minutes', async () => {
     const refused = failure(500, 'InternalError');
-    const { source, clock, current } = await play([...Array.from({ length: 9 }, () => refused), page('10')]);
+    const { source, clock, current } = await play([
+      ...Array.from({ length: 9 }, () => refused),
+      page('10'),
+    ]);
     await clock.advance(400 + 800 + 1600 + 3200 + 6400 + 12_800 + 15_000 + 15_000);
     expect(source.lists).toHaveLength(9);
     await clock.advance(15_000);
@@ -175,25 +224,31 @@ describe('§2 §9.f trouble', () => {
     expect(source.watches).toHaveLength(2);
   });
 
-  it.each([401, 403])('§2.h %i never spins, shows in the health, and makes not ready when it lasts', async (code) => {
-    const { informer, source, clock, current } = await play([page('10')]);
-    const check = informerCheck({ nodes: informer });
-    const refuse = async (milliseconds: number) => {
-      const until = clock.monotonic() + milliseconds;
-      while (clock.monotonic() < until) {
-        current().fail(failure(code, 'Forbidden'));
-        await clock.advance(5000);
-      }
-    };
-    await refuse(60_000);
-    expect(source.watches.length).toBeLessThan(14);
-    expect([check(), informer.health().totals.failures]).toEqual([undefined, source.watches.filter(({ isOver }) => isOver).length]);
-    await refuse(60_000);
-    expect(check()).toMatch(/^access to nodes has been denied for \d+ s \(Forbidden\)$/);
-    current().send({ type: 'BOOKMARK', resourceVersion: '11' });
-    await clock.advance(30_000);
-    expect(check()).toBeUndefined();
-  });
+  it.each([401, 403])(
+    '§2.h %i never spins, shows in the health, and makes not ready when it lasts',
+    async (code) => {
+      const { informer, source, clock, current } = await play([page('10')]);
+      const check = informerCheck({ nodes: informer });
+      const refuse = async (milliseconds: number) => {
+        const until = clock.monotonic() + milliseconds;
+        while (clock.monotonic() < until) {
+          current().fail(failure(code, 'Forbidden'));
+          await clock.advance(5000);
+        }
+      };
+      await refuse(60_000);
+      expect(source.watches.length).toBeLessThan(14);
+      expect([check(), informer.health().totals.failures]).toEqual([
+        undefined,
+        source.watches.filter(({ isOver }) => isOver).length,
+      ]);
+      await refuse(60_000);
+      expect(check()).toMatch(/^access to nodes has been denied for \d+ s \(Forbidden\)$/);
+      current().send({ type: 'BOOKMARK', resourceVersion: '11' });
+      await clock.advance(30_000);
+      expect(check()).toBeUndefined();
+    },
+  );
 
   it('§9.l is not ready before the list and after the end, and says why', async () => {
     const { informer, clock, stop } = await play([failure(403, 'Forbidden'), page('10')]);
@@ -207,7 +262,9 @@ describe('§2 §9.f trouble', () => {
 
   it('§2.2 a handler that throws or rejects neither stops the stream nor loses the version', async () => {
     const errors: unknown[] = [];
-    const { informer, source, clock, current } = await play([page('10', node('a'))], { onHandlerError: (error) => errors.push(error) });
+    const { informer, source, clock, current } = await play([page('10', node('a'))], {
+      onHandlerError: (error) => errors.push(error),
+    });
     informer.onChange({
       updated: () => {
         throw new Error('thrown');
@@ -225,7 +282,9 @@ describe('§2 §9.f trouble', () => {
   });
 
   it('§2.4 §13.14 lists anew as a safety net when a watch ends after the relist time', async () => {
-    const { source, clock, current } = await play([page('10'), page('50')], { relistMilliseconds: 60_000 });
+    const { source, clock, current } = await play([page('10'), page('50')], {
+      relistMilliseconds: 60_000,
+    });
     await clock.advance(59_000);
     current().end();
     await clock.advance(10_000);
@@ -239,23 +298,28 @@ describe('§2 §9.f trouble', () => {
     [0, 10],
     [0.5, 10.5],
     [1, 11],
-  ])('§2.4 lists anew after 10 to 11 hours where nothing else is said: at random %d after %d', async (chance, hours) => {
-    const { source, clock, current } = await play([page('10')], { random: () => chance });
-    const endWatch = async () => {
-      current().end();
-      await clock.advance(0);
-    };
-    await clock.advance(hours * 3_600_000 - 1);
-    await endWatch();
-    expect(source.lists).toHaveLength(1);
-    await clock.advance(5000);
-    await endWatch();
-    expect(source.lists).toHaveLength(2);
-  });
+  ])(
+    '§2.4 lists anew after 10 to 11 hours where nothing else is said: at random %d after %d',
+    async (chance, hours) => {
+      const { source, clock, current } = await play([page('10')], { random: () => chance });
+      const endWatch = async () => {
+        current().end();
+        await clock.advance(0);
+      };
+      await clock.advance(hours * 3_600_000 - 1);
+      await endWatch();
+      expect(source.lists).toHaveLength(1);
+      await clock.advance(5000);
+      await endWatch();
+      expect(source.lists).toHaveLength(2);
+    },
+  );
 
   it('§13.14 a safety-net list tells what the watch missed, counts it, and the watch starts anew from it', async () => {
     const answers = [page('10', node('a'), node('b')), page('50', node('a'), node('c', '42'))];
-    const { source, told, informer, clock, current } = await play(answers, { relistMilliseconds: 60_000 });
+    const { source, told, informer, clock, current } = await play(answers, {
+      relistMilliseconds: 60_000,
+    });
     await clock.advance(120_000);
     current().fail(failure(0, 'ClientTimeout'));
     await clock.advance(1000);

@@ -17,7 +17,9 @@ describe('§2.a first list', () => {
   it('§2.1 hasSynced is still false while the handlers of the first list run', async () => {
     const seen: boolean[] = [];
     const clock = createManualClock();
-    const informer = createInformer<Node>(createFakeSource([page('10', node('a'))]), nodes, { clock });
+    const informer = createInformer<Node>(createFakeSource([page('10', node('a'))]), nodes, {
+      clock,
+    });
     informer.onChange({ added: () => seen.push(informer.hasSynced()) });
     const controller = new AbortController();
     const stopped = informer.start(controller.signal);
@@ -28,7 +30,10 @@ describe('§2.a first list', () => {
   });
 
   it('§2.a §9.h follows pages, asking for the version on the first one only', async () => {
-    const { informer, source } = await play([{ ...page('10', node('a')), continue: 'more' }, page('10', node('b'))], { pageSize: 1 });
+    const { informer, source } = await play(
+      [{ ...page('10', node('a')), continue: 'more' }, page('10', node('b'))],
+      { pageSize: 1 },
+    );
     expect(informer.list()).toHaveLength(2);
     expect(source.lists).toEqual([{ limit: 1 }, { limit: 1, continue: 'more' }]);
   });
@@ -36,7 +41,9 @@ describe('§2.a first list', () => {
   it('§2.b starts over in pages, with backoff, if a continue token expires and none is offered', async () => {
     const expiring = [{ ...page('10', node('gone')), continue: 'more' }, failure(410, 'Expired')];
     const complete = [{ ...page('12', node('a')), continue: 'more' }, page('12', node('b'))];
-    const { source, clock, told, failures } = await play([...expiring, ...expiring, ...complete], { pageSize: 1 });
+    const { source, clock, told, failures } = await play([...expiring, ...expiring, ...complete], {
+      pageSize: 1,
+    });
     const attempt = [{ limit: 1 }, { limit: 1, continue: 'more' }];
     expect(source.lists).toEqual(attempt);
     await clock.advance(1200);
@@ -47,15 +54,28 @@ describe('§2.a first list', () => {
   });
 
   it('§2.b listAll, which has no retry loop, falls back to one full list', async () => {
-    const source = createFakeSource([{ ...page('10', node('gone')), continue: 'more' }, failure(410, 'Expired'), page('12', node('a'))]);
+    const source = createFakeSource([
+      { ...page('10', node('gone')), continue: 'more' },
+      failure(410, 'Expired'),
+      page('12', node('a')),
+    ]);
     expect(await listAll(source, nodes, { limit: 1 })).toEqual(page('12', node('a')));
     expect(source.lists).toEqual([{ limit: 1 }, { limit: 1, continue: 'more' }, {}]);
   });
 
   it('§2.3 §13.12 narrows list and watch by the same selection', async () => {
-    const { source } = await play([page('10')], { fieldSelector: 'metadata.name=a', labelSelector: 'x=y' });
-    expect(source.lists[0]).toMatchObject({ fieldSelector: 'metadata.name=a', labelSelector: 'x=y' });
-    expect(source.watches[0]?.options).toMatchObject({ fieldSelector: 'metadata.name=a', labelSelector: 'x=y' });
+    const { source } = await play([page('10')], {
+      fieldSelector: 'metadata.name=a',
+      labelSelector: 'x=y',
+    });
+    expect(source.lists[0]).toMatchObject({
+      fieldSelector: 'metadata.name=a',
+      labelSelector: 'x=y',
+    });
+    expect(source.watches[0]?.options).toMatchObject({
+      fieldSelector: 'metadata.name=a',
+      labelSelector: 'x=y',
+    });
   });
 
   it('synced answers false when the informer is stopped before it could list', async () => {
@@ -118,7 +138,9 @@ describe('§2.c §2.d watch', () => {
   });
 
   it('§2.5 versions are compared for equality only: they may be any text', async () => {
-    const { informer, source, told, clock, current } = await play([page('list/z', node('a', 'zz'))]);
+    const { informer, source, told, clock, current } = await play([
+      page('list/z', node('a', 'zz')),
+    ]);
     current().send({ type: 'MODIFIED', object: node('a', 'aa') });
     await clock.advance(5000);
     current().end();
@@ -136,7 +158,10 @@ describe('§2.c §2.d watch', () => {
   });
 
   it('§2.3 drops managedFields on entry', async () => {
-    const managed = { ...node('a'), metadata: { name: 'a', uid: 'u', resourceVersion: '1', managedFields: [{ manager: 'x' }] } };
+    const managed = {
+      ...node('a'),
+      metadata: { name: 'a', uid: 'u', resourceVersion: '1', managedFields: [{ manager: 'x' }] },
+    };
     const { informer } = await play([page('10', managed)]);
     expect(informer.get('a')?.metadata).toEqual({ name: 'a', uid: 'u', resourceVersion: '1' });
   });
@@ -180,7 +205,9 @@ describe('§9.k lifecycle', () => {
   it('a handler that comes later hears what is there, then changes, until it is taken off', async () => {
     const { informer, clock, current } = await play([page('10', node('a'))]);
     const told: string[] = [];
-    const off = informer.onChange({ added: ({ metadata }, { isInitial }) => told.push(`${metadata?.name} ${isInitial}`) });
+    const off = informer.onChange({
+      added: ({ metadata }, { isInitial }) => told.push(`${metadata?.name} ${isInitial}`),
+    });
     current().send({ type: 'ADDED', object: node('b', '11') });
     await clock.advance(0);
     off();
@@ -192,11 +219,18 @@ describe('§9.k lifecycle', () => {
 
 describe('§2.3 indexes', () => {
   it('finds by what reconcilers ask, and follows changes', async () => {
-    const cordoned = (name: string, unschedulable: boolean, version: string): Node => ({ ...node(name, version), spec: { unschedulable } });
-    const { informer, clock, current } = await play([page('10', cordoned('a', true, '1'), cordoned('b', false, '1'))], {
-      indexers: { cordoned: ({ spec }) => [String(spec?.unschedulable ?? false)] },
+    const cordoned = (name: string, unschedulable: boolean, version: string): Node => ({
+      ...node(name, version),
+      spec: { unschedulable },
     });
-    const names = (value: string) => informer.byIndex('cordoned', value).map(({ metadata }) => metadata?.name);
+    const { informer, clock, current } = await play(
+      [page('10', cordoned('a', true, '1'), cordoned('b', false, '1'))],
+      {
+        indexers: { cordoned: ({ spec }) => [String(spec?.unschedulable ?? false)] },
+      },
+    );
+    const names = (value: string) =>
+      informer.byIndex('cordoned', value).map(({ metadata }) => metadata?.name);
     expect([names('true'), names('false')]).toEqual([['a'], ['b']]);
     current().send({ type: 'MODIFIED', object: cordoned('b', true, '11') });
     current().send({ type: 'DELETED', object: cordoned('a', true, '12') });

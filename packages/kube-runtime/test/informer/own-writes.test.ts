@@ -12,7 +12,11 @@ describe('§1.5 not acting twice on one stale read', () => {
   it('§13.2 a cache that is blind to what was just created is not decided on', () => {
     const { cache, writes } = open();
     writes.note(undefined, node('a', '5'));
-    expect([writes.isBehind('a'), writes.isBehind('a'), writes.isBehind('a')]).toEqual([true, true, true]);
+    expect([writes.isBehind('a'), writes.isBehind('a'), writes.isBehind('a')]).toEqual([
+      true,
+      true,
+      true,
+    ]);
     cache.set('a', node('a', '5'));
     expect(writes.isBehind('a')).toBe(false);
   });
@@ -49,7 +53,10 @@ describe('§13.1 a stale copy', () => {
       },
     };
     const stale = { ...node('a', '5'), spec: { replicas: 10, unschedulable: false } };
-    await patchIfChanged(client, nodes, stale, { ...stale, spec: { ...stale.spec, unschedulable: true } });
+    await patchIfChanged(client, nodes, stale, {
+      ...stale,
+      spec: { ...stale.spec, unschedulable: true },
+    });
     expect(sent).toEqual([{ spec: { unschedulable: true }, metadata: { resourceVersion: '5' } }]);
   });
 });

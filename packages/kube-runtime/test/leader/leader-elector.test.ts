@@ -42,11 +42,17 @@ describe('§4 §12.3 taking the lease', () => {
   it('§13.3 of two candidates one leads; the other follows when the record stood still for its whole duration', async () => {
     const [server, clock] = [createLeaseServer(), createManualClock({ now: start })];
     let isDown = false;
-    const a = candidate(server, clock, 'a', { client: server.client(() => (isDown ? refused : undefined)) });
+    const a = candidate(server, clock, 'a', {
+      client: server.client(() => (isDown ? refused : undefined)),
+    });
     await clock.advance(0);
     const b = candidate(server, clock, 'b');
     await clock.advance(60_000);
-    expect([a.elector.isLeader(), b.elector.isLeader(), b.elector.leader()]).toEqual([true, false, 'a']);
+    expect([a.elector.isLeader(), b.elector.isLeader(), b.elector.leader()]).toEqual([
+      true,
+      false,
+      'a',
+    ]);
     isDown = true;
     await clock.advance(13_000);
     expect([a.end(), b.elector.isLeader()]).toEqual(['lost', false]);
@@ -93,7 +99,10 @@ describe('§4 §12.3 taking the lease', () => {
     const failures: unknown[] = [];
     const a = candidate(server, clock, 'a', { onFailure: (error) => failures.push(error) });
     await clock.advance(0);
-    server.edit((lease) => ({ ...lease, metadata: { ...lease.metadata, labels: { touched: 'yes' } } }));
+    server.edit((lease) => ({
+      ...lease,
+      metadata: { ...lease.metadata, labels: { touched: 'yes' } },
+    }));
     await clock.advance(4000);
     expect(failures).toMatchObject([{ reason: 'Conflict' }]);
     expect(server.current()).toMatchObject({
@@ -105,16 +114,32 @@ describe('§4 §12.3 taking the lease', () => {
   });
 
   it.each([
-    ['deadline not below the lease', { leaseMilliseconds: 10_000, renewDeadlineMilliseconds: 10_000 }],
-    ['retry too long for the deadline', { renewDeadlineMilliseconds: 2400, retryMilliseconds: 2000 }],
+    [
+      'deadline not below the lease',
+      { leaseMilliseconds: 10_000, renewDeadlineMilliseconds: 10_000 },
+    ],
+    [
+      'retry too long for the deadline',
+      { renewDeadlineMilliseconds: 2400, retryMilliseconds: 2000 },
+    ],
   ])('§4.1 refuses %s', (_, options) => {
-    expect(() => createLeaderElector({ client: createLeaseServer().client(), namespace: 'garden', name: 'spec', ...options })).toThrow(
-      RangeError,
-    );
+    expect(() =>
+      createLeaderElector({
+        client: createLeaseServer().client(),
+        namespace: 'garden',
+        name: 'spec',
+        ...options,
+      }),
+    ).toThrow(RangeError);
   });
 
   it('§4.2 identity is the host name and a UUID', () => {
-    const make = () => createLeaderElector({ client: createLeaseServer().client(), namespace: 'garden', name: 'spec' }).identity;
+    const make = () =>
+      createLeaderElector({
+        client: createLeaseServer().client(),
+        namespace: 'garden',
+        name: 'spec',
+      }).identity;
     expect(make()).toMatch(/^.+_[0-9a-f-]{36}$/);
     expect(make()).not.toBe(make());
   });

@@ -8,13 +8,19 @@ describe('§4.5 losing the lease', () => {
   it('cancels the work at once, when renewing failed for the whole deadline, and says lost', async () => {
     const [server, clock] = [createLeaseServer(), createManualClock({ now: start })];
     let isDown = false;
-    const a = candidate(server, clock, 'a', { client: server.client(() => (isDown ? refused : undefined)) });
+    const a = candidate(server, clock, 'a', {
+      client: server.client(() => (isDown ? refused : undefined)),
+    });
     await clock.advance(0);
     isDown = true;
     await clock.advance(9999);
     expect([a.leadership()?.isCurrent(), a.leadership()?.lost.aborted]).toEqual([true, false]);
     await clock.advance(1);
-    expect([a.leadership()?.isCurrent(), a.leadership()?.lost.aborted, a.leadership()?.signal.aborted]).toEqual([false, true, true]);
+    expect([
+      a.leadership()?.isCurrent(),
+      a.leadership()?.lost.aborted,
+      a.leadership()?.signal.aborted,
+    ]).toEqual([false, true, true]);
     expect(await a.ended).toBe('lost');
     expect([a.elector.isLeader(), clock.pendingTimers]).toEqual([false, 0]);
   });
@@ -22,7 +28,9 @@ describe('§4.5 losing the lease', () => {
   it('one failed renewal does not lose it', async () => {
     const [server, clock] = [createLeaseServer(), createManualClock({ now: start })];
     let calls = 0;
-    const a = candidate(server, clock, 'a', { client: server.client(() => (++calls === 3 ? refused : undefined)) });
+    const a = candidate(server, clock, 'a', {
+      client: server.client(() => (++calls === 3 ? refused : undefined)),
+    });
     await clock.advance(60_000);
     expect([a.end(), a.elector.isLeader()]).toEqual(['running', true]);
     a.stop.abort();
@@ -50,7 +58,11 @@ describe('§4.5 losing the lease', () => {
   it('§4.6 a loop that was blocked past the deadline does not write again', async () => {
     const [server, clock] = [createLeaseServer(), createManualClock({ now: start })];
     let jump = 0;
-    const blocked: ManualClock = { ...clock, monotonic: () => clock.monotonic() + jump, pendingTimers: 0 };
+    const blocked: ManualClock = {
+      ...clock,
+      monotonic: () => clock.monotonic() + jump,
+      pendingTimers: 0,
+    };
     const a = candidate(server, blocked, 'a');
     await clock.advance(0);
     jump = 11_000;
@@ -87,7 +99,11 @@ describe('§4.5 losing the lease', () => {
   it('§4.7 health fails when a leader is long past expiry', async () => {
     const [server, clock] = [createLeaseServer(), createManualClock({ now: start })];
     let jump = 0;
-    const a = candidate(server, { ...clock, monotonic: () => clock.monotonic() + jump, pendingTimers: 0 }, 'a');
+    const a = candidate(
+      server,
+      { ...clock, monotonic: () => clock.monotonic() + jump, pendingTimers: 0 },
+      'a',
+    );
     await clock.advance(0);
     expect(a.elector.check()).toBeUndefined();
     jump = 36_000;
@@ -101,11 +117,16 @@ describe('§4.5 clean shutdown', () => {
   it('stops the work first, renewing meanwhile, and then releases: empty holder, 1 s', async () => {
     const [server, clock] = [createLeaseServer(), createManualClock({ now: start })];
     let finish: () => void = () => undefined;
-    const a = candidate(server, clock, 'a', { drain: () => new Promise((resolve) => (finish = resolve)) });
+    const a = candidate(server, clock, 'a', {
+      drain: () => new Promise((resolve) => (finish = resolve)),
+    });
     await clock.advance(0);
     a.stop.abort();
     await clock.advance(20_000);
-    expect(server.current()?.spec).toMatchObject({ holderIdentity: 'a', renewTime: '2026-03-01T12:00:20.500000Z' });
+    expect(server.current()?.spec).toMatchObject({
+      holderIdentity: 'a',
+      renewTime: '2026-03-01T12:00:20.500000Z',
+    });
     expect(a.leadership()?.lost.aborted).toBe(false);
     finish();
     expect(await a.ended).toBe('stopped');
@@ -116,7 +137,9 @@ describe('§4.5 clean shutdown', () => {
   it('releases also after a renewal of which nobody knows whether it arrived', async () => {
     const [server, clock] = [createLeaseServer(), createManualClock({ now: start })];
     let isDown = false;
-    const a = candidate(server, clock, 'a', { client: server.client(() => (isDown ? refused : undefined)) });
+    const a = candidate(server, clock, 'a', {
+      client: server.client(() => (isDown ? refused : undefined)),
+    });
     await clock.advance(0);
     isDown = true;
     await clock.advance(2000);
@@ -142,10 +165,19 @@ describe('§4.5 clean shutdown', () => {
 
   it('rejects with what the work rejects with, and releases', async () => {
     const [server, clock] = [createLeaseServer(), createManualClock({ now: start })];
-    const elector = createLeaderElector({ client: server.client(), namespace: 'garden', name: 'spec', identity: 'a', clock });
-    await expect(elector.run(async () => Promise.reject(new Error('work failed')), new AbortController().signal)).rejects.toThrow(
-      'work failed',
-    );
+    const elector = createLeaderElector({
+      client: server.client(),
+      namespace: 'garden',
+      name: 'spec',
+      identity: 'a',
+      clock,
+    });
+    await expect(
+      elector.run(
+        async () => Promise.reject(new Error('work failed')),
+        new AbortController().signal,
+      ),
+    ).rejects.toThrow('work failed');
     expect(server.current()?.spec?.holderIdentity).toBe('');
   });
 });
@@ -155,12 +187,17 @@ describe('§12.3 electors race', () => {
     const fault = fc.constantFrom('ok' as const, 'ok' as const, 'error' as const, 'hang' as const);
     await fc.assert(
       fc.asyncProperty(
-        fc.array(fc.tuple(fault, fault, fc.integer({ min: 100, max: 6000 })), { minLength: 5, maxLength: 40 }),
+        fc.array(fc.tuple(fault, fault, fc.integer({ min: 100, max: 6000 })), {
+          minLength: 5,
+          maxLength: 40,
+        }),
         async (steps) => {
           const [server, clock] = [createLeaseServer(), createManualClock({ now: start })];
           const state = { a: 'ok', b: 'ok' };
           const clientOf = (name: 'a' | 'b') =>
-            server.client(() => (state[name] === 'error' ? refused : state[name] === 'hang' ? 'hang' : undefined));
+            server.client(() =>
+              state[name] === 'error' ? refused : state[name] === 'hang' ? 'hang' : undefined,
+            );
           const [a, b] = [
             candidate(server, clock, 'a', { client: clientOf('a') }),
             candidate(server, clock, 'b', { client: clientOf('b') }),
@@ -169,7 +206,9 @@ describe('§12.3 electors race', () => {
             state.a = forA;
             state.b = forB;
             await clock.advance(wait);
-            const current = [a, b].filter((one) => one.leadership()?.isCurrent() && one.end() === 'running');
+            const current = [a, b].filter(
+              (one) => one.leadership()?.isCurrent() && one.end() === 'running',
+            );
             expect(current.length).toBeLessThanOrEqual(1);
           }
           a.stop.abort();

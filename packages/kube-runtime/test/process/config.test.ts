@@ -1,5 +1,11 @@
 import { describe, expect, it } from '@jest/globals';
-import { checkConfig, configChecks, type ConfigFields, parseConfig, readConfigFile } from '../../src/index.js';
+import {
+  checkConfig,
+  configChecks,
+  type ConfigFields,
+  parseConfig,
+  readConfigFile,
+} from '../../src/index.js';
 
 const { text, boolean, count, port, switches, oneOf } = configChecks;
 const fields: ConfigFields = {
@@ -12,16 +18,21 @@ const fields: ConfigFields = {
   policy: { order: text, limit: count },
 };
 const help = 'known fields: name, isOn, size, port, gates, level, policy; policy: order, limit';
-const parsed = (content: string): Promise<unknown> => parseConfig(content, 'a.yaml', fields, ['name', 'policy.order']);
+const parsed = (content: string): Promise<unknown> =>
+  parseConfig(content, 'a.yaml', fields, ['name', 'policy.order']);
 
 describe('a program is configured by a YAML file', () => {
   it.each([undefined, null, 5, {}, Buffer.from('name: a')])('and not by %j', async (content) => {
     const error: unknown = await parsed(content as never).catch((thrown: unknown) => thrown);
-    expect(error).toMatchObject({ code: 'CONFIG_NOT_YAML', facts: { object: 'a.yaml', detail: 'is not a string' } });
+    expect(error).toMatchObject({
+      code: 'CONFIG_NOT_YAML',
+      facts: { object: 'a.yaml', detail: 'is not a string' },
+    });
   });
 
   it('whose fields are known and checked', async () => {
-    const content = 'name: a\nisOn: false\nsize: 0\nport: 65535\ngates: { A: true }\nlevel: debug\npolicy: { order: b }';
+    const content =
+      'name: a\nisOn: false\nsize: 0\nport: 65535\ngates: { A: true }\nlevel: debug\npolicy: { order: b }';
     expect(await parsed(content)).toEqual({
       name: 'a',
       isOn: false,
@@ -53,7 +64,11 @@ describe('a program is configured by a YAML file', () => {
     ['a text where fields belong', 'policy: fast', 'policy: can\'t be "fast"'],
     ['a list where fields belong', 'policy: [order]', 'policy: can\'t be ["order"]'],
   ])('refuses %s', async (_, content, problem) => {
-    await expect(parsed(content)).rejects.toMatchObject({ code: 'CONFIG_INVALID', message: `a.yaml ${problem}`, facts: { help } });
+    await expect(parsed(content)).rejects.toMatchObject({
+      code: 'CONFIG_INVALID',
+      message: `a.yaml ${problem}`,
+      facts: { help },
+    });
   });
 
   it.each([
@@ -61,19 +76,31 @@ describe('a program is configured by a YAML file', () => {
     ['a text', 'a'],
     ['nothing', ''],
   ])('refuses %s', async (_, content) => {
-    await expect(parsed(content)).rejects.toMatchObject({ code: 'CONFIG_INVALID', message: 'a.yaml: is not an object' });
+    await expect(parsed(content)).rejects.toMatchObject({
+      code: 'CONFIG_INVALID',
+      message: 'a.yaml: is not an object',
+    });
   });
 
   it('shows no more of a long value than tells it apart', async () => {
-    await expect(parsed(`size: "${'9'.repeat(10_000)}"`)).rejects.toMatchObject({ message: `a.yaml size: can't be "${'9'.repeat(79)}` });
+    await expect(parsed(`size: "${'9'.repeat(10_000)}"`)).rejects.toMatchObject({
+      message: `a.yaml size: can't be "${'9'.repeat(79)}`,
+    });
   });
 
   it.each([
     ['no YAML', 'a: [', /^a\.yaml: .* at line 1, column/],
-    ['two documents', 'name: a\n---\nname: b', /^a\.yaml: the file has more than one YAML document/],
+    [
+      'two documents',
+      'name: a\n---\nname: b',
+      /^a\.yaml: the file has more than one YAML document/,
+    ],
     ['an alias without its anchor', 'policy: { order: *a }', /^a\.yaml: an alias has no anchor/],
   ])('refuses %s', async (_, content, message) => {
-    await expect(parsed(content)).rejects.toMatchObject({ code: 'CONFIG_NOT_YAML', message: expect.stringMatching(message) });
+    await expect(parsed(content)).rejects.toMatchObject({
+      code: 'CONFIG_NOT_YAML',
+      message: expect.stringMatching(message),
+    });
   });
 
   it('says what to do when the file is not there', async () => {
@@ -100,7 +127,11 @@ describe('a value that is at hand is checked alike', () => {
   it.each<[string, unknown, string]>([
     ['a field that is missing', {}, 'program name: is required'],
     ['a required field that is undefined', { name: undefined }, 'program name: is required'],
-    ['a field that is undefined', { name: 'a', size: undefined, policy: undefined, other: undefined }, 'none'],
+    [
+      'a field that is undefined',
+      { name: 'a', size: undefined, policy: undefined, other: undefined },
+      'none',
+    ],
     ['no number', { name: 'a', size: Number.NaN }, "program size: can't be NaN"],
     ['what JSON leaves out', { name: () => 'a' }, "program name: can't be function"],
     ['what JSON refuses', { name: 'a', size: 1n }, "program size: can't be bigint"],

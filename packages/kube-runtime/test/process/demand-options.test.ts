@@ -49,33 +49,57 @@ describe('what a factory can not do without', () => {
     ['runController', controller, 'name'],
     ['createInformer', informer, 'client'],
     ['createOwnWrites', ownWrites, 'cache'],
-  ])('%s says what it needs where nothing is given, and where it is nothing of use', async (name, make, path) => {
-    for (const options of [undefined, null, {}, 'text', 5, []]) {
-      const error = await failureOf(() => make(options));
-      expect(error).toBeInstanceOf(ConfigError);
-      const { code, facts } = error as ConfigError;
-      expect({ code, object: facts.object, path: facts.path }).toEqual({ code: 'CONFIG_INVALID', object: name, path });
-    }
-  });
+  ])(
+    '%s says what it needs where nothing is given, and where it is nothing of use',
+    async (name, make, path) => {
+      for (const options of [undefined, null, {}, 'text', 5, []]) {
+        const error = await failureOf(() => make(options));
+        expect(error).toBeInstanceOf(ConfigError);
+        const { code, facts } = error as ConfigError;
+        expect({ code, object: facts.object, path: facts.path }).toEqual({
+          code: 'CONFIG_INVALID',
+          object: name,
+          path,
+        });
+      }
+    },
+  );
 
   it.each<[unknown, (options: unknown) => unknown, string]>([
     [{ program: 'a' }, metrics, 'createMetrics version: is required'],
     [{ program: 'a', version: 1 }, metrics, 'createMetrics version: has the wrong type'],
     [{ client: { create: 1 } }, recorder, 'createEventRecorder client: has the wrong type'],
-    [{ client, reportingController: '' }, recorder, 'createEventRecorder reportingController: has the wrong type'],
-    [{ client: { ...client, replace: async () => ({}) }, namespace: 'garden' }, elector, 'createLeaderElector name: is required'],
+    [
+      { client, reportingController: '' },
+      recorder,
+      'createEventRecorder reportingController: has the wrong type',
+    ],
+    [
+      { client: { ...client, replace: async () => ({}) }, namespace: 'garden' },
+      elector,
+      'createLeaderElector name: is required',
+    ],
     [{ steps: [] }, shutdown, 'onShutdown log: is required'],
     [{ name: 'a', queue: {} }, controller, 'runController queue: has the wrong type'],
-    [{ name: 'a', queue: createWorkQueue(), reconcile: 'text' }, controller, 'runController reconcile: has the wrong type'],
-    [{ name: 'a', queue: createWorkQueue(), reconcile: () => undefined }, controller, 'runController signal: is required'],
+    [
+      { name: 'a', queue: createWorkQueue(), reconcile: 'text' },
+      controller,
+      'runController reconcile: has the wrong type',
+    ],
+    [
+      { name: 'a', queue: createWorkQueue(), reconcile: () => undefined },
+      controller,
+      'runController signal: is required',
+    ],
   ])('%j lacks something', async (options, make, message) => {
     expect(((await failureOf(() => make(options))) as Error).message).toBe(message);
   });
 
   it('createInformer needs a resource too', async () => {
-    expect(((await failureOf(() => createInformer(client as never, undefined as never))) as Error).message).toBe(
-      'createInformer resource: is required',
-    );
+    expect(
+      ((await failureOf(() => createInformer(client as never, undefined as never))) as Error)
+        .message,
+    ).toBe('createInformer resource: is required');
   });
 
   it('is told to people with what to give', async () => {

@@ -1,9 +1,18 @@
 import { describe, expect, it } from '@jest/globals';
-import { createLogger, KubeError, type Logger, type LoggerOptions, silentLogger } from '../../src/index.js';
+import {
+  createLogger,
+  KubeError,
+  type Logger,
+  type LoggerOptions,
+  silentLogger,
+} from '../../src/index.js';
 
 const open = (options: LoggerOptions = {}) => {
   const lines: Record<string, unknown>[] = [];
-  const log = createLogger({ destination: { write: (line) => void lines.push(JSON.parse(line) as Record<string, unknown>) }, ...options });
+  const log = createLogger({
+    destination: { write: (line) => void lines.push(JSON.parse(line) as Record<string, unknown>) },
+    ...options,
+  });
   return { log, lines };
 };
 
@@ -33,10 +42,17 @@ describe('§7.c logs', () => {
     ['a token further down', { request: { user: { token: 'hunter2' } } }],
     ['a header', { headers: { Authorization: 'Bearer hunter2' } }],
     ['a kubeconfig', { kubeconfig: 'hunter2' }],
-    ['data of a Secret', { secret: { kind: 'Secret', data: { password: 'hunter2', plain: 'hunter2' } } }],
+    [
+      'data of a Secret',
+      { secret: { kind: 'Secret', data: { password: 'hunter2', plain: 'hunter2' } } },
+    ],
     [
       'an error that carries a request',
-      { err: Object.assign(new Error('refused'), { request: { headers: { authorization: 'hunter2' } } }) },
+      {
+        err: Object.assign(new Error('refused'), {
+          request: { headers: { authorization: 'hunter2' } },
+        }),
+      },
     ],
     ['a thrown object', { err: { response: { body: 'hunter2' } } }],
   ])('never shows %s', (_, fields) => {
@@ -47,8 +63,16 @@ describe('§7.c logs', () => {
 
   it('shows a client’s error by code and reason', () => {
     const { log, lines } = open();
-    log.error({ err: new KubeError({ code: 409, reason: 'Conflict', message: 'modified' }) }, 'Patch failed');
-    expect(lines[0]?.['err']).toEqual({ type: 'KubeError', code: 409, reason: 'Conflict', message: 'modified' });
+    log.error(
+      { err: new KubeError({ code: 409, reason: 'Conflict', message: 'modified' }) },
+      'Patch failed',
+    );
+    expect(lines[0]?.['err']).toEqual({
+      type: 'KubeError',
+      code: 409,
+      reason: 'Conflict',
+      message: 'modified',
+    });
   });
 
   it('leaves out what is below its level', () => {

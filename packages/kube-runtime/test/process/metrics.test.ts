@@ -48,13 +48,19 @@ describe('§7.b §7.1 metrics under the names of the ecosystem', () => {
     await queue.take();
     await clock.advance(4);
     expect(await sample(metrics, 'workqueue_depth{')).toEqual(['workqueue_depth{name="pools"} 1']);
-    expect(await sample(metrics, 'workqueue_adds_total{')).toEqual(['workqueue_adds_total{name="pools"} 2']);
-    expect(await sample(metrics, 'workqueue_retries_total{')).toEqual(['workqueue_retries_total{name="pools"} 1']);
+    expect(await sample(metrics, 'workqueue_adds_total{')).toEqual([
+      'workqueue_adds_total{name="pools"} 2',
+    ]);
+    expect(await sample(metrics, 'workqueue_retries_total{')).toEqual([
+      'workqueue_retries_total{name="pools"} 1',
+    ]);
     expect(await sample(metrics, 'workqueue_longest_running_processor_seconds{')).toEqual([
       'workqueue_longest_running_processor_seconds{name="pools"} 0.004',
     ]);
     queue.done('a');
-    expect(await sample(metrics, 'workqueue_unfinished_work_seconds{')).toEqual(['workqueue_unfinished_work_seconds{name="pools"} 0']);
+    expect(await sample(metrics, 'workqueue_unfinished_work_seconds{')).toEqual([
+      'workqueue_unfinished_work_seconds{name="pools"} 0',
+    ]);
     await queue.shutDown();
   });
 
@@ -76,7 +82,9 @@ describe('§7.b §7.1 metrics under the names of the ecosystem', () => {
       'rest_client_requests_total{code="200",method="GET",host="api:443"} 1',
       'rest_client_requests_total{code="<error>",method="GET",host="api:443"} 1',
     ]);
-    expect(await sample(metrics, 'leader_election_master_status{')).toEqual(['leader_election_master_status{name="spec"} 1']);
+    expect(await sample(metrics, 'leader_election_master_status{')).toEqual([
+      'leader_election_master_status{name="spec"} 1',
+    ]);
   });
 
   it('§13.4 follows a cache: lists, watches, failures, silence', async () => {
@@ -111,7 +119,10 @@ describe('§7.b §7.1 metrics under the names of the ecosystem', () => {
     metrics.counter('nodes_updated_total', 'Nodes updated.', ['result']).add({ result: 'ok' }, 2);
     metrics.gauge('nodes_waiting', 'Nodes that wait.').set(3);
     metrics.histogram('drain_seconds', 'Drains.').observe(0.2);
-    expect(await sample(metrics, 'nodes_')).toEqual(['nodes_updated_total{result="ok"} 2', 'nodes_waiting 3']);
+    expect(await sample(metrics, 'nodes_')).toEqual([
+      'nodes_updated_total{result="ok"} 2',
+      'nodes_waiting 3',
+    ]);
     expect(await sample(metrics, 'drain_seconds_count')).toEqual(['drain_seconds_count 1']);
     expect(await sample(other, 'nodes_')).toEqual([]);
   });

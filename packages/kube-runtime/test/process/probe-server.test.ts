@@ -1,5 +1,10 @@
 import { afterEach, describe, expect, it } from '@jest/globals';
-import { createMetrics, type ProbeServer, type ProbeServerOptions, startProbeServer } from '../../src/index.js';
+import {
+  createMetrics,
+  type ProbeServer,
+  type ProbeServerOptions,
+  startProbeServer,
+} from '../../src/index.js';
 
 let server: ProbeServer | undefined;
 afterEach(() => server?.stop());
@@ -15,13 +20,18 @@ const start = async (options: ProbeServerOptions = {}) => {
 
 describe('§7.a probes', () => {
   it('says ok while every check is well', async () => {
-    const get = await start({ healthz: { loop: () => undefined }, readyz: { caches: async () => undefined } });
+    const get = await start({
+      healthz: { loop: () => undefined },
+      readyz: { caches: async () => undefined },
+    });
     expect(await get('/healthz')).toEqual([200, 'ok']);
     expect(await get('/readyz')).toEqual([200, 'ok']);
   });
 
   it('names each check when asked, and always when one fails', async () => {
-    const get = await start({ readyz: { caches: () => 'pods not listed yet', credentials: () => undefined } });
+    const get = await start({
+      readyz: { caches: () => 'pods not listed yet', credentials: () => undefined },
+    });
     expect(await get('/healthz?verbose')).toEqual([200, '[+]ping ok\nhealthz check passed\n']);
     expect(await get('/readyz')).toEqual([
       503,
@@ -46,8 +56,14 @@ describe('§7.a probes', () => {
         },
       },
     });
-    expect(await get('/readyz/hangs')).toEqual([503, '[-]hangs failed: no answer within 10 ms\nreadyz check failed\n']);
-    expect(await get('/readyz/throws')).toEqual([503, '[-]throws failed: broken\nreadyz check failed\n']);
+    expect(await get('/readyz/hangs')).toEqual([
+      503,
+      '[-]hangs failed: no answer within 10 ms\nreadyz check failed\n',
+    ]);
+    expect(await get('/readyz/throws')).toEqual([
+      503,
+      '[-]throws failed: broken\nreadyz check failed\n',
+    ]);
   });
 
   it('is not ready any more once shutting down began', async () => {
@@ -58,16 +74,22 @@ describe('§7.a probes', () => {
   });
 
   it('serves metrics, and nothing else', async () => {
-    const get = await start({ metrics: createMetrics({ program: 'spec', version: '1.2.3', withProcess: false }) });
+    const get = await start({
+      metrics: createMetrics({ program: 'spec', version: '1.2.3', withProcess: false }),
+    });
     const [code, text] = await get('/metrics');
     expect(code).toBe(200);
-    expect(text).toContain(`build_info{program="spec",version="1.2.3",node_version="${process.version}"} 1`);
+    expect(text).toContain(
+      `build_info{program="spec",version="1.2.3",node_version="${process.version}"} 1`,
+    );
     expect((await get('/'))[0]).toBe(404);
     expect((await get('/healthz', { method: 'POST' }))[0]).toBe(405);
   });
 
   it('a port that is taken is an error, not a crash', async () => {
     await start();
-    await expect(startProbeServer({ port: server!.port, host: '127.0.0.1' })).rejects.toThrow('EADDRINUSE');
+    await expect(startProbeServer({ port: server!.port, host: '127.0.0.1' })).rejects.toThrow(
+      'EADDRINUSE',
+    );
   });
 });

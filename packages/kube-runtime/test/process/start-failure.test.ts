@@ -1,5 +1,10 @@
 import { describe, expect, it } from '@jest/globals';
-import { ConfigError, describeStartFailure, KubeError, MissingAccessError } from '../../src/index.js';
+import {
+  ConfigError,
+  describeStartFailure,
+  KubeError,
+  MissingAccessError,
+} from '../../src/index.js';
 
 describe('a program that cannot start says what, where and what to do', () => {
   it.each([
@@ -7,13 +12,20 @@ describe('a program that cannot start says what, where and what to do', () => {
       Object.assign(new Error('x'), { code: 'ENOENT', path: '/a' }),
       'FILE_UNREADABLE: /a: ENOENT\n  help: check that the file exists and is readable',
     ],
-    [Object.assign(new Error('x'), { code: 'EADDRINUSE', port: 80 }), 'PORT_UNUSABLE: port 80: EADDRINUSE\n  help: use another port'],
+    [
+      Object.assign(new Error('x'), { code: 'EADDRINUSE', port: 80 }),
+      'PORT_UNUSABLE: port 80: EADDRINUSE\n  help: use another port',
+    ],
     [
       Object.assign(new Error('no start line'), { code: 'ERR_OSSL_PEM_NO_START_LINE' }),
       'CERTIFICATE_INVALID: certificate, key: no start line\n  help: use a certificate and its matching key, both in PEM format',
     ],
     [
-      new KubeError({ code: 0, reason: 'ClientConfiguration', message: 'there is no kubeconfig at /a' }),
+      new KubeError({
+        code: 0,
+        reason: 'ClientConfiguration',
+        message: 'there is no kubeconfig at /a',
+      }),
       'ClientConfiguration: kubeconfig: there is no kubeconfig at /a\n  help: fix the kubeconfig or use another one',
     ],
     [
@@ -37,7 +49,12 @@ describe('a program that cannot start says what, where and what to do', () => {
       'ClientNetwork: API server: GET /a failed: ECONNREFUSED\n  help: check that the API server is healthy and reachable',
     ],
     [
-      new ConfigError('CONFIG_INVALID', { object: 'a.yaml', path: 'port', detail: "can't be -1", help: 'known fields: port' }),
+      new ConfigError('CONFIG_INVALID', {
+        object: 'a.yaml',
+        path: 'port',
+        detail: "can't be -1",
+        help: 'known fields: port',
+      }),
       "CONFIG_INVALID: a.yaml port: can't be -1\n  help: known fields: port",
     ],
     [
@@ -45,14 +62,23 @@ describe('a program that cannot start says what, where and what to do', () => {
       "ARGUMENTS_INVALID: command line: Unknown option '--x'\n  help: see --help",
     ],
     [
-      new MissingAccessError([{ apiGroups: [''], resources: ['nodes'], verbs: ['patch'] }], undefined),
+      new MissingAccessError(
+        [{ apiGroups: [''], resources: ['nodes'], verbs: ['patch'] }],
+        undefined,
+      ),
       'ACCESS_MISSING: API server: may not patch nodes\n  help: bind a ClusterRole with the rules [{"apiGroups":[""],"resources":["nodes"],"verbs":["patch"]}]',
     ],
     [
-      new AggregateError([Object.assign(new Error('x'), { code: 'EADDRINUSE', port: 80 }), new Error('late')]),
+      new AggregateError([
+        Object.assign(new Error('x'), { code: 'EADDRINUSE', port: 80 }),
+        new Error('late'),
+      ]),
       'PORT_UNUSABLE: port 80: EADDRINUSE\n  help: use another port\nSTART_FAILED: program: late\n  help: see the log for details',
     ],
-    [new AggregateError([], 'none'), 'START_FAILED: program: none\n  help: see the log for details'],
+    [
+      new AggregateError([], 'none'),
+      'START_FAILED: program: none\n  help: see the log for details',
+    ],
     [{ code: 7 }, 'START_FAILED: program: unknown\n  help: see the log for details'],
     [undefined, 'START_FAILED: program: unknown\n  help: see the log for details'],
     [new Error('late'), 'START_FAILED: program: late\n  help: see the log for details'],

@@ -16,19 +16,26 @@ const format = defineConfig(
     },
     ['name'],
   ),
-  ({ name }) => (name === 'root' ? [{ path: 'name', detail: 'is reserved', help: 'choose another' }] : []),
+  ({ name }) =>
+    name === 'root' ? [{ path: 'name', detail: 'is reserved', help: 'choose another' }] : [],
 );
 
 describe('a configuration with a schema', () => {
   it.each<[unknown, readonly string[]]>([
     [{ name: 'a', level: undefined, other: undefined }, []],
     [{ nmae: 'a' }, ['nmae is not a known field', 'name is required']],
-    [{ name: 'root', level: 'loud' }, ['level must be one of debug, info, warn, error, got "loud"', 'name is reserved']],
+    [
+      { name: 'root', level: 'loud' },
+      ['level must be one of debug, info, warn, error, got "loud"', 'name is reserved'],
+    ],
     [
       { name: 'a', servers: [{ port: -0.5 }, {}] },
       ['servers[0].port must be a port from 0 to 65535, got -0.5', 'servers[1].port is required'],
     ],
-    [{ name: { password: 'secret' }, token: 'secret' }, ['name must be a non-empty string, got an object', 'token must be a token']],
+    [
+      { name: { password: 'secret' }, token: 'secret' },
+      ['name must be a non-empty string, got an object', 'token must be a token'],
+    ],
     [{ name: 'a', 'two\nlines': 1 }, ['["two\\nlines"] is not a known field']],
   ])('%j has the problems %j', (value, problems) => {
     expect(format.problems(value).map(({ path, detail }) => `${path} ${detail}`)).toEqual(problems);
@@ -42,12 +49,21 @@ describe('a configuration with a schema', () => {
     ['', 'a.yaml name: is required'],
     ['[]', 'a.yaml: must be an object, got an empty list'],
     ['name: a\n---\nname: b', 'a.yaml: the file has more than one YAML document'],
-    ['name: a\nlevel:\u00a0info\nservers: []', 'non-breaking space: replace it with a plain one at line 2'],
+    [
+      'name: a\nlevel:\u00a0info\nservers: []',
+      'non-breaking space: replace it with a plain one at line 2',
+    ],
     ['name: a\nservers: &loop [*loop]', 'a.yaml: an alias has no anchor before it'],
-    [`name: &a ${'a'.repeat(30_000)}\nservers: [${'*a, '.repeat(200)}]`, 'a.yaml: the aliases expand to more than 4 MB'],
+    [
+      `name: &a ${'a'.repeat(30_000)}\nservers: [${'*a, '.repeat(200)}]`,
+      'a.yaml: the aliases expand to more than 4 MB',
+    ],
     ['['.repeat(200_000), 'a.yaml: the YAML is nested too deeply'],
     ['- '.repeat(100_000), 'a.yaml: the YAML is nested too deeply'],
-    [`name: a\nservers: ${'['.repeat(150)}${']'.repeat(150)}`, 'a.yaml servers[0]: must be an object'],
+    [
+      `name: a\nservers: ${'['.repeat(150)}${']'.repeat(150)}`,
+      'a.yaml servers[0]: must be an object',
+    ],
   ])('refuses YAML %#', (text, message) => {
     expect(() => format.parse(text, 'a.yaml')).toThrow(message);
   });
@@ -67,17 +83,29 @@ describe('a configuration with a schema', () => {
 });
 
 describe('configTypes.serverUrl', () => {
-  const withServer = defineConfig(configTypes.object('Settings.', { server: configTypes.serverUrl('The API server.') }));
+  const withServer = defineConfig(
+    configTypes.object('Settings.', { server: configTypes.serverUrl('The API server.') }),
+  );
 
-  it.each(['https://api.example.com', 'http://127.0.0.1:8080/prefix', 'HTTPS://[::1]:6443'])('accepts %s', (server) => {
-    expect(withServer.problems({ server })).toEqual([]);
-  });
-
-  it.each(['', 'api.example.com', 'localhost:8080', 'https://', 'https://a b', 'https://a:99999', 'ftp://user:secret@a'])(
-    'refuses "%s" without quoting it',
+  it.each(['https://api.example.com', 'http://127.0.0.1:8080/prefix', 'HTTPS://[::1]:6443'])(
+    'accepts %s',
     (server) => {
-      const detail = 'must be an http or https URL such as https://api.example.com';
-      expect(withServer.problems({ server })).toEqual([{ path: 'server', detail, help: 'The API server.' }]);
+      expect(withServer.problems({ server })).toEqual([]);
     },
   );
+
+  it.each([
+    '',
+    'api.example.com',
+    'localhost:8080',
+    'https://',
+    'https://a b',
+    'https://a:99999',
+    'ftp://user:secret@a',
+  ])('refuses "%s" without quoting it', (server) => {
+    const detail = 'must be an http or https URL such as https://api.example.com';
+    expect(withServer.problems({ server })).toEqual([
+      { path: 'server', detail, help: 'The API server.' },
+    ]);
+  });
 });

@@ -1,7 +1,18 @@
-import { configTypes, defineConfig, runProgram, sleep, StartError, systemClock } from '../../src/index.js';
+import {
+  configTypes,
+  defineConfig,
+  runProgram,
+  sleep,
+  StartError,
+  systemClock,
+} from '../../src/index.js';
 
 const format = defineConfig<{ readonly end: string; readonly probePort?: number }>(
-  configTypes.object('Settings.', { end: configTypes.string('How to end.'), probePort: configTypes.port('Port.') }, ['end']),
+  configTypes.object(
+    'Settings.',
+    { end: configTypes.string('How to end.'), probePort: configTypes.port('Port.') },
+    ['end'],
+  ),
 );
 
 await runProgram({
@@ -15,7 +26,8 @@ await runProgram({
     const url = await serveProbes();
     defer('first', () => console.log('first'));
     defer('second', () => console.log('second'));
-    if (config.end === 'error') throw new StartError('BROKEN', { where: 'here', detail: 'it broke', help: 'repair it' });
+    if (config.end === 'error')
+      throw new StartError('BROKEN', { where: 'here', detail: 'it broke', help: 'repair it' });
     if (config.end === 'code') return url === undefined ? 3 : 4;
     const readiness = async (): Promise<number> => (await fetch(`${url}/readyz`)).status;
     console.log(await readiness());

@@ -12,7 +12,10 @@ import {
 const failure = (code: number, reason: string, retryAfterSeconds?: number) =>
   new KubeError({ code, reason, message: reason, retryAfterSeconds });
 
-const run = (reconcile: ControllerOptions['reconcile'], options: Partial<ControllerOptions> = {}) => {
+const run = (
+  reconcile: ControllerOptions['reconcile'],
+  options: Partial<ControllerOptions> = {},
+) => {
   const clock = createManualClock();
   const queue = createWorkQueue({ clock });
   const controller = new AbortController();
@@ -30,7 +33,15 @@ const run = (reconcile: ControllerOptions['reconcile'], options: Partial<Control
     controller.abort();
     await ended;
   };
-  return { clock, queue, reports, stop, ended, controller, results: () => reports.map(({ key, result }) => `${key} ${result}`) };
+  return {
+    clock,
+    queue,
+    reports,
+    stop,
+    ended,
+    controller,
+    results: () => reports.map(({ key, result }) => `${key} ${result}`),
+  };
 };
 
 describe('§1.4 what a reconcile answers', () => {
@@ -68,7 +79,9 @@ describe('§1.4 what a reconcile answers', () => {
   });
 
   it('a terminal error is reported and not retried', async () => {
-    const { queue, clock, reports, stop } = run(async () => Promise.reject(new TerminalError('never')));
+    const { queue, clock, reports, stop } = run(async () =>
+      Promise.reject(new TerminalError('never')),
+    );
     queue.add('a');
     await clock.advance(1_000_000);
     expect(reports).toMatchObject([{ result: 'terminalError', error: { message: 'never' } }]);
@@ -158,7 +171,9 @@ describe('§3.6 running', () => {
     let isAborted = (): boolean => false;
     const { queue, clock, stop } = run(async (_, { signal }) => {
       isAborted = () => signal.aborted;
-      await new Promise<void>((resolve) => signal.addEventListener('abort', () => resolve(), { once: true }));
+      await new Promise<void>((resolve) =>
+        signal.addEventListener('abort', () => resolve(), { once: true }),
+      );
     });
     queue.add('a');
     await clock.advance(299_999);
@@ -183,14 +198,20 @@ describe('§3.6 running', () => {
   });
 
   it('§2.1 the wait for the caches is capped', async () => {
-    const { clock, ended } = run(() => undefined, { informers: [{ synced: new Promise(() => undefined) }] });
-    const rejected = expect(ended).rejects.toThrow('the caches of controller spec did not sync within 120 s');
+    const { clock, ended } = run(() => undefined, {
+      informers: [{ synced: new Promise(() => undefined) }],
+    });
+    const rejected = expect(ended).rejects.toThrow(
+      'the caches of controller spec did not sync within 120 s',
+    );
     await clock.advance(120_000);
     await rejected;
   });
 
   it('stopping while the caches fill ends without work', async () => {
-    const { stop, queue, results, clock } = run(() => undefined, { informers: [{ synced: new Promise(() => undefined) }] });
+    const { stop, queue, results, clock } = run(() => undefined, {
+      informers: [{ synced: new Promise(() => undefined) }],
+    });
     queue.add('a');
     await stop();
     expect(results()).toEqual([]);
@@ -201,7 +222,9 @@ describe('§3.6 running', () => {
 describe('§3.5 shutdown', () => {
   it('drains what runs', async () => {
     let finish: () => void = () => undefined;
-    const { queue, clock, controller, ended, results } = run(async () => new Promise<void>((resolve) => (finish = resolve)));
+    const { queue, clock, controller, ended, results } = run(
+      async () => new Promise<void>((resolve) => (finish = resolve)),
+    );
     queue.add('a');
     queue.add('b');
     await clock.advance(0);
@@ -217,7 +240,9 @@ describe('§3.5 shutdown', () => {
   it('aborts what does not end in time', async () => {
     const { queue, clock, controller, ended, results } = run(
       async (_, { signal }) =>
-        new Promise<void>((_resolve, reject) => signal.addEventListener('abort', () => reject(new Error('aborted')), { once: true })),
+        new Promise<void>((_resolve, reject) =>
+          signal.addEventListener('abort', () => reject(new Error('aborted')), { once: true }),
+        ),
       { drainMilliseconds: 5000 },
     );
     queue.add('a');
@@ -234,7 +259,9 @@ describe('§3.5 shutdown', () => {
     const lost = new AbortController();
     const { queue, clock, ended, results } = run(
       async (_, { signal }) =>
-        new Promise<void>((_resolve, reject) => signal.addEventListener('abort', () => reject(new Error('aborted')), { once: true })),
+        new Promise<void>((_resolve, reject) =>
+          signal.addEventListener('abort', () => reject(new Error('aborted')), { once: true }),
+        ),
       { cancelled: lost.signal },
     );
     queue.add('a');

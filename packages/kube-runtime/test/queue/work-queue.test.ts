@@ -47,7 +47,11 @@ describe('§3.1 three sets: queued, running, dirty', () => {
   it('law: no key runs twice at once, and the last add of every key is worked on afterwards', async () => {
     const step = fc.oneof(
       fc.record({ kind: fc.constant('add' as const), key: fc.constantFrom('a', 'b', 'c') }),
-      fc.record({ kind: fc.constant('after' as const), key: fc.constantFrom('a', 'b', 'c'), wait: fc.integer({ min: 0, max: 20 }) }),
+      fc.record({
+        kind: fc.constant('after' as const),
+        key: fc.constantFrom('a', 'b', 'c'),
+        wait: fc.integer({ min: 0, max: 20 }),
+      }),
       fc.record({ kind: fc.constant('failure' as const), key: fc.constantFrom('a', 'b', 'c') }),
       fc.constant({ kind: 'take' as const }),
       fc.record({ kind: fc.constant('done' as const), key: fc.constantFrom('a', 'b', 'c') }),
@@ -98,7 +102,8 @@ describe('§3.2 failures', () => {
       const before = clock.monotonic();
       queue.addAfterFailure('a');
       const taken = queue.take();
-      for (let wait = 5; queue.running === 0; wait *= 2) await clock.advance(Math.min(wait, 1_000_000) - (clock.monotonic() - before));
+      for (let wait = 5; queue.running === 0; wait *= 2)
+        await clock.advance(Math.min(wait, 1_000_000) - (clock.monotonic() - before));
       waits.push(clock.monotonic() - before);
       queue.done((await taken)!);
     }

@@ -16,11 +16,16 @@ export interface Node extends KubeObject {
 }
 
 /** Keeps the label example.org/cordoned on every cordoned node, and on no other. */
-export const runCordonLabeller = async (client: KubeClient, log: Logger, signal: AbortSignal): Promise<void> => {
+export const runCordonLabeller = async (
+  client: KubeClient,
+  log: Logger,
+  signal: AbortSignal,
+): Promise<void> => {
   const cache = createInformer<Node>(client, nodes);
   const queue = createWorkQueue();
   cache.onChange({
-    added: (node, { isInitial }) => queue.add(keyOf(node), { priority: isInitial ? 'low' : 'normal' }),
+    added: (node, { isInitial }) =>
+      queue.add(keyOf(node), { priority: isInitial ? 'low' : 'normal' }),
     updated: (node) => queue.add(keyOf(node)),
   });
   const cacheStopped = cache.start(signal);
@@ -33,8 +38,16 @@ export const runCordonLabeller = async (client: KubeClient, log: Logger, signal:
       const node = cache.get(key);
       if (node === undefined) return;
       const { 'example.org/cordoned': _, ...others } = node.metadata?.labels ?? {};
-      const labels = node.spec?.unschedulable ? { ...others, 'example.org/cordoned': 'true' } : others;
-      await patchIfChanged(client, nodes, node, { ...node, metadata: { ...node.metadata, labels } }, { signal: context.signal });
+      const labels = node.spec?.unschedulable
+        ? { ...others, 'example.org/cordoned': 'true' }
+        : others;
+      await patchIfChanged(
+        client,
+        nodes,
+        node,
+        { ...node, metadata: { ...node.metadata, labels } },
+        { signal: context.signal },
+      );
     },
     onReconciled: ({ key, error }) => {
       if (error !== undefined) log.warn({ node: key, err: error }, 'Node not labelled');

@@ -2,7 +2,10 @@ import { createKubeClient, createLogger, onShutdown } from '@gardener-inplace/ku
 import { runCordonLabeller } from './cordon-labeller.js';
 
 const log = createLogger({ fields: { component: 'cordon-labeller' } });
-const client = await createKubeClient({ userAgent: 'cordon-labeller/1.0.0', fieldManager: 'cordon-labeller' });
+const client = await createKubeClient({
+  userAgent: 'cordon-labeller/1.0.0',
+  fieldManager: 'cordon-labeller',
+});
 const { signal } = onShutdown({
   log,
   steps: [

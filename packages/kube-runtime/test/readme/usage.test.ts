@@ -15,10 +15,17 @@ describe('typical use', () => {
       process.exit = resolve as typeof process.exit;
     });
 
-    cluster.store.put(nodes, { metadata: { name: 'worker-1' }, spec: { unschedulable: true } } as object);
-    const written = new Promise<object | undefined>((resolve) => cluster.onWrite(({ after }) => resolve(after)));
+    cluster.store.put(nodes, {
+      metadata: { name: 'worker-1' },
+      spec: { unschedulable: true },
+    } as object);
+    const written = new Promise<object | undefined>((resolve) =>
+      cluster.onWrite(({ after }) => resolve(after)),
+    );
     await import('./main.js');
-    expect(await written).toMatchObject({ metadata: { labels: { 'example.org/cordoned': 'true' } } });
+    expect(await written).toMatchObject({
+      metadata: { labels: { 'example.org/cordoned': 'true' } },
+    });
 
     process.emit('SIGTERM');
     expect(await exited).toBe(0);

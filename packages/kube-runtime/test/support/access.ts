@@ -2,7 +2,11 @@ import { chmod, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll } from '@jest/globals';
-import { type ClosableKubeClient, createKubeClient, type KubeClientOptions } from '../../src/index.js';
+import {
+  type ClosableKubeClient,
+  createKubeClient,
+  type KubeClientOptions,
+} from '../../src/index.js';
 import { certificates } from './certificates.js';
 import { nodes } from './resources.js';
 import { startTlsServer } from './tls-server.js';
@@ -26,7 +30,9 @@ export const startServer = async (isAllowed?: (authorization: string | undefined
   return server;
 };
 /** A client that is closed after the test. */
-export const open = async (options: Omit<KubeClientOptions, 'userAgent'>): Promise<ClosableKubeClient> => {
+export const open = async (
+  options: Omit<KubeClientOptions, 'userAgent'>,
+): Promise<ClosableKubeClient> => {
   const client = await createKubeClient({ userAgent: 'spec/1', ...options });
   toStop.push(client.close);
   return client;
@@ -43,7 +49,16 @@ export const kubeconfig = (server: string, user: object, cluster: object = {}) =
   JSON.stringify({
     'current-context': 'spec',
     contexts: [{ name: 'spec', context: { cluster: 'spec', user: 'spec' } }],
-    clusters: [{ name: 'spec', cluster: { server, 'certificate-authority-data': base64(certificates.authority), ...cluster } }],
+    clusters: [
+      {
+        name: 'spec',
+        cluster: {
+          server,
+          'certificate-authority-data': base64(certificates.authority),
+          ...cluster,
+        },
+      },
+    ],
     users: [{ name: 'spec', user }],
   });
 

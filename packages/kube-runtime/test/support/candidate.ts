@@ -1,4 +1,10 @@
-import { createLeaderElector, KubeError, type LeaderElectorOptions, type Leadership, type ManualClock } from '../../src/index.js';
+import {
+  createLeaderElector,
+  KubeError,
+  type LeaderElectorOptions,
+  type Leadership,
+  type ManualClock,
+} from '../../src/index.js';
 import type { LeaseServer } from './in-memory-lease.js';
 
 export const start = Date.parse('2026-03-01T12:00:00.5Z');
@@ -20,14 +26,24 @@ export const candidate = (
   options: Partial<LeaderElectorOptions> & { drain?: () => Promise<void> } = {},
 ): Candidate => {
   const { drain = async () => undefined, client = server.client(), ...rest } = options;
-  const elector = createLeaderElector({ client, namespace: 'garden', name: 'spec', identity, clock, random: () => 0, ...rest });
+  const elector = createLeaderElector({
+    client,
+    namespace: 'garden',
+    name: 'spec',
+    identity,
+    clock,
+    random: () => 0,
+    ...rest,
+  });
   const stop = new AbortController();
   let leadership: Leadership | undefined;
   let end = 'running';
   const ended = elector.run(async (given) => {
     leadership = given;
     await new Promise<void>((resolve) =>
-      given.signal.aborted ? resolve() : given.signal.addEventListener('abort', () => resolve(), { once: true }),
+      given.signal.aborted
+        ? resolve()
+        : given.signal.addEventListener('abort', () => resolve(), { once: true }),
     );
     await drain();
   }, stop.signal);

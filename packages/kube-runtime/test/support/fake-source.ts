@@ -46,7 +46,10 @@ export const createFakeSource = (answers: (ListResult<KubeObject> | KubeError)[]
       };
       options.signal?.addEventListener(
         'abort',
-        () => push({ error: new KubeError({ code: 0, reason: 'ClientAborted', message: 'cancelled' }) }),
+        () =>
+          push({
+            error: new KubeError({ code: 0, reason: 'ClientAborted', message: 'cancelled' }),
+          }),
         { once: true },
       );
       const { signal: __, ...asked } = options;

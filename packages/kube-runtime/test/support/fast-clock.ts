@@ -26,7 +26,9 @@ export const createFastClock = (factor: number): Clock & { readonly pendingTimer
     const before = lastTurn;
     lastTurn = systemClock.monotonic();
     elapsed += Math.min(lastTurn - before, longestTurnMilliseconds) * factor;
-    const timers = [...pending].filter(({ due }) => due <= elapsed).toSorted((a, b) => a.due - b.due);
+    const timers = [...pending]
+      .filter(({ due }) => due <= elapsed)
+      .toSorted((a, b) => a.due - b.due);
     for (const timer of timers) if (end(timer)) timer.callback();
   }
 

@@ -3,14 +3,17 @@ import type { Lease } from '../../src/leader/lease.js';
 
 export interface LeaseServer {
   /** One client per candidate; `fault` decides what happens to its next calls. */
-  client(fault?: () => 'hang' | KubeError | undefined): Pick<KubeClient, 'get' | 'create' | 'replace'>;
+  client(
+    fault?: () => 'hang' | KubeError | undefined,
+  ): Pick<KubeClient, 'get' | 'create' | 'replace'>;
   current(): Lease | undefined;
   /** Somebody else writes. */
   edit(change: (lease: Lease) => Lease): void;
   readonly writes: readonly Lease[];
 }
 
-const conflict = () => new KubeError({ code: 409, reason: 'Conflict', message: 'the object has been modified' });
+const conflict = () =>
+  new KubeError({ code: 409, reason: 'Conflict', message: 'the object has been modified' });
 
 /** One Lease with optimistic locking. */
 export const createLeaseServer = (initial?: Lease): LeaseServer => {
@@ -33,9 +36,14 @@ export const createLeaseServer = (initial?: Lease): LeaseServer => {
         if (failure instanceof KubeError) throw failure;
         if (failure === 'hang') {
           await new Promise((_, reject) =>
-            signal?.addEventListener('abort', () => reject(new KubeError({ code: 0, reason: 'ClientAborted', message: 'cancelled' })), {
-              once: true,
-            }),
+            signal?.addEventListener(
+              'abort',
+              () =>
+                reject(new KubeError({ code: 0, reason: 'ClientAborted', message: 'cancelled' })),
+              {
+                once: true,
+              },
+            ),
           );
         }
         return work();
@@ -43,17 +51,22 @@ export const createLeaseServer = (initial?: Lease): LeaseServer => {
       return {
         get: <T extends KubeObject>(...[, , options]: Parameters<KubeClient['get']>) =>
           guarded(options?.signal, () => {
-            if (lease === undefined) throw new KubeError({ code: 404, reason: 'NotFound', message: 'not found' });
+            if (lease === undefined)
+              throw new KubeError({ code: 404, reason: 'NotFound', message: 'not found' });
             return lease as unknown as T;
           }),
         create: <T extends KubeObject>(...[, object, options]: Parameters<KubeClient['create']>) =>
           guarded(options?.signal, () => {
-            if (lease !== undefined) throw new KubeError({ code: 409, reason: 'AlreadyExists', message: 'exists' });
+            if (lease !== undefined)
+              throw new KubeError({ code: 409, reason: 'AlreadyExists', message: 'exists' });
             return store(object) as unknown as T;
           }),
-        replace: <T extends KubeObject>(...[, object, options]: Parameters<KubeClient['replace']>) =>
+        replace: <T extends KubeObject>(
+          ...[, object, options]: Parameters<KubeClient['replace']>
+        ) =>
           guarded(options?.signal, () => {
-            if (object.metadata?.resourceVersion !== lease?.metadata?.resourceVersion) throw conflict();
+            if (object.metadata?.resourceVersion !== lease?.metadata?.resourceVersion)
+              throw conflict();
             return store(object) as unknown as T;
           }),
       };

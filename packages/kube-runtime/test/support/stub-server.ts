@@ -1,4 +1,9 @@
-import { createServer, type IncomingMessage, type RequestListener, type ServerResponse } from 'node:http';
+import {
+  createServer,
+  type IncomingMessage,
+  type RequestListener,
+  type ServerResponse,
+} from 'node:http';
 import type { AddressInfo, Socket } from 'node:net';
 
 /** One request as the server saw it. */
@@ -65,12 +70,22 @@ export const startStubServer = async (
   };
 };
 
-export const json = (response: ServerResponse, code: number, body: unknown, headers: Record<string, string> = {}): void => {
+export const json = (
+  response: ServerResponse,
+  code: number,
+  body: unknown,
+  headers: Record<string, string> = {},
+): void => {
   response.writeHead(code, { 'content-type': 'application/json', ...headers });
   response.end(JSON.stringify(body));
 };
 
-export const status = (code: number, reason: string, message: string, details: object = {}): object => ({
+export const status = (
+  code: number,
+  reason: string,
+  message: string,
+  details: object = {},
+): object => ({
   kind: 'Status',
   apiVersion: 'v1',
   status: 'Failure',

@@ -1,7 +1,13 @@
 import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
 import { configTypes, defineConfig } from '../../src/index.js';
-import { kubeconfigYaml, parseYaml, parseYamlDocuments, stringifyYaml, YamlError } from '../../src/yaml.js';
+import {
+  kubeconfigYaml,
+  parseYaml,
+  parseYamlDocuments,
+  stringifyYaml,
+  YamlError,
+} from '../../src/yaml.js';
 
 function errorOf(text: string): YamlError {
   try {
@@ -35,14 +41,22 @@ describe('parseYaml', () => {
   });
 
   it('keeps a key called __proto__ as a key', () => {
-    expect(JSON.stringify(parseYaml('__proto__: {a: 1}\nb: {<<: {__proto__: 2}}'))).toBe('{"__proto__":{"a":1},"b":{"__proto__":2}}');
+    expect(JSON.stringify(parseYaml('__proto__: {a: 1}\nb: {<<: {__proto__: 2}}'))).toBe(
+      '{"__proto__":{"a":1},"b":{"__proto__":2}}',
+    );
   });
 
   it('passes over empty documents', () => {
-    expect([parseYaml('---\n---\na: 1\n---\n'), parseYaml('# nothing\n')]).toEqual([{ a: 1 }, null]);
+    expect([parseYaml('---\n---\na: 1\n---\n'), parseYaml('# nothing\n')]).toEqual([
+      { a: 1 },
+      null,
+    ]);
   });
 
-  const bomb = Array.from({ length: 30 }, (_, index) => `a${index + 1}: &a${index + 1} [*a${index}, *a${index}]`).join('\n');
+  const bomb = Array.from(
+    { length: 30 },
+    (_, index) => `a${index + 1}: &a${index + 1} [*a${index}, *a${index}]`,
+  ).join('\n');
   it.each<[string, string, YamlError['code'], number]>([
     ['a repeated key', 'secret: 1\nsecret: 2', 'REPEATED_KEY', 2],
     ['an alias without anchor', 'a: 1\nb: *secret', 'ALIAS', 2],
@@ -61,8 +75,12 @@ describe('parseYaml', () => {
   });
 
   it('takes repeated keys and names such as "no" in a kubeconfig', () => {
-    const text = 'current-context: a\ncurrent-context: no\ncluster: {insecure-skip-tls-verify: yes}';
-    expect(parseYaml(text, kubeconfigYaml)).toEqual({ 'current-context': 'no', cluster: { 'insecure-skip-tls-verify': true } });
+    const text =
+      'current-context: a\ncurrent-context: no\ncluster: {insecure-skip-tls-verify: yes}';
+    expect(parseYaml(text, kubeconfigYaml)).toEqual({
+      'current-context': 'no',
+      cluster: { 'insecure-skip-tls-verify': true },
+    });
   });
 });
 
@@ -73,12 +91,17 @@ it('a document tells the line of a field, or of the nearest one above it', () =>
 });
 
 describe('stringifyYaml', () => {
-  it.each(['on', 'N', '1_2', '1_2e3', '0X1F', '0o17', '22:00', '2026-01-02', '<<', '~', ''])('quotes %j as key and as value', (text) => {
-    expect(stringifyYaml({ [text]: text })).toBe(`"${text}": "${text}"\n`);
-  });
+  it.each(['on', 'N', '1_2', '1_2e3', '0X1F', '0o17', '22:00', '2026-01-02', '<<', '~', ''])(
+    'quotes %j as key and as value',
+    (text) => {
+      expect(stringifyYaml({ [text]: text })).toBe(`"${text}": "${text}"\n`);
+    },
+  );
 
   it('writes what is read back as the same value', () => {
-    const text = fc.string({ unit: fc.constantFrom(...'01_.exbo+-:# \n\t\r"\'yn\u0085\u2028\uFEFF\u001B'.split('')) });
+    const text = fc.string({
+      unit: fc.constantFrom(...'01_.exbo+-:# \n\t\r"\'yn\u0085\u2028\uFEFF\u001B'.split('')),
+    });
     fc.assert(
       fc.property(fc.oneof(fc.jsonValue(), fc.dictionary(text, fc.array(text))), (value) => {
         expect(JSON.stringify(parseYaml(stringifyYaml({ value })))).toBe(JSON.stringify({ value }));
@@ -90,7 +113,14 @@ describe('stringifyYaml', () => {
 describe('a configuration', () => {
   const { object, string, boolean } = configTypes;
   const names = { type: 'array', items: string('Name.') };
-  const format = defineConfig(object('All.', { name: string('Name.'), on: boolean('On.'), names, copy: object('Copy.', { names }) }));
+  const format = defineConfig(
+    object('All.', {
+      name: string('Name.'),
+      on: boolean('On.'),
+      names,
+      copy: object('Copy.', { names }),
+    }),
+  );
 
   it('has booleans where it takes them, and the same words as strings elsewhere', () => {
     const config = format.parse('name: no\non: no\nnames: [y, 1_0, 22:00]', 'a.yaml');
@@ -98,6 +128,9 @@ describe('a configuration', () => {
   });
 
   it('may merge', () => {
-    expect(format.parse('copy: &c {names: [a]}\n<<: *c', 'a.yaml')).toEqual({ copy: { names: ['a'] }, names: ['a'] });
+    expect(format.parse('copy: &c {names: [a]}\n<<: *c', 'a.yaml')).toEqual({
+      copy: { names: ['a'] },
+      names: ['a'],
+    });
   });
 });

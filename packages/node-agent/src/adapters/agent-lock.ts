@@ -33,7 +33,8 @@ async function take(path: string, own: string): Promise<AgentLock> {
     await writeFile(draft, own, { flag: 'wx', mode: 0o600 });
     for (let attempt = 1; attempt <= attempts; attempt += 1) {
       // A link appears with its content, or not at all.
-      if (await link(draft, path).then(() => true, unlessCode('EEXIST'))) return { isHeld: true, release: () => release(path, own) };
+      if (await link(draft, path).then(() => true, unlessCode('EEXIST')))
+        return { isHeld: true, release: () => release(path, own) };
       const other = await textOf(path);
       const pid = await holderOf(other);
       if (pid !== undefined) return { isHeld: false, pid };
@@ -54,8 +55,11 @@ async function holderOf(content: string): Promise<number | undefined> {
 /** Drafts of a live process stay: it is trying to take the lock right now. */
 async function removeLeftovers(lock: string): Promise<void> {
   for (const name of await readdir(dirname(lock))) {
-    const isDeadDraft = name.startsWith(`${basename(lock)}.`) && (await identityOf(Number(name.split('.').at(-1)))) === undefined;
-    if (isDeadDraft || name.endsWith(temporarySuffix)) await succeeds(rm(join(dirname(lock), name)));
+    const isDeadDraft =
+      name.startsWith(`${basename(lock)}.`) &&
+      (await identityOf(Number(name.split('.').at(-1)))) === undefined;
+    if (isDeadDraft || name.endsWith(temporarySuffix))
+      await succeeds(rm(join(dirname(lock), name)));
   }
 }
 
@@ -77,7 +81,9 @@ async function identityOf(pid: number): Promise<string | undefined> {
   const started = fields[18];
   // Without /proc, as for a simulated machine on macOS, the id alone has to do.
   if (started === undefined) return exists(pid) ? 'running' : undefined;
-  return state === 'Z' ? undefined : `${(await textOf('/proc/sys/kernel/random/boot_id')).trim()} ${started}`;
+  return state === 'Z'
+    ? undefined
+    : `${(await textOf('/proc/sys/kernel/random/boot_id')).trim()} ${started}`;
 }
 
 function exists(pid: number): boolean {

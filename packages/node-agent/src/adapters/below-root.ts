@@ -10,7 +10,11 @@ const mostLinks = 40;
  *
  * @param last whether the last part is what a link names, or the link itself (which a rename replaces and a removal removes)
  */
-export async function belowRoot(root: string, path: string, last: 'followed' | 'itself'): Promise<string> {
+export async function belowRoot(
+  root: string,
+  path: string,
+  last: 'followed' | 'itself',
+): Promise<string> {
   const pending = resolve('/', path).split('/').filter(isName);
   const found: string[] = [];
   for (let links = 0; ;) {
@@ -21,7 +25,8 @@ export async function belowRoot(root: string, path: string, last: 'followed' | '
       continue;
     }
     const isLast = pending.length === 0;
-    const target = isLast && last === 'itself' ? undefined : await targetOf(join(root, ...found, name));
+    const target =
+      isLast && last === 'itself' ? undefined : await targetOf(join(root, ...found, name));
     if (target === undefined) {
       found.push(name);
       continue;
@@ -34,6 +39,7 @@ export async function belowRoot(root: string, path: string, last: 'followed' | '
 }
 
 /** Undefined for what is no link, or is not there. */
-const targetOf = (path: string): Promise<string | undefined> => readlink(path).catch(() => undefined);
+const targetOf = (path: string): Promise<string | undefined> =>
+  readlink(path).catch(() => undefined);
 
 const isName = (part: string): boolean => part !== '' && part !== '.';

@@ -3,7 +3,10 @@ import { type FileHandle, open } from 'node:fs/promises';
 import { outputBytes } from './command-trace.js';
 
 /** At most the last 64 KiB from `offset` on, and where they end. A file that has been cut back is read from its start. */
-export async function endOfOutput(path: string, offset = 0): Promise<{ readonly bytes: Buffer; readonly end: number }> {
+export async function endOfOutput(
+  path: string,
+  offset = 0,
+): Promise<{ readonly bytes: Buffer; readonly end: number }> {
   const file = await open(path, 'r').catch(() => undefined);
   if (file === undefined) return { bytes: Buffer.alloc(0), end: 0 };
   try {
@@ -36,8 +39,10 @@ export function createRelay(onLine: (line: string) => void) {
     const length = isOver ? bytes.length : bytes.lastIndexOf('\n') + 1;
     seen = { attempt, offset: end - bytes.length + length };
     const lines = bytes.toString('utf8', 0, length).split(/[\r\n]+/);
-    if (end - bytes.length > offset || lines.length > mostLines) onLine('[some output is left out]');
+    if (end - bytes.length > offset || lines.length > mostLines)
+      onLine('[some output is left out]');
     for (const line of lines.slice(-mostLines)) if (line.trim() !== '') onLine(line);
   }
-  return (...args: Parameters<typeof relay>): Promise<void> => (last = last.then(() => relay(...args)).catch(() => undefined));
+  return (...args: Parameters<typeof relay>): Promise<void> =>
+    (last = last.then(() => relay(...args)).catch(() => undefined));
 }

@@ -15,18 +15,29 @@ interface Process {
   readonly hasAttempt: boolean;
 }
 
-const textOf = (pid: string, file: string): Promise<string> => readFile(`/proc/${pid}/${file}`, 'utf8').catch(() => '');
+const textOf = (pid: string, file: string): Promise<string> =>
+  readFile(`/proc/${pid}/${file}`, 'utf8').catch(() => '');
 
 async function liveProcesses(attempt: string): Promise<readonly Process[]> {
-  const pids = (await readdir('/proc').catch(() => [])).filter((name) => /^\d+$/.test(name) && Number(name) !== process.pid);
+  const pids = (await readdir('/proc').catch(() => [])).filter(
+    (name) => /^\d+$/.test(name) && Number(name) !== process.pid,
+  );
   const found: Process[] = [];
   // One at a time: a node has more processes than the agent may open files.
   for (const pid of pids) {
     const stat = await textOf(pid, 'stat');
     const [state, parent, , session, ...more] = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
     if (session === undefined || state === 'Z') continue;
-    const hasAttempt = (await textOf(pid, 'environ')).split('\0').includes(`INPLACE_ATTEMPT=${attempt}`);
-    found.push({ pid: Number(pid), parent: Number(parent), session: Number(session), identity: `${pid} ${more[15]}`, hasAttempt });
+    const hasAttempt = (await textOf(pid, 'environ'))
+      .split('\0')
+      .includes(`INPLACE_ATTEMPT=${attempt}`);
+    found.push({
+      pid: Number(pid),
+      parent: Number(parent),
+      session: Number(session),
+      identity: `${pid} ${more[15]}`,
+      hasAttempt,
+    });
   }
   return found;
 }
@@ -37,10 +48,15 @@ async function liveProcesses(attempt: string): Promise<readonly Process[]> {
  * @param session undefined if it was not recorded; then every process with the attempt in its environment counts
  * @param known the identities of earlier members, which may have lost their parent since
  */
-export async function processesOf(attempt: string, session: number | undefined, known?: ReadonlySet<string>): Promise<readonly Process[]> {
+export async function processesOf(
+  attempt: string,
+  session: number | undefined,
+  known?: ReadonlySet<string>,
+): Promise<readonly Process[]> {
   const all = await liveProcesses(attempt);
   const isOurs = all.some((each) => each.session === session && each.hasAttempt);
-  const isMember = (each: Process): boolean => (session === undefined ? each.hasAttempt : isOurs && each.session === session);
+  const isMember = (each: Process): boolean =>
+    session === undefined ? each.hasAttempt : isOurs && each.session === session;
   const members = new Set(all.filter((each) => isMember(each) || known?.has(each.identity)));
   for (const { pid } of members) for (const each of all) if (each.parent === pid) members.add(each);
   return [...members];
@@ -55,7 +71,8 @@ export async function stopProcesses(attempt: string, session: number | undefined
     if (found.length === 0) return;
     for (const { identity } of found) known.add(identity);
     if (performance.now() >= end) kills += 1;
-    if (isFirst || kills > 0) for (const { pid } of found) send(pid, isFirst ? 'SIGTERM' : 'SIGKILL');
+    if (isFirst || kills > 0)
+      for (const { pid } of found) send(pid, isFirst ? 'SIGTERM' : 'SIGKILL');
     await sleep(pollMilliseconds);
   }
 }

@@ -39,7 +39,11 @@ export interface CommandRunnerOptions {
  * restarted agent finds the session again. What the command wrote is synced before it counts as successful. At its deadline it gets SIGTERM,
  * and ten seconds later SIGKILL. A daemon that it has started is left alone.
  */
-export function createCommandRunner({ root = '/', prefix = [], supervise = canSupervise() }: CommandRunnerOptions = {}): CommandRunner {
+export function createCommandRunner({
+  root = '/',
+  prefix = [],
+  supervise = canSupervise(),
+}: CommandRunnerOptions = {}): CommandRunner {
   return createRunnerWith(paths, { root, prefix, supervise });
 }
 
@@ -58,7 +62,10 @@ type End = Omit<CommandResult, 'output'>;
 const cutOffWord = /^\S{1,8192}\s/;
 
 /** A runner keeps the output and the end of one command, so each kind of command needs files of its own. */
-export function createRunnerWith(files: RunnerFiles, { root, prefix, supervise, isQuestion, onLine }: RunnerOptions): CommandRunner {
+export function createRunnerWith(
+  files: RunnerFiles,
+  { root, prefix, supervise, isQuestion, onLine }: RunnerOptions,
+): CommandRunner {
   const relay = onLine && createRelay(onLine);
   const pathOf = (file: string): Promise<string> => belowRoot(root, file, 'itself');
   const sessionFile = `/run/gardener-inplace-node-agent/${basename(files.commandOutput, '.log')}.session`;
@@ -68,15 +75,19 @@ export function createRunnerWith(files: RunnerFiles, { root, prefix, supervise, 
     await writeFile(await pathOf(sessionFile), `${pid} ${attempt}`, { mode: 0o600 });
   }
   async function sessionOf(attempt: string): Promise<number | undefined> {
-    const [, session, owner] = /^(\d+) (.*)$/s.exec(await readFile(await pathOf(sessionFile), 'utf8').catch(() => '')) ?? [];
+    const [, session, owner] =
+      /^(\d+) (.*)$/s.exec(await readFile(await pathOf(sessionFile), 'utf8').catch(() => '')) ?? [];
     return owner === attempt ? Number(session) : undefined;
   }
-  const isRunning = async (attempt: string): Promise<boolean> => (await processesOf(attempt, await sessionOf(attempt))).length > 0;
+  const isRunning = async (attempt: string): Promise<boolean> =>
+    (await processesOf(attempt, await sessionOf(attempt))).length > 0;
   async function outputOf(attempt: string): Promise<string> {
     const file = await pathOf(files.commandOutput);
     await relay?.(file, attempt, true);
     const { bytes } = await endOfOutput(file);
-    return bytes.length < outputBytes.kept ? bytes.toString() : bytes.toString().replace(cutOffWord, '');
+    return bytes.length < outputBytes.kept
+      ? bytes.toString()
+      : bytes.toString().replace(cutOffWord, '');
   }
   const sync = (): Promise<End> =>
     execute(['sync'], syncArguments(root), {
@@ -90,14 +101,20 @@ export function createRunnerWith(files: RunnerFiles, { root, prefix, supervise, 
   return {
     run: async ({ command, args, deadlineMilliseconds, attempt, environment }, signal) => {
       signal.throwIfAborted();
-      const [outputFile, traceFile] = [await pathOf(files.commandOutput), await pathOf(files.commandTrace)];
+      const [outputFile, traceFile] = [
+        await pathOf(files.commandOutput),
+        await pathOf(files.commandTrace),
+      ];
       const located = await locate(root, command);
       await makeDirectory(dirname(outputFile));
       await rm(outputFile, { force: true });
       const output = await open(outputFile, 'ax', 0o600);
       const timers = [setInterval(() => void relay?.(outputFile, attempt, false), 1000)];
       async function runBehind(supervisor: readonly string[]): Promise<End> {
-        if (supervisor.length === 0) timers.push(setInterval(() => void cutBack(outputFile, output).catch(() => undefined), 20));
+        if (supervisor.length === 0)
+          timers.push(
+            setInterval(() => void cutBack(outputFile, output).catch(() => undefined), 20),
+          );
         const [program = '', ...rest] = [...prefix, ...supervisor, located, ...args];
         const child = spawn(program, rest, {
           detached: true,
@@ -107,7 +124,8 @@ export function createRunnerWith(files: RunnerFiles, { root, prefix, supervise, 
         const ending = endOf(child, deadlineMilliseconds, signal);
         await Promise.allSettled([ending, noteSession(child.pid, attempt)]);
         const end = await ending;
-        if (end !== undefined) return end.exitCode === 0 && supervisor.length === 0 && !isQuestion ? sync() : end;
+        if (end !== undefined)
+          return end.exitCode === 0 && supervisor.length === 0 && !isQuestion ? sync() : end;
         await stopProcesses(attempt, child.pid);
         // One that has cleared its environment is not found.
         child.kill('SIGKILL');
@@ -115,14 +133,18 @@ export function createRunnerWith(files: RunnerFiles, { root, prefix, supervise, 
       }
       try {
         let end = await runBehind(
-          supervise ? await supervised(await pathOf(files.commandSupervisor), traceFile) : await unsupervised(traceFile, attempt),
+          supervise
+            ? await supervised(await pathOf(files.commandSupervisor), traceFile)
+            : await unsupervised(traceFile, attempt),
         );
         // The prefix may enter a namespace without this Node.js. If there is no trace, the command never started.
         if (supervise && isNotFound(end) && (await readTrace(traceFile, attempt)) === undefined) {
           await output.truncate();
           end = await runBehind(await unsupervised(traceFile, attempt));
         }
-        const seen = end.problem?.startsWith('stopped') ? undefined : (await readTrace(traceFile, attempt))?.result;
+        const seen = end.problem?.startsWith('stopped')
+          ? undefined
+          : (await readTrace(traceFile, attempt))?.result;
         return { ...(seen ?? end), output: await outputOf(attempt) };
       } finally {
         for (const timer of timers) clearInterval(timer);
@@ -138,7 +160,8 @@ export function createRunnerWith(files: RunnerFiles, { root, prefix, supervise, 
       const [traceFile, isAlive] = [await pathOf(files.commandTrace), await isRunning(attempt)];
       if (!isAlive) await removeTraceDraft(traceFile);
       const trace = await readTrace(traceFile, attempt);
-      if (trace?.result !== undefined) return { result: { ...trace.result, output: await outputOf(attempt) } };
+      if (trace?.result !== undefined)
+        return { result: { ...trace.result, output: await outputOf(attempt) } };
       if (trace !== undefined) await relay?.(await pathOf(files.commandOutput), attempt, !isAlive);
       return trace;
     },
@@ -158,9 +181,16 @@ const locate = async (root: string, command: string): Promise<string> => {
 };
 
 /** Resolves to undefined at the deadline. */
-function endOf(child: ChildProcess, deadlineMilliseconds: number, signal: AbortSignal): Promise<End | undefined> {
+function endOf(
+  child: ChildProcess,
+  deadlineMilliseconds: number,
+  signal: AbortSignal,
+): Promise<End | undefined> {
   return new Promise((resolve, reject) => {
-    const deadline = setTimeout(() => settle(() => resolve(undefined)), Math.min(deadlineMilliseconds, longestTimer));
+    const deadline = setTimeout(
+      () => settle(() => resolve(undefined)),
+      Math.min(deadlineMilliseconds, longestTimer),
+    );
     const settle = (action: () => void): void => {
       clearTimeout(deadline);
       signal.removeEventListener('abort', leave);
@@ -169,9 +199,17 @@ function endOf(child: ChildProcess, deadlineMilliseconds: number, signal: AbortS
     const leave = (): void => settle(() => (child.unref(), reject(signal.reason as Error)));
     signal.addEventListener('abort', leave, { once: true });
     if (signal.aborted) leave();
-    child.once('error', (error) => settle(() => resolve({ exitCode: undefined, problem: error.message })));
+    child.once('error', (error) =>
+      settle(() => resolve({ exitCode: undefined, problem: error.message })),
+    );
     child.once('exit', (code, killedBy) =>
-      settle(() => resolve(code === null ? { exitCode: undefined, problem: `ended by ${killedBy ?? 'a signal'}` } : { exitCode: code })),
+      settle(() =>
+        resolve(
+          code === null
+            ? { exitCode: undefined, problem: `ended by ${killedBy ?? 'a signal'}` }
+            : { exitCode: code },
+        ),
+      ),
     );
   });
 }

@@ -14,7 +14,8 @@ export const outputBytes = { most: 1024 * 1024, kept: 64 * 1024 } as const;
 export const systemPath = '/usr/bin:/bin';
 
 /** A directory that stands in for a node has one file system. Only Linux can sync that alone. */
-export const syncArguments = (root: string): readonly string[] => (root !== '/' && existsSync('/proc/sys') ? ['-f', root] : []);
+export const syncArguments = (root: string): readonly string[] =>
+  root !== '/' && existsSync('/proc/sys') ? ['-f', root] : [];
 
 export const notSynced = 'what it wrote could not be synced to the disk';
 
@@ -118,14 +119,18 @@ export function actAsSupervisor(args: readonly string[]): boolean {
 }
 
 /** The program and first arguments that run a command under supervision. The script is a file, so that process lists stay readable. */
-export async function supervised(scriptFile: string, traceFile: string): Promise<readonly string[]> {
+export async function supervised(
+  scriptFile: string,
+  traceFile: string,
+): Promise<readonly string[]> {
   if (isSingleExecutable()) return [process.execPath, supervisorCommand, traceFile];
   await replaceFile(scriptFile, 0o600, (file) => file.writeFile(supervisor));
   return [process.execPath, scriptFile, traceFile];
 }
 
 /** Removes the temporary file of a supervisor that was killed. */
-export const removeTraceDraft = (traceFile: string): Promise<void> => rm(`${traceFile}.new`, { force: true }).catch(() => undefined);
+export const removeTraceDraft = (traceFile: string): Promise<void> =>
+  rm(`${traceFile}.new`, { force: true }).catch(() => undefined);
 
 /** Records only that the command starts. */
 export async function unsupervised(traceFile: string, attempt: string): Promise<readonly string[]> {
@@ -147,6 +152,9 @@ export async function readTrace(file: string, attempt: string): Promise<CommandT
   const note = parseJson(await readFile(file, 'utf8').catch(() => ''));
   if (!isRecord(note) || note['attempt'] !== attempt) return undefined;
   const { exitCode, problem, wasSignalled } = note;
-  if (typeof exitCode === 'number') return { result: { exitCode, output: '', ...(wasSignalled === true && { wasSignalled }) } };
-  return typeof problem === 'string' ? { result: { exitCode: undefined, output: '', problem } } : {};
+  if (typeof exitCode === 'number')
+    return { result: { exitCode, output: '', ...(wasSignalled === true && { wasSignalled }) } };
+  return typeof problem === 'string'
+    ? { result: { exitCode: undefined, output: '', problem } }
+    : {};
 }

@@ -4,7 +4,14 @@ import { dirname, join, resolve } from 'node:path';
 import { type ImageExtractor, type ImageFile, paths } from '@gardener-inplace/node-update';
 import { belowRoot } from './below-root.js';
 import { execute } from './execute.js';
-import { copyInto, directoriesAbove, makeDirectory, replaceFile, syncDirectory, unlessCode } from './rooted-files.js';
+import {
+  copyInto,
+  directoriesAbove,
+  makeDirectory,
+  replaceFile,
+  syncDirectory,
+  unlessCode,
+} from './rooted-files.js';
 
 /** How `createContainerdImages` calls `ctr`, and where it writes. */
 export interface ContainerdImagesOptions {
@@ -32,9 +39,16 @@ export function createContainerdImages(options: ContainerdImagesOptions = {}): I
     pull: (image, signal) => pull(image, options, signal),
     has: async (image, signal) => {
       const brief = { ...options, deadlineMilliseconds: briefMilliseconds };
-      return (await ctr(['list', '--quiet', `name==${JSON.stringify(image)}`], brief, signal)).trim() !== '';
+      return (
+        (await ctr(['list', '--quiet', `name==${JSON.stringify(image)}`], brief, signal)).trim() !==
+        ''
+      );
     },
-    remove: async (image) => void (await ctr(['remove', '--sync', image], { ...options, deadlineMilliseconds: briefMilliseconds })),
+    remove: async (image) =>
+      void (await ctr(['remove', '--sync', image], {
+        ...options,
+        deadlineMilliseconds: briefMilliseconds,
+      })),
   };
 }
 
@@ -45,16 +59,24 @@ export function createContainerdImages(options: ContainerdImagesOptions = {}): I
 export async function removeImageMounts(options: ContainerdImagesOptions): Promise<void> {
   const directory = await stateDirectory(options);
   const names = (await readdir(directory).catch(unlessCode('ENOENT'))) ?? [];
-  for (const name of names) if (name.startsWith(mountPrefix)) await unmount(join(directory, name), options);
+  for (const name of names)
+    if (name.startsWith(mountPrefix)) await unmount(join(directory, name), options);
 }
 
-async function extract(file: ImageFile, options: ContainerdImagesOptions, signal: AbortSignal): Promise<void> {
+async function extract(
+  file: ImageFile,
+  options: ContainerdImagesOptions,
+  signal: AbortSignal,
+): Promise<void> {
   const { root = '/' } = options;
   // A mount that is still busy must not block the update. The next extraction or start tries again.
   await removeImageMounts(options).catch(() => undefined);
   await pull(file.image, options, signal);
   // One mount point per image: ctr reuses a snapshot of the same name, whichever image it was made from.
-  const view = join(await stateDirectory(options), mountPrefix + createHash('sha256').update(file.image).digest('hex').slice(0, 16));
+  const view = join(
+    await stateDirectory(options),
+    mountPrefix + createHash('sha256').update(file.image).digest('hex').slice(0, 16),
+  );
   await makeDirectory(view);
   try {
     await ctr(['mount', file.image, view], options, signal);
@@ -62,7 +84,8 @@ async function extract(file: ImageFile, options: ContainerdImagesOptions, signal
     const destination = await belowRoot(root, file.destination, 'itself');
     await replaceFile(destination, file.mode, (target) => copyInto(target, from));
     // A killed agent may have created these directories without syncing them. Read-only ones cannot be synced.
-    for (const parent of directoriesAbove(dirname(destination), root)) await syncDirectory(parent).catch(() => undefined);
+    for (const parent of directoriesAbove(dirname(destination), root))
+      await syncDirectory(parent).catch(() => undefined);
   } catch (error) {
     await unmount(view, options).catch(() => undefined);
     throw error;
@@ -71,7 +94,11 @@ async function extract(file: ImageFile, options: ContainerdImagesOptions, signal
 }
 
 /** ctr 2 fetches the manifests of all platforms unless told not to, and a mirror may lack them. ctr 1 neither does so nor has the flag. */
-async function pull(image: string, options: ContainerdImagesOptions, signal: AbortSignal): Promise<void> {
+async function pull(
+  image: string,
+  options: ContainerdImagesOptions,
+  signal: AbortSignal,
+): Promise<void> {
   const args = ['--hosts-dir', '/etc/containerd/certs.d', image];
   try {
     await ctr(['pull', '--skip-metadata', ...args], options, signal);

@@ -11,9 +11,16 @@ export async function checkDisk(root: string, directory: string): Promise<void> 
 }
 
 /** The error that a write to `path` would end with, if its file system is out of space or inodes. */
-export function noRoomError(path: string, usage: Pick<StatsFs, 'blocks' | 'bavail' | 'files' | 'ffree'>): Error | undefined {
+export function noRoomError(
+  path: string,
+  usage: Pick<StatsFs, 'blocks' | 'bavail' | 'files' | 'ffree'>,
+): Error | undefined {
   const { blocks, bavail, files, ffree } = usage;
   // File systems without such a limit report a total of 0.
-  const lacking = blocks > 0 && bavail === 0 ? 'space' : files > 0 && ffree === 0 ? 'inodes' : undefined;
-  return lacking && Object.assign(new Error(`the file system has no ${lacking} left`), { code: 'ENOSPC', path });
+  const lacking =
+    blocks > 0 && bavail === 0 ? 'space' : files > 0 && ffree === 0 ? 'inodes' : undefined;
+  return (
+    lacking &&
+    Object.assign(new Error(`the file system has no ${lacking} left`), { code: 'ENOSPC', path })
+  );
 }

@@ -12,7 +12,11 @@ export interface Execution {
 const outputLimit = 1024 * 1024;
 
 /** Runs a short-lived program without a shell and answers with its output. Rejects, with the end of the output, unless it exits with 0. */
-export const execute = (program: readonly string[], args: readonly string[], options: Execution): Promise<string> =>
+export const execute = (
+  program: readonly string[],
+  args: readonly string[],
+  options: Execution,
+): Promise<string> =>
   new Promise((resolve, reject) => {
     const [command = '', ...prefix] = program;
     const settings = {
@@ -23,18 +27,25 @@ export const execute = (program: readonly string[], args: readonly string[], opt
       ...(options.signal === undefined ? {} : { signal: options.signal }),
     } as const;
     let discarded = '';
-    const child = execFile(command, [...prefix, ...args], settings, (error, output, errorOutput) => {
-      if (error === null) return resolve(output);
-      // Redacted before it is cut, since a URL without its beginning is not recognized.
-      const said = errorDetail(`${output}${errorOutput || discarded}`)
-        .trim()
-        .slice(-2000);
-      reject(
-        new Error(
-          `${[command, ...prefix, ...args].join(' ')}: ${error.killed ? 'timed out' : `exit ${error.code ?? error.signal}`}${said === '' ? '' : `: ${said}`}`,
-        ),
-      );
-    });
+    const child = execFile(
+      command,
+      [...prefix, ...args],
+      settings,
+      (error, output, errorOutput) => {
+        if (error === null) return resolve(output);
+        // Redacted before it is cut, since a URL without its beginning is not recognized.
+        const said = errorDetail(`${output}${errorOutput || discarded}`)
+          .trim()
+          .slice(-2000);
+        reject(
+          new Error(
+            `${[command, ...prefix, ...args].join(' ')}: ${error.killed ? 'timed out' : `exit ${error.code ?? error.signal}`}${said === '' ? '' : `: ${said}`}`,
+          ),
+        );
+      },
+    );
     if (options.discardsOutput !== true) return;
-    child.stdout?.removeAllListeners('data').on('data', (text: string) => (discarded = (discarded + text).slice(-outputLimit)));
+    child.stdout
+      ?.removeAllListeners('data')
+      .on('data', (text: string) => (discarded = (discarded + text).slice(-outputLimit)));
   });

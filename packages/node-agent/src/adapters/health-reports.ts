@@ -1,7 +1,12 @@
 // What gardenlet reads to judge the node's health: the agent's Lease, and a condition of the Node.
 import { resources } from '@gardener-inplace/api';
 import { isKubeError, type KubeClient, microTime } from '@gardener-inplace/kube-runtime';
-import { currentNode, type Duty, type DutyContext, type SetCondition } from '@gardener-inplace/node-update/internal';
+import {
+  currentNode,
+  type Duty,
+  type DutyContext,
+  type SetCondition,
+} from '@gardener-inplace/node-update/internal';
 
 export const leasePrefix = 'gardener-node-agent-';
 const leaseDurationSeconds = 40;
@@ -21,7 +26,11 @@ export const heartbeat =
     const owner = { apiVersion: 'v1', kind: 'Node', name, uid, controller: true };
     const lease = {
       metadata: { ...reference, ownerReferences: [owner] },
-      spec: { holderIdentity: reference.name, leaseDurationSeconds, renewTime: microTime(ports.clock.now()) },
+      spec: {
+        holderIdentity: reference.name,
+        leaseDurationSeconds,
+        renewTime: microTime(ports.clock.now()),
+      },
     };
     // One request that hangs must not cost the Lease.
     const options = { signal, timeoutMilliseconds: heartbeatInterval };
@@ -38,5 +47,10 @@ export const conditionWriter =
   async (name, condition) => {
     // A strategic patch merges by type, and leaves the conditions of others alone.
     const body = { status: { conditions: [condition] } };
-    await client.patch(resources.nodes, { name }, { type: 'strategic', body }, { subresource: 'status', signal });
+    await client.patch(
+      resources.nodes,
+      { name },
+      { type: 'strategic', body },
+      { subresource: 'status', signal },
+    );
   };

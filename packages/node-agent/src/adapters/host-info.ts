@@ -16,7 +16,10 @@ export interface HostInfoOptions {
 const kernelBootId = '/proc/sys/kernel/random/boot_id';
 
 /** Reads the host name, the boot ID and os-release of a Linux machine, or of a directory that stands in for one. */
-export function createHostInfo(files: FileSystem, { root = '/', bootIdPath, nodeName }: HostInfoOptions): HostInfo {
+export function createHostInfo(
+  files: FileSystem,
+  { root = '/', bootIdPath, nodeName }: HostInfoOptions,
+): HostInfo {
   const bootId = bootIdPath ?? (root === '/' ? kernelBootId : join(root, 'run/boot-id'));
   const text = async (path: string): Promise<string | undefined> => {
     const bytes = await files.read(path);
@@ -25,7 +28,8 @@ export function createHostInfo(files: FileSystem, { root = '/', bootIdPath, node
   return {
     // os-release(5) names the second file for systems without the first.
     osRelease: async () => (await text('/etc/os-release')) ?? text('/usr/lib/os-release'),
-    hostname: async () => (root === '/' ? hostname() : ((await text('/etc/hostname'))?.trim() ?? nodeName)),
+    hostname: async () =>
+      root === '/' ? hostname() : ((await text('/etc/hostname'))?.trim() ?? nodeName),
     searchPath: () => process.env['PATH'],
     bootID: async () => (await readFile(bootId, 'utf8')).trim(),
   };

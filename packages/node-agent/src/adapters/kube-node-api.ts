@@ -1,5 +1,11 @@
 import { type Node, type Pod, resources, type Secret } from '@gardener-inplace/api';
-import { isKubeError, type KubeClient, listAll, type KubeObject, type Logger } from '@gardener-inplace/kube-runtime';
+import {
+  isKubeError,
+  type KubeClient,
+  listAll,
+  type KubeObject,
+  type Logger,
+} from '@gardener-inplace/kube-runtime';
 import type { Clock, NodeApi, ProblemReporter } from '@gardener-inplace/node-update';
 import { isForbidden, messageOf, ProblemError } from '@gardener-inplace/node-update/internal';
 import { keepWatching, type ObjectWatch, watchOrList } from './object-watch.js';
@@ -29,10 +35,14 @@ export function createNodeApi(client: KubeClient, options: NodeApiOptions): Node
   let watchedNode: Node | undefined;
   const watchedSecrets = new Map<string, Secret | undefined>();
 
-  const selectNode = () => (findByHostName ? { labelSelector: `kubernetes.io/hostname=${nodeName}` } : byName(nodeName));
+  const selectNode = () =>
+    findByHostName ? { labelSelector: `kubernetes.io/hostname=${nodeName}` } : byName(nodeName);
   const listNode = async (): Promise<Node | undefined> => {
     const { items } = await client.list<Node>(resources.nodes, { ...selectNode(), signal: stop });
-    if (items.length > 1) throw new Error(`${items.length} Nodes have the host name ${nodeName}; set nodeName in the agent's config`);
+    if (items.length > 1)
+      throw new Error(
+        `${items.length} Nodes have the host name ${nodeName}; set nodeName in the agent's config`,
+      );
     const name = items[0]?.metadata?.name;
     if (name !== undefined) [nodeName, findByHostName] = [name, false];
     return items[0];
@@ -40,7 +50,9 @@ export function createNodeApi(client: KubeClient, options: NodeApiOptions): Node
   const getNode = async (): Promise<Node | undefined> => {
     if (findByHostName) return listNode();
     try {
-      return await client.get<Node>(resources.nodes, { name: nodeName }, { signal: stop }).catch(whenReason('NotFound'));
+      return await client
+        .get<Node>(resources.nodes, { name: nodeName }, { signal: stop })
+        .catch(whenReason('NotFound'));
     } catch (error) {
       // Gardener's authorizer refuses, or fails, a get of a Node that does not exist yet. It always allows a list.
       if (!isKubeError(error) || ![403, 500].includes(error.code)) throw error;
@@ -48,9 +60,12 @@ export function createNodeApi(client: KubeClient, options: NodeApiOptions): Node
     }
   };
   const getSecret = (name: string): Promise<Secret | undefined> =>
-    client.get<Secret>(resources.secrets, { namespace, name }, { signal: stop }).catch(whenReason('NotFound'));
+    client
+      .get<Secret>(resources.secrets, { namespace, name }, { signal: stop })
+      .catch(whenReason('NotFound'));
   const knownName = async (): Promise<string> => {
-    if (findByHostName && (await listNode()) === undefined) throw new Error(`no Node has the host name ${nodeName}`);
+    if (findByHostName && (await listNode()) === undefined)
+      throw new Error(`no Node has the host name ${nodeName}`);
     return nodeName;
   };
 
@@ -58,15 +73,29 @@ export function createNodeApi(client: KubeClient, options: NodeApiOptions): Node
     getNode,
     patchNode: async (body) =>
       client
-        .patch<Node>(resources.nodes, { name: await knownName() }, { type: 'merge', body }, { signal: stop })
+        .patch<Node>(
+          resources.nodes,
+          { name: await knownName() },
+          { type: 'merge', body },
+          { signal: stop },
+        )
         .catch(whenReason('Conflict')),
     getSecret,
     getLeaseRenewal: async () => {
-      const lease = client.get<Lease>(resources.leases, { namespace: 'kube-node-lease', name: nodeName }, { signal: stop });
+      const lease = client.get<Lease>(
+        resources.leases,
+        { namespace: 'kube-node-lease', name: nodeName },
+        { signal: stop },
+      );
       return (await lease.catch(whenReason('NotFound', 'Forbidden')))?.spec?.renewTime;
     },
     listPods: async () =>
-      (await listAll<Pod>(client, resources.pods, { fieldSelector: `spec.nodeName=${await knownName()}`, signal: stop })).items,
+      (
+        await listAll<Pod>(client, resources.pods, {
+          fieldSelector: `spec.nodeName=${await knownName()}`,
+          signal: stop,
+        })
+      ).items,
     deletePod: async ({ namespace: podNamespace, name, uid }) => {
       const preconditions = uid === '' ? undefined : { uid };
       // A conflict means that the pod of that uid is gone and another one has its name.
@@ -83,12 +112,14 @@ export function createNodeApi(client: KubeClient, options: NodeApiOptions): Node
       }),
     watchSecret: (name, changed, signal) =>
       startWatch<Secret>(`Secret ${name}`, options, signal, {
-        open: (from) => watchOrList(client, resources.secrets, { ...from, namespace, ...byName(name) }),
+        open: (from) =>
+          watchOrList(client, resources.secrets, { ...from, namespace, ...byName(name) }),
         read: () => getSecret(name),
         seen: (secret) => void watchedSecrets.set(name, secret),
         changed,
       }),
-    watchedNode: () => (!findByHostName && watchedNode?.metadata?.name === nodeName ? watchedNode : undefined),
+    watchedNode: () =>
+      !findByHostName && watchedNode?.metadata?.name === nodeName ? watchedNode : undefined,
     watchedSecret: (name) => watchedSecrets.get(name),
   };
 }
@@ -108,7 +139,8 @@ function startWatch<T extends KubeObject>(
   const failing = (error: unknown): void => {
     const help = `${isForbidden(error) ? 'allow the agent to watch it' : 'check the API server and any proxy in front of it'}; until then the agent polls`;
     const problem = { code: 'WATCH_REFUSED', place, detail: messageOf(error), help } as const;
-    if (!isLogged) logger?.error(problem, isForbidden(error) ? 'a watch was refused' : 'a watch keeps failing');
+    if (!isLogged)
+      logger?.error(problem, isForbidden(error) ? 'a watch was refused' : 'a watch keeps failing');
     isLogged = true;
     problems?.report(source, new ProblemError(problem));
   };

@@ -1,4 +1,9 @@
-import { type ClosableKubeClient, createKubeClient, isKubeError, type KubeClientOptions } from '@gardener-inplace/kube-runtime';
+import {
+  type ClosableKubeClient,
+  createKubeClient,
+  isKubeError,
+  type KubeClientOptions,
+} from '@gardener-inplace/kube-runtime';
 import type { Clock, KubeconfigAccess } from '@gardener-inplace/node-update';
 import { createCertificateRequester } from './certificate-requests.js';
 import { createNodeApi } from './kube-node-api.js';
@@ -15,8 +20,15 @@ export interface KubeconfigAccessOptions {
 }
 
 /** Tests and uses other kubeconfigs. Each call opens a new connection, so that it cannot reuse one with different credentials. */
-export const createKubeconfigAccess = ({ nodeName, root = '/', clock }: KubeconfigAccessOptions): KubeconfigAccess => {
-  const withClient = async <T>(kubeconfig: string, use: (client: ClosableKubeClient) => Promise<T>): Promise<T> => {
+export const createKubeconfigAccess = ({
+  nodeName,
+  root = '/',
+  clock,
+}: KubeconfigAccessOptions): KubeconfigAccess => {
+  const withClient = async <T>(
+    kubeconfig: string,
+    use: (client: ClosableKubeClient) => Promise<T>,
+  ): Promise<T> => {
     const client = await openKubeconfig({ text: await kubeconfigBelowRoot(root, kubeconfig) });
     try {
       return await use(client);
@@ -27,7 +39,9 @@ export const createKubeconfigAccess = ({ nodeName, root = '/', clock }: Kubeconf
   return {
     refusalOf: async (kubeconfig, signal) => {
       try {
-        await withClient(kubeconfig, (client) => createNodeApi(client, { nodeName, clock, signal }).getNode());
+        await withClient(kubeconfig, (client) =>
+          createNodeApi(client, { nodeName, clock, signal }).getNode(),
+        );
         return undefined;
       } catch (error) {
         signal.throwIfAborted();
@@ -37,7 +51,9 @@ export const createKubeconfigAccess = ({ nodeName, root = '/', clock }: Kubeconf
       }
     },
     request: (kubeconfig, subject, signal) =>
-      withClient(kubeconfig, (client) => createCertificateRequester(client, clock).request(subject, signal)),
+      withClient(kubeconfig, (client) =>
+        createCertificateRequester(client, clock).request(subject, signal),
+      ),
   };
 };
 

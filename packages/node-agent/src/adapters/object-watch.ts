@@ -30,7 +30,8 @@ const reportAfter = 10_000;
 /** Longer than the client waits for the head of an answer. */
 const answerLimit = 35_000;
 
-const isRefusal = (error: unknown): boolean => isKubeError(error) && error.code >= 400 && error.code !== 410 && !isApiUnavailable(error);
+const isRefusal = (error: unknown): boolean =>
+  isKubeError(error) && error.code >= 400 && error.code !== 410 && !isApiUnavailable(error);
 
 /**
  * A watch that begins with the existing objects, unless it is resumed. On an etcd without progress notifications, such as 3.4.16, the API
@@ -65,7 +66,11 @@ export async function* watchOrList<T extends KubeObject>(
  * Watches one object until the signal aborts. A watch that timed out is resumed; one that failed starts again with the whole object.
  * Until a watch has proven to work, `changed` is also called on a timer, so that the agent polls.
  */
-export async function keepWatching<T extends KubeObject>(watch: ObjectWatch<T>, clock: Clock, signal: AbortSignal): Promise<void> {
+export async function keepWatching<T extends KubeObject>(
+  watch: ObjectWatch<T>,
+  clock: Clock,
+  signal: AbortSignal,
+): Promise<void> {
   const backoff = createBackoff({ maximumMilliseconds: pollEvery });
   let resourceVersion: string | undefined;
   let lastDelivered: string | undefined;
@@ -94,9 +99,11 @@ export async function keepWatching<T extends KubeObject>(watch: ObjectWatch<T>, 
     [resourceVersion, hasAnswered, failures] = [undefined, false, failures + 1];
     watch.seen(undefined);
     // One failure is normal. A read is also how the agent learns that its certificate is no longer accepted.
-    if (failures === (isRefusal(error) || (isKubeError(error) && error.code === 401) ? 1 : 2)) watch.changed();
+    if (failures === (isRefusal(error) || (isKubeError(error) && error.code === 401) ? 1 : 2))
+      watch.changed();
     if (failures > 1 && !isReported && !isRefusal(error)) await exists();
-    isReported ||= isRefusal(error) || monotonic(clock) - (readableSince ?? Infinity) >= reportAfter;
+    isReported ||=
+      isRefusal(error) || monotonic(clock) - (readableSince ?? Infinity) >= reportAfter;
     if (isReported) watch.failing(error);
   };
 
@@ -124,11 +131,19 @@ export async function keepWatching<T extends KubeObject>(watch: ObjectWatch<T>, 
     probation(attempt.signal).then(judge, () => undefined);
     // An idle agent relies on its watches, so a connection that died silently has to be noticed.
     const timeoutSeconds = 300 + Math.floor(Math.random() * 240);
-    const options = { resourceVersion, timeoutSeconds, idleMilliseconds: (timeoutSeconds + 30) * 1000, signal: attempt.signal };
+    const options = {
+      resourceVersion,
+      timeoutSeconds,
+      idleMilliseconds: (timeoutSeconds + 30) * 1000,
+      signal: attempt.signal,
+    };
     try {
       for await (const event of watch.open({ ...options, retry: false })) {
         hasAnswered = true;
-        resourceVersion = event.type === 'BOOKMARK' ? event.resourceVersion : event.object.metadata?.resourceVersion;
+        resourceVersion =
+          event.type === 'BOOKMARK'
+            ? event.resourceVersion
+            : event.object.metadata?.resourceVersion;
         if (event.type === 'BOOKMARK') continue;
         watch.seen(event.type === 'DELETED' ? undefined : event.object);
         // A watch that keeps ending delivers the same object each time.
@@ -140,13 +155,16 @@ export async function keepWatching<T extends KubeObject>(watch: ObjectWatch<T>, 
     } finally {
       attempt.end();
     }
-    if (silence !== undefined || monotonic(clock) - opened < provenAfter) throw silence ?? new Error('the watch ended at once');
+    if (silence !== undefined || monotonic(clock) - opened < provenAfter)
+      throw silence ?? new Error('the watch ended at once');
     backoff.reset();
   };
 
-  const pause = (milliseconds: number): Promise<void> => clock.sleep(milliseconds, signal).catch(() => undefined);
+  const pause = (milliseconds: number): Promise<void> =>
+    clock.sleep(milliseconds, signal).catch(() => undefined);
   const poll = async (): Promise<void> => {
-    for (await pause(pollEvery); !signal.aborted; await pause(pollEvery)) if (failures > 0 || !hasAnswered) watch.changed();
+    for (await pause(pollEvery); !signal.aborted; await pause(pollEvery))
+      if (failures > 0 || !hasAnswered) watch.changed();
   };
   void poll();
   while (!signal.aborted) {

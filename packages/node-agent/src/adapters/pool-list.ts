@@ -9,20 +9,38 @@ import type { PoolList, PoolPorts } from '@gardener-inplace/node-update/internal
  * The status of a pool grows with its nodes, and the agent has no use for it. So the last list is kept while the metadata shows the same
  * specs. A consistent list precedes a command, and always reads the specs themselves.
  */
-export function createPoolList(client: Pick<KubeClient, 'list'>, signal: AbortSignal): PoolPorts['listPools'] {
+export function createPoolList(
+  client: Pick<KubeClient, 'list'>,
+  signal: AbortSignal,
+): PoolPorts['listPools'] {
   let seen = '0';
   let last: { readonly pools: PoolList; readonly generations: string } | undefined;
 
-  async function list(from: 'cache' | 'consistent', metadataOnly: boolean): Promise<readonly KubeObject[]> {
-    const version = from === 'cache' ? ({ resourceVersion: seen, resourceVersionMatch: 'NotOlderThan' } as const) : {};
-    const { items, resourceVersion } = await client.list(resources.inPlacePools, { ...version, metadataOnly, signal });
+  async function list(
+    from: 'cache' | 'consistent',
+    metadataOnly: boolean,
+  ): Promise<readonly KubeObject[]> {
+    const version =
+      from === 'cache'
+        ? ({ resourceVersion: seen, resourceVersionMatch: 'NotOlderThan' } as const)
+        : {};
+    const { items, resourceVersion } = await client.list(resources.inPlacePools, {
+      ...version,
+      metadataOnly,
+      signal,
+    });
     seen = resourceVersion || '0';
     return items;
   }
 
   return async (from) => {
     try {
-      if (from === 'cache' && last !== undefined && generationsOf(await list(from, true)) === last.generations) return last.pools;
+      if (
+        from === 'cache' &&
+        last !== undefined &&
+        generationsOf(await list(from, true)) === last.generations
+      )
+        return last.pools;
       const items = await list(from, false);
       const pools = readPools(items);
       const generations = generationsOf(items);
@@ -46,7 +64,12 @@ function generationsOf(items: readonly KubeObject[]): string | undefined {
 }
 
 const poolWith = (name: string, spec: unknown): InPlacePool =>
-  ({ apiVersion: 'inplace.gardener.cloud/v1alpha1', kind: 'InPlacePool', metadata: { name }, spec }) as InPlacePool;
+  ({
+    apiVersion: 'inplace.gardener.cloud/v1alpha1',
+    kind: 'InPlacePool',
+    metadata: { name },
+    spec,
+  }) as InPlacePool;
 
 /** An unreadable pool still counts for the nodes that it selects, and for all nodes if its selector is unreadable too. */
 export function readPools(items: readonly KubeObject[]): PoolList {
@@ -55,7 +78,10 @@ export function readPools(items: readonly KubeObject[]): PoolList {
     const [name, spec] = [item.metadata?.name ?? '', Reflect.get(item, 'spec') as unknown];
     const problems = check('InPlacePool', poolWith(name, spec), 'ignore');
     if (problems.length === 0) return poolWith(name, spec);
-    unreadable.set(name, `${problems[0]!.path.filter((part) => typeof part !== 'object').join('.')} does not fit the schema`);
+    unreadable.set(
+      name,
+      `${problems[0]!.path.filter((part) => typeof part !== 'object').join('.')} does not fit the schema`,
+    );
     const hasSelector = isRecord(spec) && problems.every(({ path }) => path[1] !== 'nodeSelector');
     return poolWith(name, { nodeSelector: hasSelector ? spec['nodeSelector'] : {}, upToDate: [] });
   });

@@ -9,12 +9,22 @@ type Environment = Readonly<Record<string, string | undefined>>;
 const timeout = 2000;
 
 /** Where Debian, SUSE and Red Hat keep the host's CAs. */
-const trustStores = ['/etc/ssl/certs/ca-certificates.crt', '/etc/ssl/ca-bundle.pem', '/etc/pki/tls/certs/ca-bundle.crt'];
+const trustStores = [
+  '/etc/ssl/certs/ca-certificates.crt',
+  '/etc/ssl/ca-bundle.pem',
+  '/etc/pki/tls/certs/ca-bundle.crt',
+];
 
 /** Without CAs of its own, a mirror is verified against the host's, as containerd does. They are read each time: a config may add one. */
-export const createRegistryProbe = (files: Pick<FileSystem, 'read'>, env: Environment = process.env): RegistryProbe => ({
+export const createRegistryProbe = (
+  files: Pick<FileSystem, 'read'>,
+  env: Environment = process.env,
+): RegistryProbe => ({
   probe: async (url, authorities, signal) => {
-    const trusted = authorities.length > 0 ? authorities : await Promise.all(trustStores.map((path) => files.read(path)));
+    const trusted =
+      authorities.length > 0
+        ? authorities
+        : await Promise.all(trustStores.map((path) => files.read(path)));
     return probe(
       url,
       trusted.filter((pem) => pem !== undefined),
@@ -25,7 +35,12 @@ export const createRegistryProbe = (files: Pick<FileSystem, 'read'>, env: Enviro
 });
 
 /** One GET without credentials, through the environment's proxy. Redirects are not followed, and the body is not read. */
-const probe = (url: string, authorities: readonly Uint8Array[], signal: AbortSignal, env: Environment): Promise<string | undefined> =>
+const probe = (
+  url: string,
+  authorities: readonly Uint8Array[],
+  signal: AbortSignal,
+  env: Environment,
+): Promise<string | undefined> =>
   new Promise<undefined>((resolve, reject) => {
     signal.throwIfAborted();
     const get = new URL(url).protocol === 'http:' ? getPlain : getSecure;

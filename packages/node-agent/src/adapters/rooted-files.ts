@@ -1,5 +1,17 @@
 import { constants } from 'node:fs';
-import { type FileHandle, mkdir, open, readdir, readFile, rename, rm, rmdir, stat, statfs, writeFile } from 'node:fs/promises';
+import {
+  type FileHandle,
+  mkdir,
+  open,
+  readdir,
+  readFile,
+  rename,
+  rm,
+  rmdir,
+  stat,
+  statfs,
+  writeFile,
+} from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
 import type { FileSystem } from '@gardener-inplace/node-update';
 import { belowRoot } from './below-root.js';
@@ -28,31 +40,47 @@ export const createRootedFiles = (root: string): FileSystem => {
     await syncDirectory(dirname(place)).catch(unlessCode('ENOENT', 'ENOTDIR', 'EINVAL'));
   };
   const modeOf = async (path: string): Promise<number | undefined> => {
-    const facts = await stat(await settle(await belowRoot(root, path, 'followed'))).catch(unlessCode('ENOENT', 'ENOTDIR'));
+    const facts = await stat(await settle(await belowRoot(root, path, 'followed'))).catch(
+      unlessCode('ENOENT', 'ENOTDIR'),
+    );
     return facts && facts.mode & 0o7777;
   };
   return {
-    read: async (path) => readFile(await settle(await belowRoot(root, path, 'followed'))).catch(unlessCode('ENOENT', 'ENOTDIR')),
+    read: async (path) =>
+      readFile(await settle(await belowRoot(root, path, 'followed'))).catch(
+        unlessCode('ENOENT', 'ENOTDIR'),
+      ),
     exists: async (path) => (await modeOf(path)) !== undefined,
     modeOf,
-    list: async (path) => (await readdir(await belowRoot(root, path, 'followed')).catch(unlessCode('ENOENT', 'ENOTDIR'))) ?? [],
+    list: async (path) =>
+      (await readdir(await belowRoot(root, path, 'followed')).catch(
+        unlessCode('ENOENT', 'ENOTDIR'),
+      )) ?? [],
     locate: (path) => belowRoot(root, path, 'itself'),
-    makeDirectory: async (path) => makeDirectory(await settle(await belowRoot(root, path, 'followed'))),
-    write: async (path, content, mode) => replaceFile(await placeOf(path), mode, (file) => file.writeFile(content)),
+    makeDirectory: async (path) =>
+      makeDirectory(await settle(await belowRoot(root, path, 'followed'))),
+    write: async (path, content, mode) =>
+      replaceFile(await placeOf(path), mode, (file) => file.writeFile(content)),
     copy: async (from, to, mode) => {
       const source = await belowRoot(root, from, 'itself');
       await replaceFile(await placeOf(to), mode, (file) => copyInto(file, source));
     },
     space: async (path) => {
-      const usage = await statfs(await belowRoot(root, path, 'followed')).catch(unlessCode('ENOENT', 'ENOTDIR'));
+      const usage = await statfs(await belowRoot(root, path, 'followed')).catch(
+        unlessCode('ENOENT', 'ENOTDIR'),
+      );
       return usage && { free: usage.bavail * usage.bsize, total: usage.blocks * usage.bsize };
     },
     remove: removeWith(async (place) => {
       await rm(temporaryOf(place), { force: true }).catch(unlessCode('ENAMETOOLONG', 'ENOTDIR'));
-      await rm(place, { force: true }).catch(unlessCode('ENAMETOOLONG', 'ENOTDIR', 'ERR_FS_EISDIR'));
+      await rm(place, { force: true }).catch(
+        unlessCode('ENAMETOOLONG', 'ENOTDIR', 'ERR_FS_EISDIR'),
+      );
     }),
     removeTree: removeWith((place) => rm(place, { force: true, recursive: true })),
-    removeEmptyDirectory: removeWith((place) => rmdir(place).catch(unlessCode('ENOENT', 'ENOTDIR', 'ENOTEMPTY', 'EEXIST'))),
+    removeEmptyDirectory: removeWith((place) =>
+      rmdir(place).catch(unlessCode('ENOENT', 'ENOTDIR', 'ENOTEMPTY', 'EEXIST')),
+    ),
   };
 };
 
@@ -83,12 +111,15 @@ export function createAgentFiles(root: string): FileSystem {
 export const temporarySuffix = '.inplace-new';
 
 /** The name is fixed, so the next write or removal of the file finds what a killed process left. */
-const temporaryOf = (path: string): string => join(dirname(path), `.${basename(path)}${temporarySuffix}`);
+const temporaryOf = (path: string): string =>
+  join(dirname(path), `.${basename(path)}${temporarySuffix}`);
 
 /** The directories that lead to `path`, from its parent up to `top`. */
 export function directoriesAbove(path: string, top: string): readonly string[] {
   const parent = dirname(resolve(path));
-  return resolve(path) === resolve(top) || parent === path ? [] : [parent, ...directoriesAbove(parent, top)];
+  return resolve(path) === resolve(top) || parent === path
+    ? []
+    : [parent, ...directoriesAbove(parent, top)];
 }
 
 /** Creates a directory and its missing parents so that they survive a power failure. */
@@ -99,7 +130,11 @@ export async function makeDirectory(path: string): Promise<void> {
 }
 
 /** Replaces a file atomically with what `fill` writes. After a power failure, the file is either the old one or the new one. */
-export async function replaceFile(path: string, mode: number, fill: (file: FileHandle) => Promise<void>): Promise<void> {
+export async function replaceFile(
+  path: string,
+  mode: number,
+  fill: (file: FileHandle) => Promise<void>,
+): Promise<void> {
   const directory = dirname(path);
   await makeDirectory(directory);
   const temporary = temporaryOf(path);
@@ -115,7 +150,11 @@ export async function replaceFile(path: string, mode: number, fill: (file: FileH
   await syncDirectory(directory);
 }
 
-async function writeWhole(path: string, mode: number, fill: (file: FileHandle) => Promise<void>): Promise<void> {
+async function writeWhole(
+  path: string,
+  mode: number,
+  fill: (file: FileHandle) => Promise<void>,
+): Promise<void> {
   const { O_WRONLY, O_CREAT, O_EXCL, O_NOFOLLOW } = constants;
   const file = await open(path, O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW, 0o600);
   try {
@@ -147,6 +186,12 @@ export async function syncDirectory(path: string): Promise<void> {
 export const unlessCode =
   (...codes: readonly string[]) =>
   (error: unknown): undefined => {
-    if (typeof error === 'object' && error !== null && 'code' in error && codes.includes(String(error.code))) return undefined;
+    if (
+      typeof error === 'object' &&
+      error !== null &&
+      'code' in error &&
+      codes.includes(String(error.code))
+    )
+      return undefined;
     throw error;
   };

@@ -10,7 +10,11 @@ const paths = ['certificate-authority', 'client-certificate', 'client-key', 'tok
  *
  * @param folder of the kubeconfig on the node, where its relative paths begin
  */
-export async function kubeconfigBelowRoot(root: string, text: string, folder = '/'): Promise<string> {
+export async function kubeconfigBelowRoot(
+  root: string,
+  text: string,
+  folder = '/',
+): Promise<string> {
   if (root === '/') return text;
   let value: unknown;
   try {
@@ -24,13 +28,24 @@ export async function kubeconfigBelowRoot(root: string, text: string, folder = '
     if (!isRecord(entry)) return entry;
     const fields = Object.entries(entry).map(async ([name, found]) => {
       const isPath = paths.includes(name) && typeof found === 'string' && found !== '';
-      return [name, isPath ? await belowRoot(root, resolve(folder, found), 'followed') : found] as const;
+      return [
+        name,
+        isPath ? await belowRoot(root, resolve(folder, found), 'followed') : found,
+      ] as const;
     });
     return Object.fromEntries(await Promise.all(fields));
   };
   const entries = (list: unknown, key: string): unknown =>
     Array.isArray(list)
-      ? Promise.all(list.map(async (entry: unknown) => (isRecord(entry) ? { ...entry, [key]: await moved(entry[key]) } : entry)))
+      ? Promise.all(
+          list.map(async (entry: unknown) =>
+            isRecord(entry) ? { ...entry, [key]: await moved(entry[key]) } : entry,
+          ),
+        )
       : list;
-  return JSON.stringify({ ...value, clusters: await entries(value['clusters'], 'cluster'), users: await entries(value['users'], 'user') });
+  return JSON.stringify({
+    ...value,
+    clusters: await entries(value['clusters'], 'cluster'),
+    users: await entries(value['users'], 'user'),
+  });
 }

@@ -1,6 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ServiceManager, UnitState } from '@gardener-inplace/node-update';
-import { isBusy, linkedSignal, messageOf, UnitBusy, unitProblem } from '@gardener-inplace/node-update/internal';
+import {
+  isBusy,
+  linkedSignal,
+  messageOf,
+  UnitBusy,
+  unitProblem,
+} from '@gardener-inplace/node-update/internal';
 import { execute } from './execute.js';
 import { stateProperties, unitProcessFrom, unitStatesFrom } from './unit-properties.js';
 
@@ -30,10 +36,20 @@ export function createSystemctl({
   signal = new AbortController().signal,
 }: SystemctlOptions = {}): ServiceManager {
   const ask = (args: readonly string[], until = signal): Promise<string> =>
-    execute(program, args, { deadlineMilliseconds, environment: { INPLACE_ROOT: root }, signal: until });
+    execute(program, args, {
+      deadlineMilliseconds,
+      environment: { INPLACE_ROOT: root },
+      signal: until,
+    });
   const states = async (units: readonly string[]): Promise<readonly UnitState[] | undefined> =>
-    units.length === 0 ? [] : unitStatesFrom(units, await ask(['show', `--property=${stateProperties.join(',')}`, '--', ...units]));
-  const busyState = async (unit: string): Promise<UnitState | undefined> => (await states([unit]).catch(() => undefined))?.find(isBusy);
+    units.length === 0
+      ? []
+      : unitStatesFrom(
+          units,
+          await ask(['show', `--property=${stateProperties.join(',')}`, '--', ...units]),
+        );
+  const busyState = async (unit: string): Promise<UnitState | undefined> =>
+    (await states([unit]).catch(() => undefined))?.find(isBusy);
   const failure = (unit: string, error: unknown): unknown =>
     signal.aborted ? signal.reason : unitProblem('UNIT_FAILED', unit, messageOf(error));
 
@@ -47,7 +63,9 @@ export function createSystemctl({
     let busy: UnitState | undefined;
     const endIfSlow = async (): Promise<void> => {
       while (busy === undefined) {
-        await sleep(Math.min(slowAfter, deadlineMilliseconds / 2), undefined, { signal: waiting.signal });
+        await sleep(Math.min(slowAfter, deadlineMilliseconds / 2), undefined, {
+          signal: waiting.signal,
+        });
         busy = await busyState(unit);
       }
       waiting.end();
@@ -58,7 +76,9 @@ export function createSystemctl({
     } catch (error) {
       let state = waiting.signal.aborted ? busy : undefined;
       if (lostItsJob.test(messageOf(error))) state = await busyState(unit);
-      throw state === undefined || signal.aborted ? failure(unit, error) : new UnitBusy(state, verb);
+      throw state === undefined || signal.aborted
+        ? failure(unit, error)
+        : new UnitBusy(state, verb);
     } finally {
       waiting.end();
     }

@@ -22,7 +22,9 @@ export function timeSpanMilliseconds(text: string): number | undefined {
   if (text === 'infinity') return Number.POSITIVE_INFINITY;
   if (text === '0') return 0;
   const parts = text.split(' ').map((part) => /^(\d{1,15}(?:\.\d{1,9})?)([a-z]+)$/u.exec(part));
-  const spans = parts.map((match) => Number(match?.[1]) * (unitMilliseconds[match?.[2] ?? ''] ?? Number.NaN));
+  const spans = parts.map(
+    (match) => Number(match?.[1]) * (unitMilliseconds[match?.[2] ?? ''] ?? Number.NaN),
+  );
   const sum = spans.reduce((total, span) => total + span, 0);
   return Number.isNaN(sum) ? undefined : sum;
 }
@@ -57,12 +59,17 @@ export const stateProperties = [
 ] as const;
 
 /** Reads the output of `systemctl show` for several units. They are matched by order, because an alias is shown under another name. */
-export function unitStatesFrom(units: readonly string[], output: string): readonly UnitState[] | undefined {
+export function unitStatesFrom(
+  units: readonly string[],
+  output: string,
+): readonly UnitState[] | undefined {
   const blocks = output.trim().split('\n\n').map(propertiesOf);
-  if (blocks.length !== units.length || !blocks.every((block) => block.has('ActiveState'))) return undefined;
+  if (blocks.length !== units.length || !blocks.every((block) => block.has('ActiveState')))
+    return undefined;
   return units.map((unit, at) => {
     const get = (name: (typeof stateProperties)[number]): string => blocks[at]?.get(name) ?? '';
-    const wasSkipped = get('ConditionResult') === 'no' && Number(get('ConditionTimestampMonotonic')) > 0;
+    const wasSkipped =
+      get('ConditionResult') === 'no' && Number(get('ConditionTimestampMonotonic')) > 0;
     const started = Number(get('InactiveExitTimestampMonotonic'));
     const becameActive = started > 0 && Number(get('ActiveEnterTimestampMonotonic')) >= started;
     return {
@@ -75,12 +82,21 @@ export function unitStatesFrom(units: readonly string[], output: string): readon
       changed: Number(get('StateChangeTimestampMonotonic')) / 1000 || undefined,
       hasJob: !['', '0'].includes(get('Job')),
       // A start that a condition skipped leaves only the time of the check.
-      invocation: wasSkipped ? get('ConditionTimestampMonotonic') : get('InvocationID') || (started > 0 ? String(started) : undefined),
+      invocation: wasSkipped
+        ? get('ConditionTimestampMonotonic')
+        : get('InvocationID') || (started > 0 ? String(started) : undefined),
       restarts: Number(get('NRestarts')) || 0,
-      wasStopped: !wasSkipped && (get('RemainAfterExit') === 'yes' || !(becameActive || ['oneshot', ''].includes(get('Type')))),
+      wasStopped:
+        !wasSkipped &&
+        (get('RemainAfterExit') === 'yes' ||
+          !(becameActive || ['oneshot', ''].includes(get('Type')))),
     };
   });
 }
 
 const propertiesOf = (output: string): ReadonlyMap<string, string> =>
-  new Map(output.split('\n').map((line) => [line.slice(0, line.indexOf('=')), line.slice(line.indexOf('=') + 1).trim()]));
+  new Map(
+    output
+      .split('\n')
+      .map((line) => [line.slice(0, line.indexOf('=')), line.slice(line.indexOf('=') + 1).trim()]),
+  );

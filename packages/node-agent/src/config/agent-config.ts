@@ -59,15 +59,34 @@ export interface AgentConfig {
   };
 }
 
-export const defaultHealth = { heartbeat: true, units: true, supervision: true, interval: 30_000, restartAfter: 60_000 };
+export const defaultHealth = {
+  heartbeat: true,
+  units: true,
+  supervision: true,
+  interval: 30_000,
+  restartAfter: 60_000,
+};
 
 const poolModeKeys = [
-  ...['inPlacePools', 'nodeName', 'kubeconfig', 'server', 'commandPrefix', 'logLevel', 'probePort', 'root', 'systemctl', 'bootIdPath'],
+  ...[
+    'inPlacePools',
+    'nodeName',
+    'kubeconfig',
+    'server',
+    'commandPrefix',
+    'logLevel',
+    'probePort',
+    'root',
+    'systemctl',
+    'bootIdPath',
+  ],
   ...['timeouts', 'timeouts.reboot', 'timeouts.poll', 'timeouts.kubeletHealth', 'kubeletHealthURL'],
 ];
 
 /** With `inPlacePools`, the keys that concern an OperatingSystemConfig would be ignored, so they are refused. */
-export function poolModeProblems(file: Readonly<Record<string, unknown>>): readonly ConfigProblem[] {
+export function poolModeProblems(
+  file: Readonly<Record<string, unknown>>,
+): readonly ConfigProblem[] {
   if (file['inPlacePools'] !== true) return [];
   const keysOf = (section: unknown): string[] =>
     isRecord(section) ? Object.keys(section).filter((key) => section[key] !== undefined) : [];

@@ -17,11 +17,16 @@ const usual = [
 
 /** The default stands for all the usual places. Any other path means itself. */
 export const placesOf = ({ kubeconfig, inPlacePools }: AgentConfig): readonly string[] =>
-  inPlacePools === true && kubeconfig === kubeadmKubeconfig ? usual : kubeconfig === undefined ? [] : [kubeconfig];
+  inPlacePools === true && kubeconfig === kubeadmKubeconfig
+    ? usual
+    : kubeconfig === undefined
+      ? []
+      : [kubeconfig];
 
 /** The config with the path that exists on this host. Undefined if it has a `kubeconfig`, and none does. */
 export async function withKubeconfig(config: AgentConfig): Promise<AgentConfig | undefined> {
   const files = createRootedFiles(config.root);
-  for (const kubeconfig of placesOf(config)) if (await exists(files, kubeconfig)) return { ...config, kubeconfig };
+  for (const kubeconfig of placesOf(config))
+    if (await exists(files, kubeconfig)) return { ...config, kubeconfig };
   return config.kubeconfig === undefined ? config : undefined;
 }

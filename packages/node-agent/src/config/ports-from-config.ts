@@ -1,6 +1,11 @@
 import { readFile } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
-import { type ClosableKubeClient, createKubeClient, type KubeClientOptions, type Logger } from '@gardener-inplace/kube-runtime';
+import {
+  type ClosableKubeClient,
+  createKubeClient,
+  type KubeClientOptions,
+  type Logger,
+} from '@gardener-inplace/kube-runtime';
 import type { ImageExtractor } from '@gardener-inplace/node-update';
 import {
   createTokenKeeper,
@@ -42,23 +47,50 @@ export function portsFromConfig(
   const { nodeName, root, bootIdPath } = config;
   const findByHostName = isFoundByLabel(config);
   const files = createAgentFiles(root);
-  const api = createNodeApi(client, { nodeName, findByHostName, clock: systemClock, signal, problems, logger });
+  const api = createNodeApi(client, {
+    nodeName,
+    findByHostName,
+    clock: systemClock,
+    signal,
+    problems,
+    logger,
+  });
   return {
     files,
     api,
     logger,
     problems,
     clock: systemClock,
-    services: shareServices(createSystemctl({ root, signal, ...(config.systemctl && { program: config.systemctl }) }), systemClock),
-    commands: createCommandRunner({ root, ...(config.commandPrefix && { prefix: config.commandPrefix }) }),
-    host: createHostInfo(files, { root, nodeName, ...(bootIdPath !== undefined && { bootIdPath }) }),
+    services: shareServices(
+      createSystemctl({ root, signal, ...(config.systemctl && { program: config.systemctl }) }),
+      systemClock,
+    ),
+    commands: createCommandRunner({
+      root,
+      ...(config.commandPrefix && { prefix: config.commandPrefix }),
+    }),
+    host: createHostInfo(files, {
+      root,
+      nodeName,
+      ...(bootIdPath !== undefined && { bootIdPath }),
+    }),
     kubelet: createKubeletProbe(config.kubeletHealthURL),
-    images: namingTheImage(createContainerdImages({ root, ...(config.ctr && { program: config.ctr }) })),
-    ...((root === '/' || config.containerd !== undefined) && { containerd: createContainerdProgram(root, config.containerd) }),
+    images: namingTheImage(
+      createContainerdImages({ root, ...(config.ctr && { program: config.ctr }) }),
+    ),
+    ...((root === '/' || config.containerd !== undefined) && {
+      containerd: createContainerdProgram(root, config.containerd),
+    }),
     ...((config.probeRegistries ?? root === '/') && { registries: createRegistryProbe(files) }),
-    tokens: createTokenKeeper(config.tokens, () => readGardenerConfig(root), { api, files, clock: systemClock }),
+    tokens: createTokenKeeper(config.tokens, () => readGardenerConfig(root), {
+      api,
+      files,
+      clock: systemClock,
+    }),
     // Without a kubeconfig there is no certificate of the agent to renew.
-    ...(config.kubeconfig !== undefined && { certificates: createCertificateRequester(client, systemClock) }),
+    ...(config.kubeconfig !== undefined && {
+      certificates: createCertificateRequester(client, systemClock),
+    }),
     authorities: gardenerAuthorities(root),
     access: createKubeconfigAccess({ root, nodeName, clock: systemClock }),
   };
@@ -74,7 +106,8 @@ export const portsWithoutClient = ({ root, nodeName }: AgentConfig, logger: Logg
 });
 
 /** A kubelet may read its Node only by name. */
-export const isFoundByLabel = ({ findByHostName, inPlacePools }: AgentConfig): boolean => findByHostName === true && inPlacePools !== true;
+export const isFoundByLabel = ({ findByHostName, inPlacePools }: AgentConfig): boolean =>
+  findByHostName === true && inPlacePools !== true;
 
 const namingTheImage = (images: ImageExtractor): ImageExtractor => ({
   ...images,
@@ -82,17 +115,25 @@ const namingTheImage = (images: ImageExtractor): ImageExtractor => ({
     images.extract(file, signal).catch((cause: unknown) => {
       signal.throwIfAborted();
       const help = `check that the node can pull the image, and that it contains ${file.filePathInImage}`;
-      throw new ProblemError({ code: 'IMAGE_PULL_FAILED', place: file.image, detail: errorDetail(cause), help }, { cause });
+      throw new ProblemError(
+        { code: 'IMAGE_PULL_FAILED', place: file.image, detail: errorDetail(cause), help },
+        { cause },
+      );
     }),
 });
 
-export async function openClient({ root, kubeconfig = '', server }: AgentConfig, options: KubeClientOptions): Promise<ClosableKubeClient> {
+export async function openClient(
+  { root, kubeconfig = '', server }: AgentConfig,
+  options: KubeClientOptions,
+): Promise<ClosableKubeClient> {
   if (server !== undefined) return createKubeClient({ server: { url: server }, ...options });
   const path = await belowRoot(root, kubeconfig, 'followed');
   // By its path where that will do: the client's errors name it.
   const text = root === '/' ? undefined : await readFile(path, 'utf8').catch(() => undefined);
   return openKubeconfig(
-    text === undefined ? { path } : { text: await kubeconfigBelowRoot(root, text, dirname(resolve('/', kubeconfig))) },
+    text === undefined
+      ? { path }
+      : { text: await kubeconfigBelowRoot(root, text, dirname(resolve('/', kubeconfig))) },
     options,
   );
 }

@@ -1,7 +1,13 @@
 import { hostname } from 'node:os';
 import { isRecord } from '@gardener-inplace/api';
 import { durationText, readDuration } from '@gardener-inplace/api/helpers';
-import { type ConfigProblem, type ConfigSchema, configTypes, defineConfig, readConfigFile } from '@gardener-inplace/kube-runtime';
+import {
+  type ConfigProblem,
+  type ConfigSchema,
+  configTypes,
+  defineConfig,
+  readConfigFile,
+} from '@gardener-inplace/kube-runtime';
 import { defaultTimeouts, type Timeouts } from '@gardener-inplace/node-update';
 import { defaultSettings, longestTimer } from '@gardener-inplace/node-update/internal';
 import { createHostInfo } from '../adapters/host-info.js';
@@ -26,8 +32,14 @@ export type ConfigReading =
 
 type Section = Readonly<Record<string, unknown>>;
 
-type AgentConfigFile = Omit<AgentConfig, 'nodeName' | 'findByHostName' | 'root' | 'tokens' | 'timeouts' | 'health'> &
-  Partial<Pick<AgentConfig, 'nodeName' | 'root' | 'tokens'>> & { readonly timeouts?: Section; readonly health?: Section };
+type AgentConfigFile = Omit<
+  AgentConfig,
+  'nodeName' | 'findByHostName' | 'root' | 'tokens' | 'timeouts' | 'health'
+> &
+  Partial<Pick<AgentConfig, 'nodeName' | 'root' | 'tokens'>> & {
+    readonly timeouts?: Section;
+    readonly health?: Section;
+  };
 
 const { string, boolean, serverUrl, port, logLevel, object } = configTypes;
 
@@ -39,48 +51,76 @@ const command = (description: string): ConfigSchema => ({
   description,
 });
 
-const duration = (description: string): ConfigSchema => ({ type: ['string', 'number'], title: 'a duration such as 10m', description });
+const duration = (description: string): ConfigSchema => ({
+  type: ['string', 'number'],
+  title: 'a duration such as 10m',
+  description,
+});
 
 const timeout = (name: keyof Timeouts, meaning: string): ConfigSchema =>
   duration(`${meaning} Default: ${durationText(defaultTimeouts[name])}.`);
 
 const timeouts: Readonly<Record<keyof Timeouts, ConfigSchema>> = {
   osCommand: timeout('osCommand', 'Limit for one run of the OS update command.'),
-  osRetryPause: timeout('osRetryPause', 'Pause before the command is retried after a network problem.'),
-  osRetryWindow: timeout('osRetryWindow', 'How long after its first run the command may be retried.'),
+  osRetryPause: timeout(
+    'osRetryPause',
+    'Pause before the command is retried after a network problem.',
+  ),
+  osRetryWindow: timeout(
+    'osRetryWindow',
+    'How long after its first run the command may be retried.',
+  ),
   reboot: timeout('reboot', 'How long to wait for the reboot after the command succeeded.'),
-  kubeletHealth: timeout('kubeletHealth', 'How long to wait for a healthy kubelet after a restart or reboot.'),
+  kubeletHealth: timeout(
+    'kubeletHealth',
+    'How long to wait for a healthy kubelet after a restart or reboot.',
+  ),
   step: timeout('step', 'How long any other step may keep failing before the update fails.'),
   poll: timeout('poll', 'Interval between checks while the agent waits for something.'),
   resync: timeout('resync', 'Interval between reconciliations when nothing changes.'),
 };
 
 const fields: Readonly<Record<keyof AgentConfigFile, ConfigSchema>> = {
-  nodeName: configTypes.name("Name of this machine's Node. Default: the Node whose label kubernetes.io/hostname is the host name."),
+  nodeName: configTypes.name(
+    "Name of this machine's Node. Default: the Node whose label kubernetes.io/hostname is the host name.",
+  ),
   kubeconfig: string(
     "Path of the agent's kubeconfig on the node. Set either this or `server`. With `inPlacePools`, /etc/kubernetes/kubelet.conf also finds the kubelet's file on k3s, RKE2, k0s and EKS.",
   ),
   server: serverUrl('URL of an API server that needs no credentials.'),
-  inPlacePools: boolean('Follow InPlacePools instead of an OperatingSystemConfig. Their commands run as root. Default: false.'),
-  secretName: configTypes.name("Secret in kube-system with the pool's OperatingSystemConfig. Used until the Node's label names one."),
-  apiServer: string('URL of the API server in kubeconfigs that the agent writes. Default: that of the replaced kubeconfig.'),
-  clusterCA: string(`Path of the cluster's CA bundle on the node. Default: ${defaultSettings.clusterCA}.`),
-  ownUnit: string(`The agent's own systemd unit. When it changes, the agent exits to be restarted. Default: ${defaultSettings.ownUnit}.`),
+  inPlacePools: boolean(
+    'Follow InPlacePools instead of an OperatingSystemConfig. Their commands run as root. Default: false.',
+  ),
+  secretName: configTypes.name(
+    "Secret in kube-system with the pool's OperatingSystemConfig. Used until the Node's label names one.",
+  ),
+  apiServer: string(
+    'URL of the API server in kubeconfigs that the agent writes. Default: that of the replaced kubeconfig.',
+  ),
+  clusterCA: string(
+    `Path of the cluster's CA bundle on the node. Default: ${defaultSettings.clusterCA}.`,
+  ),
+  ownUnit: string(
+    `The agent's own systemd unit. When it changes, the agent exits to be restarted. Default: ${defaultSettings.ownUnit}.`,
+  ),
   unmanagedUnits: {
     type: 'array',
     items: string('Name of a unit.'),
-    description: 'Units of a config that are never written or removed, in addition to gardener-node-agent.service.',
+    description:
+      'Units of a config that are never written or removed, in addition to gardener-node-agent.service.',
   },
   unmanagedFiles: {
     type: 'array',
     items: { type: 'string', pattern: '^/', title: 'an absolute path' },
-    description: 'Files of a config that are never written or removed, in addition to /opt/bin/gardener-node-agent.',
+    description:
+      'Files of a config that are never written or removed, in addition to /opt/bin/gardener-node-agent.',
   },
   osVersionField: {
     type: 'string',
     pattern: '^[A-Za-z_][A-Za-z0-9_]*$',
     title: 'the name of a field, such as IMAGE_VERSION',
-    description: 'The only field of /etc/os-release that gives the OS version. Default: PRETTY_NAME and VERSION_ID.',
+    description:
+      'The only field of /etc/os-release that gives the OS version. Default: PRETTY_NAME and VERSION_ID.',
   },
   osStageCommand: command(
     'Downloads an OS version before the drain. The agent adds the version as the last argument. The command must not change what the next boot runs. Default: none.',
@@ -90,7 +130,8 @@ const fields: Readonly<Record<keyof AgentConfigFile, ConfigSchema>> = {
   ),
   tokens: {
     type: 'array',
-    description: "Tokens to copy from Secrets to files, in addition to those that Gardener's config file names. Default: none.",
+    description:
+      "Tokens to copy from Secrets to files, in addition to those that Gardener's config file names. Default: none.",
     // Someone may paste the tokens themselves.
     writeOnly: true,
     // Further keys have always been ignored here, and refusing them would stop an agent after its upgrade.
@@ -109,32 +150,57 @@ const fields: Readonly<Record<keyof AgentConfigFile, ConfigSchema>> = {
   health: object('Health checks and heartbeats of the agent.', {
     heartbeat: boolean('Renew the Lease gardener-node-agent-NODE in kube-system. Default: true.'),
     units: boolean('Report the Node condition SystemdUnitsReady. Default: true.'),
-    supervision: boolean('Restart an unhealthy kubelet or containerd, and services on request. Default: true.'),
+    supervision: boolean(
+      'Restart an unhealthy kubelet or containerd, and services on request. Default: true.',
+    ),
     interval: duration('Interval between checks. Default: 30s.'),
-    restartAfter: duration('How long the kubelet or containerd may be unhealthy before it is restarted. Default: 1m.'),
+    restartAfter: duration(
+      'How long the kubelet or containerd may be unhealthy before it is restarted. Default: 1m.',
+    ),
   }),
   logLevel: logLevel('Lowest level that is logged. Default: info.'),
-  probePort: port('Port of /healthz, /readyz and /metrics, in plain HTTP on all addresses. Default: no port is opened.'),
+  probePort: port(
+    'Port of /healthz, /readyz and /metrics, in plain HTTP on all addresses. Default: no port is opened.',
+  ),
   root: string("Directory that holds the node's files. Default: /."),
   systemctl: command('Command to run instead of systemctl. Required if `root` is not /.'),
   ctr: command('Command to run instead of ctr, which extracts files from images.'),
-  containerd: command('Command to run instead of containerd, to print its version and default config. No default if `root` is not /.'),
-  probeRegistries: boolean('Whether registry mirrors with a `readinessProbe` are probed. Default: only if `root` is /.'),
-  kubeletHealthURL: serverUrl("The kubelet's health endpoint. Default: http://127.0.0.1:10248/healthz."),
-  bootIdPath: string('File with the boot id. Default: that of the kernel, or run/boot-id if `root` is not /.'),
+  containerd: command(
+    'Command to run instead of containerd, to print its version and default config. No default if `root` is not /.',
+  ),
+  probeRegistries: boolean(
+    'Whether registry mirrors with a `readinessProbe` are probed. Default: only if `root` is /.',
+  ),
+  kubeletHealthURL: serverUrl(
+    "The kubelet's health endpoint. Default: http://127.0.0.1:10248/healthz.",
+  ),
+  bootIdPath: string(
+    'File with the boot id. Default: that of the kernel, or run/boot-id if `root` is not /.',
+  ),
 };
 
 /** JSON Schema of the node agent's configuration file. */
 export const agentConfigSchema: ConfigSchema = object('Configuration of the node agent.', fields);
 
-const format = defineConfig<AgentConfigFile>(agentConfigSchema, (file) => [...furtherProblems(file), ...poolModeProblems(file)]);
+const format = defineConfig<AgentConfigFile>(agentConfigSchema, (file) => [
+  ...furtherProblems(file),
+  ...poolModeProblems(file),
+]);
 
-function* durationProblems(path: string, section: unknown, names: readonly string[]): Generator<ConfigProblem> {
+function* durationProblems(
+  path: string,
+  section: unknown,
+  names: readonly string[],
+): Generator<ConfigProblem> {
   for (const name of names) {
     const value = isRecord(section) ? section[name] : undefined;
     const milliseconds = millisecondsOf(value);
     if (value !== undefined && !(milliseconds >= 1 && milliseconds <= longestTimer))
-      yield { path: `${path}.${name}`, detail: 'must be a duration from 1ms to 596h', help: 'write it like 90s, 1h30m or 2d' };
+      yield {
+        path: `${path}.${name}`,
+        detail: 'must be a duration from 1ms to 596h',
+        help: 'write it like 90s, 1h30m or 2d',
+      };
   }
 }
 
@@ -151,12 +217,23 @@ function* furtherProblems({
   yield* durationProblems('timeouts', timeouts, Object.keys(defaultTimeouts));
   yield* durationProblems('health', health, ['interval', 'restartAfter']);
   if (typeof kubeletHealthURL === 'string' && !/^http:/iu.test(kubeletHealthURL))
-    yield { path: 'kubeletHealthURL', detail: 'must begin with http://', help: "use the kubelet's healthzPort, which has no TLS" };
+    yield {
+      path: 'kubeletHealthURL',
+      detail: 'must begin with http://',
+      help: "use the kubelet's healthzPort, which has no TLS",
+    };
   for (const [at, file] of Array.isArray(unmanagedFiles) ? unmanagedFiles.entries() : [])
     if (typeof file === 'string' && /\*|\/$/u.test(file))
-      yield { path: `unmanagedFiles[${at}]`, detail: 'must name one file', help: 'list each file; directories and patterns match nothing' };
+      yield {
+        path: `unmanagedFiles[${at}]`,
+        detail: 'must name one file',
+        help: 'list each file; directories and patterns match nothing',
+      };
   if ((kubeconfig === undefined) === (server === undefined)) {
-    const detail = kubeconfig === undefined ? 'neither kubeconfig nor server is set' : 'both kubeconfig and server are set';
+    const detail =
+      kubeconfig === undefined
+        ? 'neither kubeconfig nor server is set'
+        : 'both kubeconfig and server are set';
     yield { path: 'kubeconfig', detail, help: 'set exactly one of them' };
   }
   if (root !== '/' && systemctl === undefined)
@@ -180,11 +257,21 @@ const inMilliseconds = (section: Section): object =>
   );
 
 /** As in systemd, a name without a suffix means a service. A config may use either spelling. */
-const spellingsOf = (unit: string): readonly string[] => (unit.includes('.') ? [unit] : [unit, `${unit}.service`]);
+const spellingsOf = (unit: string): readonly string[] =>
+  unit.includes('.') ? [unit] : [unit, `${unit}.service`];
 
-const withDefaults = ({ nodeName, root = '/', tokens = [], timeouts = {}, health, ...file }: AgentConfigFile): AgentConfig => ({
+const withDefaults = ({
+  nodeName,
+  root = '/',
+  tokens = [],
+  timeouts = {},
+  health,
+  ...file
+}: AgentConfigFile): AgentConfig => ({
   ...file,
-  ...(nodeName === undefined ? { nodeName: hostname().toLowerCase(), findByHostName: true } : { nodeName }),
+  ...(nodeName === undefined
+    ? { nodeName: hostname().toLowerCase(), findByHostName: true }
+    : { nodeName }),
   root,
   tokens,
   timeouts: inMilliseconds(timeouts),
@@ -200,16 +287,24 @@ const withDefaults = ({ nodeName, root = '/', tokens = [], timeouts = {}, health
 export function readAgentConfig(value: unknown): ConfigReading {
   const problems = format.problems(value).map((problem) => ({ path: '', ...problem }));
   const [problem] = problems;
-  return problem === undefined ? { ok: true, config: withDefaults(value as AgentConfigFile) } : { ok: false, problem, problems };
+  return problem === undefined
+    ? { ok: true, config: withDefaults(value as AgentConfigFile) }
+    : { ok: false, problem, problems };
 }
 
 /** @throws ConfigError with all problems. */
-export const readAgentConfigFile = async (path: string): Promise<AgentConfig> => parseAgentConfig(await readConfigFile(path), path);
+export const readAgentConfigFile = async (path: string): Promise<AgentConfig> =>
+  parseAgentConfig(await readConfigFile(path), path);
 
 /** The same for a file that has already been read. */
 export async function parseAgentConfig(text: string, path: string): Promise<AgentConfig> {
   const config = withDefaults(format.parse(text, path));
   if (config.findByHostName !== true) return config;
   const { root, nodeName } = config;
-  return { ...config, nodeName: (await createHostInfo(createRootedFiles(root), { root, nodeName }).hostname()).toLowerCase() };
+  return {
+    ...config,
+    nodeName: (
+      await createHostInfo(createRootedFiles(root), { root, nodeName }).hostname()
+    ).toLowerCase(),
+  };
 }

@@ -1,5 +1,11 @@
 import { dirname } from 'node:path';
-import { type ClosableKubeClient, ConfigError, isKubeError, type ProgramContext, StartError } from '@gardener-inplace/kube-runtime';
+import {
+  type ClosableKubeClient,
+  ConfigError,
+  isKubeError,
+  type ProgramContext,
+  StartError,
+} from '@gardener-inplace/kube-runtime';
 import { defaultTimeouts, paths, runNodeAgent } from '@gardener-inplace/node-update';
 import {
   createNotifier,
@@ -27,11 +33,19 @@ export async function runFromConfig(context: ProgramContext<AgentConfig>): Promi
   const isForPools = context.config.inPlacePools === true;
   const given = isForPools ? context.config : await bootstrap(context);
   if (context.signal.aborted) return;
-  const [client, config = given] = isForPools ? await awaitClient(context) : [await connect(context)];
+  const [client, config = given] = isForPools
+    ? await awaitClient(context)
+    : [await connect(context)];
   if (client === undefined) return;
   const { signal, end } = linkedSignal(context.signal);
   const changes = createNotifier();
-  const ports = portsFromConfig(config, client, log, signal, createProblemList(systemClock, changes.notify));
+  const ports = portsFromConfig(
+    config,
+    client,
+    log,
+    signal,
+    createProblemList(systemClock, changes.notify),
+  );
   const program = { config, client, ports, signal };
   let reporting: Promise<unknown> | undefined;
   const report = (): void => void (reporting ??= startReporting(program, changes));
@@ -49,23 +63,37 @@ export async function runFromConfig(context: ProgramContext<AgentConfig>): Promi
     end();
     await Promise.all([reporting, duties]);
     // A lock that stays on a read-only disk names a dead process, and blocks no one.
-    await release?.().catch((error: unknown) => log.error({ detail: messageOf(error) }, 'cannot remove the lock'));
+    await release?.().catch((error: unknown) =>
+      log.error({ detail: messageOf(error) }, 'cannot remove the lock'),
+    );
   }
 }
 
 async function applyConfigs({ config, ports, signal }: RunningProgram): Promise<void> {
-  await removeImageMounts({ root: config.root, ...(config.ctr && { program: config.ctr }) }).catch((error: unknown) =>
-    ports.logger.error({ detail: messageOf(error) }, 'cannot remove the image mounts of an earlier process'),
+  await removeImageMounts({ root: config.root, ...(config.ctr && { program: config.ctr }) }).catch(
+    (error: unknown) =>
+      ports.logger.error(
+        { detail: messageOf(error) },
+        'cannot remove the image mounts of an earlier process',
+      ),
   );
   await runNodeAgent({ ports, ...settingsOf(config), timeouts: config.timeouts, signal });
 }
 
 /** Fills in what Gardener's config file says, and gets a new machine its kubeconfig. From then on that kubeconfig names the API server. */
-async function bootstrap({ config: own, log, signal }: ProgramContext<AgentConfig>): Promise<AgentConfig> {
+async function bootstrap({
+  config: own,
+  log,
+  signal,
+}: ProgramContext<AgentConfig>): Promise<AgentConfig> {
   const gardeners = await readGardenerConfig(own.root).catch((error: unknown): undefined => {
     log.error({ detail: messageOf(error) }, "cannot read Gardener's config file");
   });
-  const config = { ...own, secretName: own.secretName ?? gardeners?.secretName, clusterCA: own.clusterCA ?? gardeners?.clusterCA };
+  const config = {
+    ...own,
+    secretName: own.secretName ?? gardeners?.secretName,
+    clusterCA: own.clusterCA ?? gardeners?.clusterCA,
+  };
   if (config.kubeconfig === undefined) return config;
   const settings = {
     ...defaultSettings,
@@ -76,21 +104,36 @@ async function bootstrap({ config: own, log, signal }: ProgramContext<AgentConfi
   return config;
 }
 
-async function connect({ config, configFile, clientOptions, defer }: ProgramContext<AgentConfig>): Promise<ClosableKubeClient> {
+async function connect({
+  config,
+  configFile,
+  clientOptions,
+  defer,
+}: ProgramContext<AgentConfig>): Promise<ClosableKubeClient> {
   const client = await openClient(config, clientOptions).catch((error: unknown) => {
     if (!isKubeError(error)) throw error;
     const problem =
       config.server === undefined
-        ? { path: 'kubeconfig', help: `put a kubeconfig there, or set apiServer and put a bootstrap token into ${paths.bootstrapToken}` }
+        ? {
+            path: 'kubeconfig',
+            help: `put a kubeconfig there, or set apiServer and put a bootstrap token into ${paths.bootstrapToken}`,
+          }
         : { path: 'server', help: "set it to the URL of this node's API server" };
-    throw new ConfigError('CONFIG_INVALID', { object: configFile, detail: error.message, ...problem });
+    throw new ConfigError('CONFIG_INVALID', {
+      object: configFile,
+      detail: error.message,
+      ...problem,
+    });
   });
   defer('client', () => client.close());
   return client;
 }
 
 /** Resolves to the lock's release, or to `undefined` after the signal. On a full or read-only disk it reports that, and waits. */
-async function takeLock({ config, ports, signal }: RunningProgram, report: () => void): Promise<(() => Promise<void>) | undefined> {
+async function takeLock(
+  { config, ports, signal }: RunningProgram,
+  report: () => void,
+): Promise<(() => Promise<void>) | undefined> {
   for (let tries = 0; !signal.aborted; tries += 1) {
     try {
       const lock = await acquireAgentLock(config.root);
@@ -107,7 +150,9 @@ async function takeLock({ config, ports, signal }: RunningProgram, report: () =>
       if (tries === 0) ports.logger.error({ ...problem }, 'waiting for a writable disk');
       ports.problems.report('lock', new ProblemError({ ...problem, place: dirname(paths.lock) }));
       report();
-      await ports.clock.sleep(config.timeouts.poll ?? defaultTimeouts.poll, signal).catch(() => undefined);
+      await ports.clock
+        .sleep(config.timeouts.poll ?? defaultTimeouts.poll, signal)
+        .catch(() => undefined);
     }
   }
   return undefined;

@@ -24,6 +24,9 @@ export const settingsOf = ({
   ...(osStageCommand && { osStageCommand }),
   ...(apiServer && { apiServer }),
   // Is a path on the node; one on this machine, into the root, means the same file.
-  ...(clusterCA && { clusterCA: root !== '/' && clusterCA.startsWith(`${root}/`) ? clusterCA.slice(root.length) : clusterCA }),
+  ...(clusterCA && {
+    clusterCA:
+      root !== '/' && clusterCA.startsWith(`${root}/`) ? clusterCA.slice(root.length) : clusterCA,
+  }),
   ...(kubeconfig && { agentKubeconfig: kubeconfig }),
 });

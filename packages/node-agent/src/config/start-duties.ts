@@ -1,7 +1,12 @@
 import { dirname } from 'node:path';
 import type { KubeClient } from '@gardener-inplace/kube-runtime';
 import { paths } from '@gardener-inplace/node-update';
-import { type Notifier, publishProblems, repeat, runDuties } from '@gardener-inplace/node-update/internal';
+import {
+  type Notifier,
+  publishProblems,
+  repeat,
+  runDuties,
+} from '@gardener-inplace/node-update/internal';
 import { createContainerdProbe } from '../adapters/containerd-program.js';
 import { checkDisk } from '../adapters/disk-check.js';
 import { conditionWriter, heartbeat, heartbeatInterval } from '../adapters/health-reports.js';
@@ -29,7 +34,10 @@ export function startReporting(program: RunningProgram, changes: Notifier): Prom
 }
 
 /** Starts the duties on the host. Resolves once the signal has ended them. */
-export function startDuties({ config, client, ports, signal }: RunningProgram, restart: () => void): Promise<void> {
+export function startDuties(
+  { config, client, ports, signal }: RunningProgram,
+  restart: () => void,
+): Promise<void> {
   const { root, kubeletHealthURL, ctr } = config;
   // Below another root, the default address and socket are those of a different machine.
   const probes = {

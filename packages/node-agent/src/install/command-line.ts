@@ -22,7 +22,8 @@ import type { Target } from './switch-over.js';
 const commands = ['install', 'update', 'uninstall'] as const;
 type Command = (typeof commands)[number];
 
-export const isInstallerCommand = (word: string): word is Command => commands.some((command) => command === word);
+export const isInstallerCommand = (word: string): word is Command =>
+  commands.some((command) => command === word);
 
 export const commandsHelp = `Commands:
   install [--config FILE]   install this executable as ${unitName}, replacing gardener-node-agent
@@ -46,45 +47,64 @@ export const badArguments = (detail: string, help = 'see --help'): StartError =>
   new StartError('ARGUMENTS_INVALID', { where: 'command line', detail, help });
 
 /** Resolves to what is printed. Rejects with an error for `describeStartFailure`. */
-export async function runInstaller(command: Command, args: readonly string[], executable: string): Promise<string> {
+export async function runInstaller(
+  command: Command,
+  args: readonly string[],
+  executable: string,
+): Promise<string> {
   const { values } = parseArgs({ args: [...args], options });
   if (values.help) return commandsHelp;
   const foreign = command === 'uninstall' ? 'config' : 'force';
   if (values[foreign]) throw badArguments(`${command} has no option --${foreign}`);
   // Checked before it is resolved: an empty value, as from an unset variable, must not mean the current directory.
-  if (!(await stat(values.root ?? '/').catch(() => undefined))?.isDirectory()) throw badArguments('--root must be an existing directory');
+  if (!(await stat(values.root ?? '/').catch(() => undefined))?.isDirectory())
+    throw badArguments('--root must be an existing directory');
   const root = resolve(values.root ?? '/');
   const disk = createDisk(root);
   try {
     // Read once, because the file may be a pipe.
-    const given = values.config === undefined ? undefined : { file: values.config, text: await readConfigFile(values.config) };
-    const config = await (given ? parseAgentConfig(given.text, given.file) : installedConfig(command, disk));
+    const given =
+      values.config === undefined
+        ? undefined
+        : { file: values.config, text: await readConfigFile(values.config) };
+    const config = await (given
+      ? parseAgentConfig(given.text, given.file)
+      : installedConfig(command, disk));
     const target = targetOf(root, disk, config);
     const release = { executable, config: given?.text };
     const hasPoolUnit = await disk.has(poolService.unit);
-    if (config?.inPlacePools !== true && hasPoolUnit && command !== 'uninstall') throw otherMode('obeys InPlacePools');
+    if (config?.inPlacePools !== true && hasPoolUnit && command !== 'uninstall')
+      throw otherMode('obeys InPlacePools');
     if (config?.inPlacePools !== true && !hasPoolUnit)
       return await locked(disk, StartError, () =>
-        command === 'uninstall' ? uninstall(target, values.force) : { install, update }[command](target, release),
+        command === 'uninstall'
+          ? uninstall(target, values.force)
+          : { install, update }[command](target, release),
       );
     if (command === 'update' && !hasPoolUnit) throw notInstalled(poolService.name);
-    if (command !== 'uninstall' && config !== undefined && target.services !== undefined) await requireKubeconfig(config, disk);
+    if (command !== 'uninstall' && config !== undefined && target.services !== undefined)
+      await requireKubeconfig(config, disk);
     const forPools = { ...target, service: poolService };
     return await locked(disk, TryLater, () =>
-      command === 'uninstall' ? uninstallForPools(forPools, values.force) : installForPools(forPools, release),
+      command === 'uninstall'
+        ? uninstallForPools(forPools, values.force)
+        : installForPools(forPools, release),
     );
   } catch (error) {
     const { syscall, path = root } = error as NodeJS.ErrnoException;
     if (syscall === undefined) throw error;
-    const help = 'run the command as root, and check that the file system is writable and has space';
+    const help =
+      'run the command as root, and check that the file system is writable and has space';
     throw new StartError('FILE_UNWRITABLE', { where: path, detail: messageOf(error), help });
   }
 }
 
 /** An agent without one would wait in silence. A host that kubeadm has yet to join gets its file later. */
 async function requireKubeconfig(config: AgentConfig, disk: Disk): Promise<void> {
-  const willJoin = (await disk.has('/usr/bin/kubeadm')) && !(await disk.has('/var/lib/kubelet/pods'));
-  if ((await withKubeconfig(config)) || (config.kubeconfig === kubeadmKubeconfig && willJoin)) return;
+  const willJoin =
+    (await disk.has('/usr/bin/kubeadm')) && !(await disk.has('/var/lib/kubelet/pods'));
+  if ((await withKubeconfig(config)) || (config.kubeconfig === kubeadmKubeconfig && willJoin))
+    return;
   throw new StartError('KUBECONFIG_NOT_FOUND', {
     where: 'kubeconfig',
     detail: `nothing was installed, because there is no kubeconfig at ${placesOf(config).join(', ')}`,
@@ -101,34 +121,47 @@ async function installedConfig(command: Command, disk: Disk): Promise<AgentConfi
 
 /** With SELinux, systemd starts only a file with the label of a program, which a new /opt/bin lacks. Other hosts have no restorecon. */
 const relabel = (): Promise<unknown> =>
-  execute(['restorecon'], [dirname(layout.executable), layout.executable], { deadlineMilliseconds: 60_000 }).catch(() => undefined);
+  execute(['restorecon'], [dirname(layout.executable), layout.executable], {
+    deadlineMilliseconds: 60_000,
+  }).catch(() => undefined);
 
 /** Below another root, this machine's systemd and containerd are never used: only the replacements that a config for that root names. */
 function targetOf(root: string, disk: Disk, config: AgentConfig | undefined): Target {
   const configured = resolve(config?.root ?? '/');
   if (configured !== '/' && configured !== root)
-    throw badArguments(`the config is for the root ${configured}`, 'name that directory with --root');
+    throw badArguments(
+      `the config is for the root ${configured}`,
+      'name that directory with --root',
+    );
   const isRunning = configured === root;
   const { systemctl, ctr } = config ?? {};
-  const images = { ...createContainerdImages({ root, program: ctr }), removeMounts: () => removeImageMounts({ root, program: ctr }) };
+  const images = {
+    ...createContainerdImages({ root, program: ctr }),
+    removeMounts: () => removeImageMounts({ root, program: ctr }),
+  };
   return {
     disk,
     sleep,
     childOf: root === '/' ? childOf : undefined,
     relabel: root === '/' ? relabel : undefined,
     leaveNode: isRunning ? () => leaveNode(config) : undefined,
-    services: isRunning ? createSystemctl({ root, ...(systemctl && { program: systemctl }) }) : undefined,
+    services: isRunning
+      ? createSystemctl({ root, ...(systemctl && { program: systemctl }) })
+      : undefined,
     images: isRunning && (root === '/' || ctr) ? images : undefined,
     check: async (executable, file) =>
-      execute([await disk.locate(executable)], ['--config', await disk.locate(file), '--check'], { deadlineMilliseconds: 60_000 }).then(
-        () => undefined,
-        messageOf,
-      ),
+      execute([await disk.locate(executable)], ['--config', await disk.locate(file), '--check'], {
+        deadlineMilliseconds: 60_000,
+      }).then(() => undefined, messageOf),
   };
 }
 
 /** The same kind of lock as the agent's, in a directory of its own. */
-async function locked(disk: Disk, Refusal: typeof StartError, work: () => Promise<string>): Promise<string> {
+async function locked(
+  disk: Disk,
+  Refusal: typeof StartError,
+  work: () => Promise<string>,
+): Promise<string> {
   const lock = await acquireAgentLock(await disk.locate(layout.runtime));
   if (!lock.isHeld)
     throw new Refusal('INSTALLER_RUNNING', {

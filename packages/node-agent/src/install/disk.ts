@@ -2,7 +2,12 @@ import { createReadStream } from 'node:fs';
 import { link, lstat, readdir, readlink, rename, rm, symlink, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { belowRoot } from '../adapters/below-root.js';
-import { createRootedFiles, makeDirectory, replaceFile, syncDirectory } from '../adapters/rooted-files.js';
+import {
+  createRootedFiles,
+  makeDirectory,
+  replaceFile,
+  syncDirectory,
+} from '../adapters/rooted-files.js';
 
 /** The installer's file operations, by paths on the node. Each change to a file is atomic, and on disk when it resolves. */
 export interface Disk {
@@ -36,12 +41,16 @@ export function createDisk(root: string): Disk {
       const bytes = await files.read(path);
       return bytes && new TextDecoder().decode(bytes);
     },
-    list: async (directory) => (await readdir(await belowRoot(root, directory, 'followed')).catch(unlessAbsent)) ?? [],
+    list: async (directory) =>
+      (await readdir(await belowRoot(root, directory, 'followed')).catch(unlessAbsent)) ?? [],
     linkTarget: async (path) => readlink(await locate(path)).catch(() => undefined),
     write: (path, content, mode) => files.write(path, content, mode),
-    copyExecutable: async (source, path) => replaceFile(await locate(path), 0o755, (file) => writeFile(file, createReadStream(source))),
-    hardLink: async (existing, path) => replaceLink(await locate(path), async (draft) => link(await locate(existing), draft)),
-    symlink: async (target, path) => replaceLink(await locate(path), (draft) => symlink(target, draft)),
+    copyExecutable: async (source, path) =>
+      replaceFile(await locate(path), 0o755, (file) => writeFile(file, createReadStream(source))),
+    hardLink: async (existing, path) =>
+      replaceLink(await locate(path), async (draft) => link(await locate(existing), draft)),
+    symlink: async (target, path) =>
+      replaceLink(await locate(path), (draft) => symlink(target, draft)),
     remove: async (path) => {
       await files.remove(beside(path, 'inplace-new'));
       await files.removeTree(path);

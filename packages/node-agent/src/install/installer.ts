@@ -15,7 +15,10 @@ export interface Release {
   readonly config?: string | undefined;
 }
 
-const staged = { executable: beside(layout.executable, 'staged'), config: beside(layout.config, 'staged') };
+const staged = {
+  executable: beside(layout.executable, 'staged'),
+  config: beside(layout.config, 'staged'),
+};
 
 const takeoverConfig = `# The other settings come from the config file in ${layout.originalState}, which gardenlet keeps current.
 kubeconfig: ${defaultSettings.agentKubeconfig}
@@ -36,7 +39,8 @@ export async function install(target: Target, release: Release): Promise<string>
     });
   } finally {
     await removeTemporaries(disk);
-    if (!(await disk.has(layout.executable)) && !(await isInCharge(disk))) await forgetOriginal(disk);
+    if (!(await disk.has(layout.executable)) && !(await isInCharge(disk)))
+      await forgetOriginal(disk);
   }
   return `Installed ${layout.executable}. ${stateOfUnit(target)}`;
 }
@@ -49,7 +53,11 @@ export async function update(target: Target, release: Release): Promise<string> 
 }
 
 export const notInstalled = (unit: string): StartError =>
-  new StartError('NOT_INSTALLED', { where: unit, detail: 'the agent is not installed', help: 'run install instead' });
+  new StartError('NOT_INSTALLED', {
+    where: unit,
+    detail: 'the agent is not installed',
+    help: 'run install instead',
+  });
 
 /** Hands the node back to gardener-node-agent if it has one. Credentials and everything that a config put on the node stay. */
 export async function uninstall(target: Target, force: boolean): Promise<string> {
@@ -83,8 +91,12 @@ export async function uninstall(target: Target, force: boolean): Promise<string>
 
 /** An older executable may not know all keys of the installed config, and a newer config may have keys that are new. */
 export async function switchFiles({ disk, check }: Target): Promise<void> {
-  const isConfigFirst = !(await disk.has(layout.config)) || (await check(staged.executable, layout.config)) !== undefined;
-  const order = isConfigFirst ? (['config', 'executable'] as const) : (['executable', 'config'] as const);
+  const isConfigFirst =
+    !(await disk.has(layout.config)) ||
+    (await check(staged.executable, layout.config)) !== undefined;
+  const order = isConfigFirst
+    ? (['config', 'executable'] as const)
+    : (['executable', 'config'] as const);
   for (const file of order) await disk.hardLink(staged[file], layout[file]);
 }
 
@@ -112,7 +124,8 @@ async function forgetOriginal(disk: Disk): Promise<void> {
   await disk.remove(layout.savedOriginal);
 }
 
-export const isInCharge = async (disk: Disk): Promise<boolean> => (await isEntryOurs(disk)) || isOurUnit(await disk.text(layout.unit));
+export const isInCharge = async (disk: Disk): Promise<boolean> =>
+  (await isEntryOurs(disk)) || isOurUnit(await disk.text(layout.unit));
 
 export const stateOfUnit = ({ services, service }: Target): string =>
   `${service?.name ?? unitName} ${services === undefined ? 'starts at the next boot' : 'is running'}.`;

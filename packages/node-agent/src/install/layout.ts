@@ -70,7 +70,8 @@ KillMode=process
 WantedBy=multi-user.target
 `;
 
-export const isOurUnit = (content: string | undefined): boolean => content?.includes(`\nExecStart=${layout.executable} `) === true;
+export const isOurUnit = (content: string | undefined): boolean =>
+  content?.includes(`\nExecStart=${layout.executable} `) === true;
 
 /** Runs the OS update command outside the agent's unit. gardenlet's unit would kill it when the agent restarts. */
 export const ownScope = ['systemd-run', '--scope', '--quiet'] as const;

@@ -8,7 +8,13 @@ import type { AgentConfig } from '../config/agent-config.js';
 import { withKubeconfig } from '../config/kubelet-kubeconfig.js';
 import { isFoundByLabel, openClient } from '../config/ports-from-config.js';
 
-const notes = [marks.agentProblems, marks.heldBack, marks.staging, marks.stagingRequest, marks.hostReport];
+const notes = [
+  marks.agentProblems,
+  marks.heldBack,
+  marks.staging,
+  marks.stagingRequest,
+  marks.hostReport,
+];
 
 /**
  * Removes the annotations that only this agent keeps current. The way back must not depend on the API server, so a failure resolves to a
@@ -25,16 +31,27 @@ export const leaveNode = (config: AgentConfig | undefined): Promise<string | und
 async function removeAnnotations(config: AgentConfig | undefined): Promise<void> {
   if (config === undefined) throw new Error('its config cannot be read');
   const [nodeName, findByHostName] = [config.nodeName, isFoundByLabel(config)];
-  const client = await openClient((await withKubeconfig(config)) ?? config, { userAgent: program, fieldManager: program });
+  const client = await openClient((await withKubeconfig(config)) ?? config, {
+    userAgent: program,
+    fieldManager: program,
+  });
   try {
-    const api = createNodeApi(client, { nodeName, findByHostName, clock: systemClock, signal: AbortSignal.timeout(15_000) });
+    const api = createNodeApi(client, {
+      nodeName,
+      findByHostName,
+      clock: systemClock,
+      signal: AbortSignal.timeout(15_000),
+    });
     const node = (await api.getNode()) ?? {};
     const { labels, annotations } = node.metadata ?? {};
     // A failed attempt tells the controller that the node may be half updated.
-    const hasFailed = labels?.[marks.updateResult] === 'failed' || labels?.[marks.updateFailed] !== undefined;
+    const hasFailed =
+      labels?.[marks.updateResult] === 'failed' || labels?.[marks.updateFailed] !== undefined;
     const keys = [...notes, ...poolView(node, '').keys, ...(hasFailed ? [] : [marks.attempt])];
     if (keys.some((key) => annotations?.[key] !== undefined))
-      await api.patchNode({ metadata: { annotations: Object.fromEntries(keys.map((key) => [key, null])) } });
+      await api.patchNode({
+        metadata: { annotations: Object.fromEntries(keys.map((key) => [key, null])) },
+      });
   } finally {
     await client.close();
   }

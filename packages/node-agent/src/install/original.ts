@@ -38,7 +38,8 @@ interface Described {
   readonly unit?: Unit | undefined;
 }
 
-export const isEntryOurs = async (disk: Disk): Promise<boolean> => (await disk.linkTarget(layout.entry)) === basename(layout.executable);
+export const isEntryOurs = async (disk: Disk): Promise<boolean> =>
+  (await disk.linkTarget(layout.entry)) === basename(layout.executable);
 
 export const originalConfigs = async (disk: Disk): Promise<readonly string[]> =>
   (await disk.list(layout.originalState)).filter((name) => /^config.*\.yaml$/.test(name));
@@ -46,11 +47,14 @@ export const originalConfigs = async (disk: Disk): Promise<readonly string[]> =>
 /** Keeps what `uninstall` needs. A later run never saves our own files in its place. */
 export async function saveOriginal(disk: Disk): Promise<void> {
   const unit = await disk.text(layout.unit);
-  const isPresent = (await disk.has(layout.entry)) && !(await isEntryOurs(disk)) && !isOurUnit(unit);
-  if (!isPresent) return (await disk.has(layout.record)) ? undefined : writeSaved(disk, { format: 1 });
+  const isPresent =
+    (await disk.has(layout.entry)) && !(await isEntryOurs(disk)) && !isOurUnit(unit);
+  if (!isPresent)
+    return (await disk.has(layout.record)) ? undefined : writeSaved(disk, { format: 1 });
   const described = await describedOriginal(disk);
   const configs: Record<string, string> = {};
-  for (const name of await originalConfigs(disk)) configs[name] = (await disk.text(`${layout.originalState}/${name}`)) ?? '';
+  for (const name of await originalConfigs(disk))
+    configs[name] = (await disk.text(`${layout.originalState}/${name}`)) ?? '';
   await disk.hardLink(layout.entry, layout.savedOriginal);
   await writeSaved(disk, {
     format: 1,
@@ -67,11 +71,16 @@ export async function saveOriginal(disk: Disk): Promise<void> {
  *
  * @param force fall back to the saved version if the image cannot be pulled
  */
-export async function prepareOriginal(target: Target, force: boolean): Promise<(() => Promise<void>) | undefined> {
+export async function prepareOriginal(
+  target: Target,
+  force: boolean,
+): Promise<(() => Promise<void>) | undefined> {
   const { disk } = target;
   const saved = await readSaved(disk);
   const { source, unit } = await describedOriginal(disk);
-  const isCurrent = source === undefined || (source.image === saved.image && (await disk.has(layout.savedOriginal)));
+  const isCurrent =
+    source === undefined ||
+    (source.image === saved.image && (await disk.has(layout.savedOriginal)));
   const isPulled = !isCurrent && (await pull(target, source, force));
   if (isPulled) await writeSaved(disk, { ...saved, image: source.image, configs: {} });
   const content = (isCurrent || isPulled ? unit?.content : undefined) ?? saved.unit;
@@ -79,7 +88,8 @@ export async function prepareOriginal(target: Target, force: boolean): Promise<(
   if (content === undefined && !force && !(await disk.has(layout.record)))
     throw new StartError('RECORD_UNREADABLE', {
       where: layout.record,
-      detail: "is missing, and no applied config has gardener-node-agent's unit, so the node cannot be handed back",
+      detail:
+        "is missing, and no applied config has gardener-node-agent's unit, so the node cannot be handed back",
       help: 'let the agent apply a config first, or add --force to leave the node without any agent',
     });
   if (content === undefined) return undefined;
@@ -94,10 +104,17 @@ export async function prepareOriginal(target: Target, force: boolean): Promise<(
   };
 }
 
-async function pull({ images }: Target, source: NonNullable<Described['source']>, force: boolean): Promise<boolean> {
+async function pull(
+  { images }: Target,
+  source: NonNullable<Described['source']>,
+  force: boolean,
+): Promise<boolean> {
   try {
     if (images === undefined) throw new Error('containerd is not available below --root');
-    await images.extract({ ...source, destination: layout.savedOriginal, mode: 0o755 }, new AbortController().signal);
+    await images.extract(
+      { ...source, destination: layout.savedOriginal, mode: 0o755 },
+      new AbortController().signal,
+    );
     return true;
   } catch (error) {
     if (force) return false;
@@ -110,8 +127,10 @@ async function pull({ images }: Target, source: NonNullable<Described['source']>
 }
 
 async function writeDropIns(disk: Disk, { dropIns = [] }: Unit, saved: Saved): Promise<void> {
-  for (const { name, content } of dropIns) await disk.write(`${layout.unit}.d/${name}`, content, 0o600);
-  for (const old of saved.dropIns ?? []) if (!dropIns.some(({ name }) => name === old)) await disk.remove(`${layout.unit}.d/${old}`);
+  for (const { name, content } of dropIns)
+    await disk.write(`${layout.unit}.d/${name}`, content, 0o600);
+  for (const old of saved.dropIns ?? [])
+    if (!dropIns.some(({ name }) => name === old)) await disk.remove(`${layout.unit}.d/${old}`);
 }
 
 async function describedOriginal(disk: Disk): Promise<Described> {
@@ -129,9 +148,16 @@ const writeSaved = (disk: Disk, saved: Saved): Promise<void> =>
 
 async function readSaved(disk: Disk): Promise<Saved> {
   try {
-    return savedFormat.check(JSON.parse((await disk.text(layout.record)) ?? '{"format":1}'), layout.record);
+    return savedFormat.check(
+      JSON.parse((await disk.text(layout.record)) ?? '{"format":1}'),
+      layout.record,
+    );
   } catch {
     const help = 'remove it; uninstall then takes gardener-node-agent from the last applied config';
-    throw new StartError('RECORD_UNREADABLE', { where: layout.record, detail: 'is not an installation record of format 1', help });
+    throw new StartError('RECORD_UNREADABLE', {
+      where: layout.record,
+      detail: 'is not an installation record of format 1',
+      help,
+    });
   }
 }

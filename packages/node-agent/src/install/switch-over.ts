@@ -43,7 +43,11 @@ export async function switchOver(target: Target, change: () => Promise<void>): P
       (failure: unknown) => `restoring the previous state failed too (${messageOf(failure)})`,
     );
     const help = `see journalctl -u ${service.name}, then run the command again`;
-    throw new StartError('SWITCH_FAILED', { where: service.name, detail: `${messageOf(error)}; ${outcome}`, help });
+    throw new StartError('SWITCH_FAILED', {
+      where: service.name,
+      detail: `${messageOf(error)}; ${outcome}`,
+      help,
+    });
   } finally {
     await removeTemporaries(disk, service);
   }
@@ -51,7 +55,8 @@ export async function switchOver(target: Target, change: () => Promise<void>): P
 
 export async function removeTemporaries(disk: Disk, service = gardenerService): Promise<void> {
   for (const path of service.switched)
-    for (const purpose of ['staged', 'previous', 'inplace-new'] as const) await disk.remove(beside(path, purpose));
+    for (const purpose of ['staged', 'previous', 'inplace-new'] as const)
+      await disk.remove(beside(path, purpose));
 }
 
 export async function removeUnit(target: Target): Promise<void> {
@@ -86,7 +91,10 @@ async function start(target: Target): Promise<void> {
 }
 
 /** Follows a slow job to its end. Whether a restarted agent stays up is checked afterwards. */
-async function command(verb: 'stop' | 'restart', { services, sleep, service = gardenerService }: Target): Promise<void> {
+async function command(
+  verb: 'stop' | 'restart',
+  { services, sleep, service = gardenerService }: Target,
+): Promise<void> {
   try {
     await services?.[verb](service.name);
   } catch (error) {
@@ -103,7 +111,11 @@ async function command(verb: 'stop' | 'restart', { services, sleep, service = ga
 }
 
 /** Both agents exit on purpose after applying a change to their own files, so one process that ends is not yet a failure. */
-async function requireStable({ services, sleep, service = gardenerService }: Target): Promise<void> {
+async function requireStable({
+  services,
+  sleep,
+  service = gardenerService,
+}: Target): Promise<void> {
   let before = await services?.process?.(service.name);
   if (before === undefined) return;
   for (let look = 1; look <= 5; look += 1) {

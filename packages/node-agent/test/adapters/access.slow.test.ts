@@ -20,19 +20,28 @@ it('§12.5 the rules say exactly what an agent can ask the server for', async ()
   const client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'agent/1' });
   const asked = new Set<string>();
   cluster.onRequest(({ verb, resource, subresource, namespace }) => {
-    asked.add(`${verb} ${resource}${subresource ? `/${subresource}` : ''}${namespace === 'kube-system' ? ' in kube-system' : ''}`);
+    asked.add(
+      `${verb} ${resource}${subresource ? `/${subresource}` : ''}${namespace === 'kube-system' ? ' in kube-system' : ''}`,
+    );
   });
   const signed = { certificate: Buffer.from('signed').toString('base64') };
   cluster.onWrite(({ verb, resource, after }) => {
     if (verb === 'create' && resource.plural === 'certificatesigningrequests')
-      cluster.store.put(resources.certificateSigningRequests, { ...after, status: signed } as never);
+      cluster.store.put(resources.certificateSigningRequests, {
+        ...after,
+        status: signed,
+      } as never);
   });
   cluster.store.put(resources.nodes, { metadata: { name: 'node-1' } });
   cluster.store.put(resources.secrets, { metadata: { namespace: 'kube-system', name: 'config' } });
 
   const stop = new AbortController();
   // The agent lists a Secret only if its watch fails.
-  cluster.faults.add({ match: { verb: 'watch', resource: 'secrets' }, times: 1, effect: { type: 'error', code: 500 } });
+  cluster.faults.add({
+    match: { verb: 'watch', resource: 'secrets' },
+    times: 1,
+    effect: { type: 'error', code: 500 },
+  });
   const api = createNodeApi(client, { nodeName: 'node-1', clock: systemClock });
   const hasSeen = [
     new Promise<void>((resolve) => api.watchNode(resolve, stop.signal)),
@@ -43,17 +52,29 @@ it('§12.5 the rules say exactly what an agent can ask the server for', async ()
   await api.deletePod({ namespace: 'default', name: 'gone', uid: '' });
   const subject = { commonName: 'agent', organization: 'agents' };
   await createCertificateRequester(client, systemClock).request(subject, stop.signal);
-  await createNodeApi(client, { nodeName: 'host', findByHostName: true, clock: systemClock }).getNode();
+  await createNodeApi(client, {
+    nodeName: 'host',
+    findByHostName: true,
+    clock: systemClock,
+  }).getNode();
   const { ports } = createMemoryNode();
   const context = { ports: { ...ports, api }, signal: stop.signal };
   await heartbeat(client, context)();
-  await conditionWriter(client, stop.signal)('node-1', { type: 'SystemdUnitsReady', status: 'True' });
+  await conditionWriter(client, stop.signal)('node-1', {
+    type: 'SystemdUnitsReady',
+    status: 'True',
+  });
   stop.abort();
 
   const rightsOf = (rules: readonly AccessRule[], where = ''): readonly string[] =>
-    rules.flatMap(({ verbs, resources: plurals }) => plurals.flatMap((plural) => verbs.map((verb) => `${verb} ${plural}${where}`)));
+    rules.flatMap(({ verbs, resources: plurals }) =>
+      plurals.flatMap((plural) => verbs.map((verb) => `${verb} ${plural}${where}`)),
+    );
   expect([...asked].toSorted()).toEqual(
-    [...rightsOf(agentAccess), ...rightsOf([...agentSecretAccess, ...agentLeaseAccess], ' in kube-system')].toSorted(),
+    [
+      ...rightsOf(agentAccess),
+      ...rightsOf([...agentSecretAccess, ...agentLeaseAccess], ' in kube-system'),
+    ].toSorted(),
   );
   await client.close();
   await cluster.stop();
@@ -68,9 +89,13 @@ it.each([
   const cluster = await startTestCluster();
   const client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'agent/1' });
   const spec = { renewTime: '2026-01-01T00:00:00.000000Z' };
-  cluster.store.put(resources.leases, { metadata: { namespace: 'kube-node-lease', name: 'node-1' }, spec } as never);
+  cluster.store.put(resources.leases, {
+    metadata: { namespace: 'kube-node-lease', name: 'node-1' },
+    spec,
+  } as never);
   if (code !== undefined) cluster.faults.add({ effect: { type: 'error', code } });
-  const found = await createNodeApi(client, { nodeName, clock: systemClock }).getLeaseRenewal!().catch(() => 'an error');
+  const found = await createNodeApi(client, { nodeName, clock: systemClock })
+    .getLeaseRenewal!().catch(() => 'an error');
   await client.close();
   await cluster.stop();
   expect(found).toBe(expected);
@@ -78,7 +103,12 @@ it.each([
 
 it('§12.5 the rules can be about named Secrets alone, and without a name about none', () => {
   expect(agentSecretAccessTo(['config', 'token'])).toEqual([
-    { apiGroups: [''], resources: ['secrets'], resourceNames: ['config', 'token'], verbs: ['get', 'list', 'watch'] },
+    {
+      apiGroups: [''],
+      resources: ['secrets'],
+      resourceNames: ['config', 'token'],
+      verbs: ['get', 'list', 'watch'],
+    },
   ]);
   expect(agentSecretAccessTo([])).toEqual([]);
 });
@@ -86,7 +116,12 @@ it('§12.5 the rules can be about named Secrets alone, and without a name about 
 it.each([
   [true, ['Role', 'ValidatingAdmissionPolicy', 'ValidatingAdmissionPolicyBinding']],
   [false, []],
-])('the right to write Leases comes only with the policy that limits it (heartbeat: %s)', (isOn, kinds) => {
-  const aboutLeases = agentManifests({ pools: ['a'], heartbeat: isOn }).filter((manifest) => JSON.stringify(manifest).includes('leases'));
-  expect(aboutLeases.map(({ kind }) => kind)).toEqual(kinds);
-});
+])(
+  'the right to write Leases comes only with the policy that limits it (heartbeat: %s)',
+  (isOn, kinds) => {
+    const aboutLeases = agentManifests({ pools: ['a'], heartbeat: isOn }).filter((manifest) =>
+      JSON.stringify(manifest).includes('leases'),
+    );
+    expect(aboutLeases.map(({ kind }) => kind)).toEqual(kinds);
+  },
+);

@@ -39,13 +39,23 @@ describe("a node's view of its cluster", () => {
   });
 
   it('does not take a missing right for a missing Node', async () => {
-    cluster.faults.add({ match: { resource: 'nodes' }, effect: { type: 'error', code: 403, message: 'forbidden' } });
+    cluster.faults.add({
+      match: { resource: 'nodes' },
+      effect: { type: 'error', code: 403, message: 'forbidden' },
+    });
     await expect(api.getNode()).rejects.toThrow('forbidden');
   });
 
   it('does not choose between two Nodes with one host name', async () => {
-    for (const name of ['a', 'b']) cluster.store.put(resources.nodes, { metadata: { name, labels: { 'kubernetes.io/hostname': 'host' } } });
-    const byHost = createNodeApi(client, { nodeName: 'host', findByHostName: true, clock: systemClock });
+    for (const name of ['a', 'b'])
+      cluster.store.put(resources.nodes, {
+        metadata: { name, labels: { 'kubernetes.io/hostname': 'host' } },
+      });
+    const byHost = createNodeApi(client, {
+      nodeName: 'host',
+      findByHostName: true,
+      clock: systemClock,
+    });
     await expect(byHost.patchNode({})).rejects.toThrow('2 Nodes have the host name host');
   });
 
@@ -54,7 +64,9 @@ describe("a node's view of its cluster", () => {
     const resourceVersion = (await api.getNode())?.metadata?.resourceVersion;
     const patched = await api.patchNode({ metadata: { resourceVersion, labels: { a: '1' } } });
     expect(patched?.metadata?.labels).toEqual({ a: '1' });
-    expect(await api.patchNode({ metadata: { resourceVersion, labels: { a: '2' } } })).toBeUndefined();
+    expect(
+      await api.patchNode({ metadata: { resourceVersion, labels: { a: '2' } } }),
+    ).toBeUndefined();
   });
 
   it('has the pods of the node, and deletes only the one that was meant', async () => {
@@ -69,7 +81,9 @@ describe("a node's view of its cluster", () => {
     expect(await api.listPods()).toHaveLength(1);
     await api.deletePod({ namespace: 'default', name: 'here', uid: found?.metadata?.uid ?? '' });
     await api.deletePod({ namespace: 'default', name: 'here', uid: found?.metadata?.uid ?? '' });
-    expect(cluster.store.list(resources.pods).map(({ metadata }) => metadata.name)).toEqual(['there']);
+    expect(cluster.store.list(resources.pods).map(({ metadata }) => metadata.name)).toEqual([
+      'there',
+    ]);
   });
 
   it('calls back for changes of the own node, also after the watch broke', async () => {
@@ -82,7 +96,9 @@ describe("a node's view of its cluster", () => {
     };
     api.watchNode(() => (calls += 1), stop.signal);
     await nextCall();
-    cluster.store.put(resources.nodes, { metadata: { name: 'node-1', labels: { a: '1' } } as Node['metadata'] & object });
+    cluster.store.put(resources.nodes, {
+      metadata: { name: 'node-1', labels: { a: '1' } } as Node['metadata'] & object,
+    });
     await nextCall();
     cluster.watches.drop('reset');
     await nextCall();
@@ -97,10 +113,18 @@ describe('tokens', () => {
       data: { token: Buffer.from('secret').toString('base64') },
     } as never);
     const { ports, files } = createMemoryNode();
-    await createTokenSync([{ secretName: 'token', path: '/token' }], api, ports.files).sync(ended.signal);
+    await createTokenSync([{ secretName: 'token', path: '/token' }], api, ports.files).sync(
+      ended.signal,
+    );
     expect(files.get('/token')).toEqual({ content: 'secret', mode: 0o640 });
-    const missing = createTokenSync([{ secretName: 'token', dataKey: 'other', path: '/token' }], api, ports.files);
-    await expect(missing.sync(ended.signal)).rejects.toThrow('Secret token has no other for /token');
+    const missing = createTokenSync(
+      [{ secretName: 'token', dataKey: 'other', path: '/token' }],
+      api,
+      ports.files,
+    );
+    await expect(missing.sync(ended.signal)).rejects.toThrow(
+      'Secret token has no other for /token',
+    );
   });
 });
 
@@ -126,7 +150,10 @@ describe('tokens of which one is missing', () => {
 });
 
 describe('a certificate request', () => {
-  const subject = { commonName: 'gardener.cloud:node-agent:machine:m1', organization: 'gardener.cloud:node-agents' };
+  const subject = {
+    commonName: 'gardener.cloud:node-agent:machine:m1',
+    organization: 'gardener.cloud:node-agents',
+  };
   const hurried = { ...systemClock, sleep: () => systemClock.sleep(10, ended.signal) };
 
   /** Whoever approves and signs: sets the status of the request that comes. */
@@ -139,34 +166,50 @@ describe('a certificate request', () => {
 
   it('names the agent, and ends with what was signed', async () => {
     answerWith({ certificate: Buffer.from('signed').toString('base64') });
-    const { certificate, key } = await createCertificateRequester(client, hurried).request(subject, ended.signal);
+    const { certificate, key } = await createCertificateRequester(client, hurried).request(
+      subject,
+      ended.signal,
+    );
     expect(certificate).toBe('signed');
     expect(key).toContain('-----BEGIN PRIVATE KEY-----');
-    const [request] = cluster.store.list(resources.certificateSigningRequests) as readonly unknown[] as readonly {
+    const [request] = cluster.store.list(
+      resources.certificateSigningRequests,
+    ) as readonly unknown[] as readonly {
       readonly metadata: { readonly name: string };
       readonly spec: { readonly request: string; readonly signerName: string };
     }[];
     expect(request?.metadata.name).toMatch(/^node-agent-csr-/);
     expect(request?.spec.signerName).toBe('kubernetes.io/kube-apiserver-client');
     const { Pkcs10CertificateRequest } = await import('@peculiar/x509');
-    expect(new Pkcs10CertificateRequest(Buffer.from(request?.spec.request ?? '', 'base64').toString()).subject).toBe(
-      'O=gardener.cloud:node-agents, CN=gardener.cloud:node-agent:machine:m1',
-    );
+    expect(
+      new Pkcs10CertificateRequest(Buffer.from(request?.spec.request ?? '', 'base64').toString())
+        .subject,
+    ).toBe('O=gardener.cloud:node-agents, CN=gardener.cloud:node-agent:machine:m1');
   });
 
   it('waits while the API server is away', async () => {
     answerWith({ certificate: Buffer.from('signed').toString('base64') });
     cluster.faults.add({ match: { verb: 'get' }, times: 3, effect: { type: 'error', code: 503 } });
-    expect((await createCertificateRequester(client, hurried).request(subject, ended.signal)).certificate).toBe('signed');
+    expect(
+      (await createCertificateRequester(client, hurried).request(subject, ended.signal))
+        .certificate,
+    ).toBe('signed');
   });
 
   it('ends when somebody deletes it', async () => {
-    cluster.faults.add({ match: { verb: 'get' }, effect: { type: 'error', code: 404, message: 'gone' } });
-    await expect(createCertificateRequester(client, hurried).request(subject, ended.signal)).rejects.toThrow('gone');
+    cluster.faults.add({
+      match: { verb: 'get' },
+      effect: { type: 'error', code: 404, message: 'gone' },
+    });
+    await expect(
+      createCertificateRequester(client, hurried).request(subject, ended.signal),
+    ).rejects.toThrow('gone');
   });
 
   it('rejects when it is denied', async () => {
     answerWith({ conditions: [{ type: 'Denied', message: 'unknown machine' }] });
-    await expect(createCertificateRequester(client, hurried).request(subject, ended.signal)).rejects.toThrow('was denied: unknown machine');
+    await expect(
+      createCertificateRequester(client, hurried).request(subject, ended.signal),
+    ).rejects.toThrow('was denied: unknown machine');
   });
 });

@@ -1,4 +1,12 @@
-import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -44,13 +52,17 @@ const request = (command: string, change: Partial<CommandRequest> = {}): Command
 
 /** A killed process needs a moment to be gone; the test's own timeout is the limit. */
 const untilGone = async (): Promise<void> => {
-  while (await commands.isRunning(`test-${root}`)) await new Promise((resolve) => setTimeout(resolve, 20));
+  while (await commands.isRunning(`test-${root}`))
+    await new Promise((resolve) => setTimeout(resolve, 20));
 };
 
 /** Lets the deadline pass only once the script has touched `begun`, however long the start takes. */
 const timeOut = async (lines: string): Promise<CommandResult> => {
   jest.useFakeTimers({ doNotFake: ['nextTick', 'queueMicrotask', 'setImmediate'] });
-  const running = commands.run(request(script('slow', lines), { deadlineMilliseconds: 3000 }), signal);
+  const running = commands.run(
+    request(script('slow', lines), { deadlineMilliseconds: 3000 }),
+    signal,
+  );
   while (!existsSync(join(root, 'begun'))) await sleep(20);
   jest.advanceTimersByTime(3000);
   jest.useRealTimers();
@@ -59,7 +71,10 @@ const timeOut = async (lines: string): Promise<CommandResult> => {
 
 describeOnLinux('the OS update command', () => {
   it('is found below the root, gets its arguments as they are, and knows root and attempt', async () => {
-    const command = script('update', 'echo "$2"; echo "$INPLACE_ROOT $INPLACE_ATTEMPT" >&2; exit 3');
+    const command = script(
+      'update',
+      'echo "$2"; echo "$INPLACE_ROOT $INPLACE_ATTEMPT" >&2; exit 3',
+    );
     expect(await commands.run(request(command, { args: ['--to', '$(id) *'] }), signal)).toEqual({
       exitCode: 3,
       output: `$(id) *\n${root} test-${root}\n`,
@@ -75,7 +90,11 @@ describeOnLinux('the OS update command', () => {
 
   it('is timed out together with its children', async () => {
     const result = await timeOut('echo begun; sleep 300 & touch "$INPLACE_ROOT/begun"; wait');
-    expect(result).toEqual({ exitCode: undefined, problem: 'stopped after 3 s', output: 'begun\n' });
+    expect(result).toEqual({
+      exitCode: undefined,
+      problem: 'stopped after 3 s',
+      output: 'begun\n',
+    });
     await untilGone();
   });
 
@@ -85,8 +104,14 @@ describeOnLinux('the OS update command', () => {
   });
 
   it('may tidy up at its deadline, and counts as stopped whatever it exits with', async () => {
-    const result = await timeOut(`trap 'sleep 0.3 && echo tidied; exit 0' TERM; touch "$INPLACE_ROOT/begun"; sleep 300 & wait`);
-    expect(result).toEqual({ exitCode: undefined, problem: 'stopped after 3 s', output: 'tidied\n' });
+    const result = await timeOut(
+      `trap 'sleep 0.3 && echo tidied; exit 0' TERM; touch "$INPLACE_ROOT/begun"; sleep 300 & wait`,
+    );
+    expect(result).toEqual({
+      exitCode: undefined,
+      problem: 'stopped after 3 s',
+      output: 'tidied\n',
+    });
   });
 
   it('is killed if it ignores the request to end', async () => {
@@ -100,7 +125,9 @@ describeOnLinux('the OS update command', () => {
   ])('that was killed and has left %s counts as running: %j %s', async (_, launcher, isRunning) => {
     const wait = (file: string): string => `while [ ! -e ${root}/${file} ]; do sleep 0.02; done`;
     const lines = `${launcher} sh -c 'touch ${root}/begun; ${wait('go')}; echo late && touch ${root}/alive' & ${wait('begun')}; kill -9 $$`;
-    expect(await commands.run(request(script('update', lines)), signal)).toMatchObject({ problem: 'ended by SIGKILL' });
+    expect(await commands.run(request(script('update', lines)), signal)).toMatchObject({
+      problem: 'ended by SIGKILL',
+    });
     expect(await createCommandRunner({ root }).isRunning(`test-${root}`)).toBe(isRunning);
     // It survives a write to the output that it has inherited.
     writeFileSync(join(root, 'go'), '');
@@ -111,9 +138,17 @@ describeOnLinux('the OS update command', () => {
     [0, { exitCode: 0 }],
     [1, { exitCode: undefined, problem: 'what it wrote could not be synced to the disk' }],
   ])('has its end recorded after a sync, which exits with %d', async (status, end) => {
-    script('sync', `cat ${root}/written ${root}${paths.commandTrace} > ${root}/synced; exit ${status}`);
+    script(
+      'sync',
+      `cat ${root}/written ${root}${paths.commandTrace} > ${root}/synced; exit ${status}`,
+    );
     const environment = { PATH: `${root}/opt:/usr/bin:/bin` };
-    expect(await commands.run(request(script('update', `echo new > ${root}/written`), { environment }), signal)).toMatchObject(end);
+    expect(
+      await commands.run(
+        request(script('update', `echo new > ${root}/written`), { environment }),
+        signal,
+      ),
+    ).toMatchObject(end);
     expect(readFileSync(join(root, 'synced'), 'utf8')).toBe(`new\n{"attempt":"test-${root}"}`);
   });
 
@@ -128,14 +163,24 @@ describeOnLinux('the OS update command', () => {
     const lines: string[] = [];
     const onLine = (line: string): void => (lines.push(line), writeFileSync(join(root, 'go'), ''));
     const runner = createRunnerWith(paths, { root, prefix: [], supervise: true, onLine });
-    await runner.run(request(script('update', `printf 'one\\ntw'; while [ ! -e ${root}/go ]; do sleep 0.02; done; printf o`)), signal);
+    await runner.run(
+      request(
+        script(
+          'update',
+          `printf 'one\\ntw'; while [ ! -e ${root}/go ]; do sleep 0.02; done; printf o`,
+        ),
+      ),
+      signal,
+    );
     await runner.traceOf?.(`test-${root}`);
     expect(lines).toEqual(['one', 'two']);
   });
 
   it('may take longer than a timer can tell', async () => {
     const command = script('update', 'sleep 0.1; exit 0');
-    expect(await commands.run(request(command, { deadlineMilliseconds: 2 ** 40 }), signal)).toEqual({ exitCode: 0, output: '' });
+    expect(await commands.run(request(command, { deadlineMilliseconds: 2 ** 40 }), signal)).toEqual(
+      { exitCode: 0, output: '' },
+    );
   });
 
   it('answers with the end of a long output', async () => {
@@ -155,7 +200,8 @@ describeOnLinux('the OS update command', () => {
   it('lives on when its agent goes, is found by its attempt, and can be stopped', async () => {
     const gone = new AbortController();
     const running = commands.run(request(script('orphan', 'sleep 30')), gone.signal);
-    while (!(await commands.isRunning(`test-${root}`))) await new Promise((resolve) => setTimeout(resolve, 20));
+    while (!(await commands.isRunning(`test-${root}`)))
+      await new Promise((resolve) => setTimeout(resolve, 20));
     gone.abort(new Error('the agent ends'));
     await expect(running).rejects.toThrow('the agent ends');
     expect(await commands.isRunning(`test-${root}`)).toBe(true);
@@ -166,7 +212,10 @@ describeOnLinux('the OS update command', () => {
 
   it('can be put behind another program', async () => {
     const runner = createCommandRunner({ root, prefix: ['/usr/bin/env', 'EXTRA=set'] });
-    expect(await runner.run(request(script('update', 'echo "$EXTRA"')), signal)).toEqual({ exitCode: 0, output: 'set\n' });
+    expect(await runner.run(request(script('update', 'echo "$EXTRA"')), signal)).toEqual({
+      exitCode: 0,
+      output: 'set\n',
+    });
   });
 });
 
@@ -175,17 +224,23 @@ describe('a prefix that leads to where this Node.js is not', () => {
   const elsewhere = (status: number): readonly string[] => [
     join(
       root,
-      script('enter', `case "$1" in ${process.execPath}) echo "$1: No such file or directory" >&2; exit ${status};; esac\nexec "$@"`),
+      script(
+        'enter',
+        `case "$1" in ${process.execPath}) echo "$1: No such file or directory" >&2; exit ${status};; esac\nexec "$@"`,
+      ),
     ),
   ];
 
-  it.each([126, 127])('and answers %d: the command runs once, without supervision', async (status) => {
-    const runner = createCommandRunner({ root, prefix: elsewhere(status) });
-    const command = script('update', 'echo run >> "$INPLACE_ROOT/runs"; echo done; exit 3');
-    expect(await runner.run(request(command), signal)).toEqual({ exitCode: 3, output: 'done\n' });
-    expect(readFileSync(join(root, 'runs'), 'utf8')).toBe('run\n');
-    expect(await runner.traceOf?.(`test-${root}`)).toEqual({});
-  });
+  it.each([126, 127])(
+    'and answers %d: the command runs once, without supervision',
+    async (status) => {
+      const runner = createCommandRunner({ root, prefix: elsewhere(status) });
+      const command = script('update', 'echo run >> "$INPLACE_ROOT/runs"; echo done; exit 3');
+      expect(await runner.run(request(command), signal)).toEqual({ exitCode: 3, output: 'done\n' });
+      expect(readFileSync(join(root, 'runs'), 'utf8')).toBe('run\n');
+      expect(await runner.traceOf?.(`test-${root}`)).toEqual({});
+    },
+  );
 
   it.each([126, 127])('is not suspected where the command itself ends with %d', async (status) => {
     const command = script('update', `echo run >> "$INPLACE_ROOT/runs"; exit ${status}`);
@@ -200,8 +255,12 @@ describeOnLinux('the trace of a command', () => {
   /** Starts it, and leaves it alone as soon as it runs. */
   const leave = async (lines: string): Promise<void> => {
     const gone = new AbortController();
-    const running = commands.run(request(script('update', `touch "$INPLACE_ROOT/begun"; ${lines}`)), gone.signal);
-    while (!existsSync(join(root, 'begun'))) await new Promise((resolve) => setTimeout(resolve, 20));
+    const running = commands.run(
+      request(script('update', `touch "$INPLACE_ROOT/begun"; ${lines}`)),
+      gone.signal,
+    );
+    while (!existsSync(join(root, 'begun')))
+      await new Promise((resolve) => setTimeout(resolve, 20));
     gone.abort(new Error('the agent ends'));
     await expect(running).rejects.toThrow('the agent ends');
   };
@@ -210,9 +269,21 @@ describeOnLinux('the trace of a command', () => {
 
   it.each([
     ['ended well', 'echo done', { exitCode: 0, output: 'done\n' }],
-    ['ended badly', 'echo "network problems" >&2; exit 3', { exitCode: 3, output: 'network problems\n' }],
-    ['exited in a trap', 'trap "sleep 0.2; exit 0" TERM; kill -TERM 0', { exitCode: 0, output: '', wasSignalled: true }],
-    ['was ended with all that ran beside it', 'kill -TERM 0', { exitCode: undefined, output: '', problem: 'ended by SIGTERM' }],
+    [
+      'ended badly',
+      'echo "network problems" >&2; exit 3',
+      { exitCode: 3, output: 'network problems\n' },
+    ],
+    [
+      'exited in a trap',
+      'trap "sleep 0.2; exit 0" TERM; kill -TERM 0',
+      { exitCode: 0, output: '', wasSignalled: true },
+    ],
+    [
+      'was ended with all that ran beside it',
+      'kill -TERM 0',
+      { exitCode: undefined, output: '', problem: 'ended by SIGTERM' },
+    ],
   ])('tells the next agent that it %s', async (_, lines, result) => {
     await leave(`${untilTold}; ${lines}`);
     go();
@@ -233,12 +304,17 @@ describeOnLinux('the trace of a command', () => {
     go();
     await untilGone();
     await commands.stop(attempt());
-    expect(await commands.traceOf?.(attempt())).toEqual({ result: { exitCode: undefined, problem: 'killed', output: 'cause\n' } });
+    expect(await commands.traceOf?.(attempt())).toEqual({
+      result: { exitCode: undefined, problem: 'killed', output: 'cause\n' },
+    });
   });
 
   it('has no result without a supervisor', async () => {
     const runner = createCommandRunner({ root, supervise: false });
-    expect(await runner.run(request(script('quick', 'echo done; exit 3')), signal)).toEqual({ exitCode: 3, output: 'done\n' });
+    expect(await runner.run(request(script('quick', 'echo done; exit 3')), signal)).toEqual({
+      exitCode: 3,
+      output: 'done\n',
+    });
     expect(existsSync(join(root, paths.commandSupervisor))).toBe(false);
     commands = runner;
     await leave(untilTold);
@@ -278,13 +354,15 @@ describe('systemctl', () => {
 
   it('rejects with what it said when a job fails', async () => {
     const program = join(root, script('systemctl', 'echo "Job for $2 failed." >&2; exit 1'));
-    await expect(createSystemctl({ program: [program, '--quiet'] }).restart('a.service')).rejects.toThrow(
-      `${program} --quiet restart -- a.service: exit 1: Job for restart failed.`,
-    );
+    await expect(
+      createSystemctl({ program: [program, '--quiet'] }).restart('a.service'),
+    ).rejects.toThrow(`${program} --quiet restart -- a.service: exit 1: Job for restart failed.`);
   });
 
   it('does not wait for ever', async () => {
     const program = join(root, script('systemctl', 'exec sleep 30'));
-    await expect(createSystemctl({ program: [program], deadlineMilliseconds: 200 }).stop('a.service')).rejects.toThrow('timed out');
+    await expect(
+      createSystemctl({ program: [program], deadlineMilliseconds: 200 }).stop('a.service'),
+    ).rejects.toThrow('timed out');
   });
 });

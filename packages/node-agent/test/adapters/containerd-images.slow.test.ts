@@ -1,11 +1,25 @@
-import { chmodSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { createContainerdImages } from '../../src/index.js';
 
 let root: string;
-const file = { image: 'registry/kubelet:v1', filePathInImage: '/bin/kubelet', destination: '/opt/bin/kubelet', mode: 0o755 };
+const file = {
+  image: 'registry/kubelet:v1',
+  filePathInImage: '/bin/kubelet',
+  destination: '/opt/bin/kubelet',
+  mode: 0o755,
+};
 const signal = new AbortController().signal;
 
 /** A stand-in for ctr: notes its calls, and shows one file where an image is mounted. */
@@ -41,7 +55,10 @@ describe('a file out of a container image', () => {
   });
 
   it('leaves the old one when the image does not have it, and unmounts', async () => {
-    const extraction = createContainerdImages({ root, program: ctr() }).extract({ ...file, filePathInImage: '/other' }, signal);
+    const extraction = createContainerdImages({ root, program: ctr() }).extract(
+      { ...file, filePathInImage: '/other' },
+      signal,
+    );
     await expect(extraction).rejects.toThrow('ENOENT');
     expect(readFileSync(join(root, 'opt/bin/kubelet'), 'utf8')).toBe('old');
     expect(readdirSync(join(root, 'opt/bin'))).toEqual(['kubelet']);
@@ -50,9 +67,13 @@ describe('a file out of a container image', () => {
 
   it('is never one of the host, whatever links the image holds', async () => {
     writeFileSync(join(root, 'secret'), 'of the host');
-    const program = ctr(`[ "$4" = mount ] && ln -s ${join(root, 'secret')} "$6/link" && ln -s /bin/kubelet "$6/inside"`);
+    const program = ctr(
+      `[ "$4" = mount ] && ln -s ${join(root, 'secret')} "$6/link" && ln -s /bin/kubelet "$6/inside"`,
+    );
     const images = createContainerdImages({ root, program });
-    await expect(images.extract({ ...file, filePathInImage: '/link' }, signal)).rejects.toThrow('ENOENT');
+    await expect(images.extract({ ...file, filePathInImage: '/link' }, signal)).rejects.toThrow(
+      'ENOENT',
+    );
     await images.extract({ ...file, filePathInImage: '/inside' }, signal);
     expect(readFileSync(join(root, 'opt/bin/kubelet'), 'utf8')).toBe('binary\n');
   });
@@ -60,17 +81,28 @@ describe('a file out of a container image', () => {
   it('unmounts what an earlier extraction left mounted', async () => {
     const state = join(root, 'var/lib/gardener-inplace-node-agent');
     const program = ctr('[ "$4" = unmount ] && echo busy && exit 1');
-    await expect(createContainerdImages({ root, program }).extract(file, signal)).rejects.toThrow('busy');
+    await expect(createContainerdImages({ root, program }).extract(file, signal)).rejects.toThrow(
+      'busy',
+    );
     expect(readdirSync(state)).toHaveLength(1);
-    await createContainerdImages({ root, program: ctr() }).extract({ ...file, image: 'registry/kubelet:v2' }, signal);
+    await createContainerdImages({ root, program: ctr() }).extract(
+      { ...file, image: 'registry/kubelet:v2' },
+      signal,
+    );
     expect(verbs().slice(3)).toEqual(['unmount', 'pull', 'mount', 'unmount']);
     expect(readdirSync(state)).toEqual([]);
   });
 
   it.each([
     ['prints megabytes of progress', 'head -c 3000000 /dev/zero'],
-    ['is version 2, and the mirror has one platform', '[ "$4" = pull ] && [ "$5" != --skip-metadata ] && exit 1'],
-    ['is version 1', '[ "$5" = --skip-metadata ] && echo "ctr: flag provided but not defined: -skip-metadata" >&2 && exit 1'],
+    [
+      'is version 2, and the mirror has one platform',
+      '[ "$4" = pull ] && [ "$5" != --skip-metadata ] && exit 1',
+    ],
+    [
+      'is version 1',
+      '[ "$5" = --skip-metadata ] && echo "ctr: flag provided but not defined: -skip-metadata" >&2 && exit 1',
+    ],
   ])('arrives if ctr %s', async (_, lines) => {
     await createContainerdImages({ root, program: ctr(lines) }).extract(file, signal);
     expect(readFileSync(join(root, 'opt/bin/kubelet'), 'utf8')).toBe('binary\n');
@@ -92,6 +124,8 @@ describe('a file out of a container image', () => {
 
   it('says why a pull failed', async () => {
     const program = ctr('echo "no such image" >&2; exit 1');
-    await expect(createContainerdImages({ root, program }).extract(file, signal)).rejects.toThrow('exit 1: no such image');
+    await expect(createContainerdImages({ root, program }).extract(file, signal)).rejects.toThrow(
+      'exit 1: no such image',
+    );
   });
 });

@@ -21,23 +21,40 @@ describe('the host below a root', () => {
     writeFileSync(join(root, 'etc/os-release'), 'PRETTY_NAME="Test 1"\n');
     writeFileSync(join(root, 'etc/hostname'), 'machine-1\n');
     const host = createHostInfo(createRootedFiles(root), { root, nodeName: 'node-1' });
-    expect([await host.osRelease(), await host.hostname(), await host.bootID()]).toEqual(['PRETTY_NAME="Test 1"\n', 'machine-1', 'boot-7']);
+    expect([await host.osRelease(), await host.hostname(), await host.bootID()]).toEqual([
+      'PRETTY_NAME="Test 1"\n',
+      'machine-1',
+      'boot-7',
+    ]);
   });
 
   it('may have its os-release in /usr/lib only', async () => {
     mkdirSync(join(root, 'usr/lib'), { recursive: true });
     writeFileSync(join(root, 'usr/lib/os-release'), 'VERSION_ID=1\n');
-    expect(await createHostInfo(createRootedFiles(root), { root, nodeName: 'node-1' }).osRelease()).toBe('VERSION_ID=1\n');
+    expect(
+      await createHostInfo(createRootedFiles(root), { root, nodeName: 'node-1' }).osRelease(),
+    ).toBe('VERSION_ID=1\n');
   });
 
   it('may have neither os-release nor host name, and its boot id elsewhere', async () => {
     writeFileSync(join(root, 'id'), 'boot-8');
-    const host = createHostInfo(createRootedFiles(root), { root, nodeName: 'node-1', bootIdPath: join(root, 'id') });
-    expect([await host.osRelease(), await host.hostname(), await host.bootID()]).toEqual([undefined, 'node-1', 'boot-8']);
+    const host = createHostInfo(createRootedFiles(root), {
+      root,
+      nodeName: 'node-1',
+      bootIdPath: join(root, 'id'),
+    });
+    expect([await host.osRelease(), await host.hostname(), await host.bootID()]).toEqual([
+      undefined,
+      'node-1',
+      'boot-8',
+    ]);
   });
 
   it("is this machine when the root is '/'", async () => {
-    const host = createHostInfo(createRootedFiles('/'), { nodeName: 'node-1', bootIdPath: join(root, 'run/boot-id') });
+    const host = createHostInfo(createRootedFiles('/'), {
+      nodeName: 'node-1',
+      bootIdPath: join(root, 'run/boot-id'),
+    });
     expect(await host.hostname()).toBe(hostname());
   });
 });
@@ -57,7 +74,10 @@ describe("the kubelet's health", () => {
   const signal = new AbortController().signal;
 
   beforeEach(async () => {
-    server = createServer((_, response) => response.writeHead(status).end('text')).listen(0, '127.0.0.1');
+    server = createServer((_, response) => response.writeHead(status).end('text')).listen(
+      0,
+      '127.0.0.1',
+    );
     await new Promise((resolve) => server.once('listening', resolve));
     url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/healthz`;
   });
@@ -69,15 +89,23 @@ describe("the kubelet's health", () => {
     [500, false],
   ])('is, for an answer of %i, %s', async (answer, healthy) => {
     status = answer;
-    expect(await createKubeletProbe(url).check(signal)).toEqual({ healthy, detail: `${url} answered ${answer}` });
+    expect(await createKubeletProbe(url).check(signal)).toEqual({
+      healthy,
+      detail: `${url} answered ${answer}`,
+    });
   });
 
   it('is bad when nobody answers', async () => {
     await new Promise((resolve) => server.close(resolve));
-    expect(await createKubeletProbe(url).check(signal)).toMatchObject({ healthy: false, detail: expect.stringContaining('ECONNREFUSED') });
+    expect(await createKubeletProbe(url).check(signal)).toMatchObject({
+      healthy: false,
+      detail: expect.stringContaining('ECONNREFUSED'),
+    });
   });
 
   it('is not asked any more once the agent ends', async () => {
-    await expect(createKubeletProbe(url).check(AbortSignal.abort(new Error('the agent ends')))).rejects.toThrow('the agent ends');
+    await expect(
+      createKubeletProbe(url).check(AbortSignal.abort(new Error('the agent ends'))),
+    ).rejects.toThrow('the agent ends');
   });
 });

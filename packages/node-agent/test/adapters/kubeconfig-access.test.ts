@@ -23,14 +23,27 @@ describe('a kubeconfig that is tried', () => {
     [401, 'no'],
     [500, 'no'],
   ])('is answered %i: refused with %s', async (code, refusal) => {
-    cluster.faults.add({ match: { resource: 'nodes' }, effect: { type: 'error', code, message: 'no' } as never });
-    expect(await access.refusalOf(kubeconfigOf({ token: 'a' }, { server: cluster.url }), signal)).toBe(refusal);
+    cluster.faults.add({
+      match: { resource: 'nodes' },
+      effect: { type: 'error', code, message: 'no' } as never,
+    });
+    expect(
+      await access.refusalOf(kubeconfigOf({ token: 'a' }, { server: cluster.url }), signal),
+    ).toBe(refusal);
   });
 
   it.each([
     ['is none', 'secret words', 'the kubeconfig is not a YAML or JSON object'],
-    ['leads to no server', kubeconfigOf({}, { server: 'http://127.0.0.1:1' }), 'GET /api/v1/nodes/node-1 failed: ECONNREFUSED'],
-    ['names a file that is not there', kubeconfigOf({ tokenFile: '/no/token' }), '/no/token cannot be read: ENOENT'],
+    [
+      'leads to no server',
+      kubeconfigOf({}, { server: 'http://127.0.0.1:1' }),
+      'GET /api/v1/nodes/node-1 failed: ECONNREFUSED',
+    ],
+    [
+      'names a file that is not there',
+      kubeconfigOf({ tokenFile: '/no/token' }),
+      '/no/token cannot be read: ENOENT',
+    ],
   ])('and %s is refused, without its text', async (_, kubeconfig, refusal) => {
     expect(await access.refusalOf(kubeconfig, signal)).toBe(refusal);
   });
@@ -42,7 +55,10 @@ describe('a kubeconfig of a node below another root', () => {
     mkdirSync(join(root, 'etc'));
     writeFileSync(join(root, 'etc/ca.crt'), 'authority');
     try {
-      const text = kubeconfigOf({ tokenFile: 'token', token: '/etc/ca.crt' }, { 'certificate-authority': '/etc/ca.crt' });
+      const text = kubeconfigOf(
+        { tokenFile: 'token', token: '/etc/ca.crt' },
+        { 'certificate-authority': '/etc/ca.crt' },
+      );
       const moved = kubeconfigOf(
         { tokenFile: join(root, 'run/token'), token: '/etc/ca.crt' },
         { 'certificate-authority': join(root, 'etc/ca.crt') },

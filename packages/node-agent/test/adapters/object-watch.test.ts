@@ -1,5 +1,10 @@
 import { describe, expect, it } from '@jest/globals';
-import { KubeError, type KubeObject, type WatchEvent, type WatchOptions } from '@gardener-inplace/kube-runtime';
+import {
+  KubeError,
+  type KubeObject,
+  type WatchEvent,
+  type WatchOptions,
+} from '@gardener-inplace/kube-runtime';
 import { keepWatching } from '../../src/adapters/object-watch.js';
 import type { Clock } from '../../src/index.js';
 
@@ -39,11 +44,20 @@ const answer = (delivers: boolean, seconds: number, code?: number): Answer =>
   };
 const healthy = answer(true, 300);
 
-function startWatch(first: Answer, read: () => Promise<KubeObject | undefined> = async () => object) {
+function startWatch(
+  first: Answer,
+  read: () => Promise<KubeObject | undefined> = async () => object,
+) {
   const { clock, advance } = manualClock();
   const server = { answer: first, read };
-  const seen = { changes: 0, reports: [] as string[], openedAt: [] as (string | undefined)[], object: undefined as unknown };
-  const note = (report: string): void => void ((seen.reports.at(-1) ?? 'working') !== report && seen.reports.push(report));
+  const seen = {
+    changes: 0,
+    reports: [] as string[],
+    openedAt: [] as (string | undefined)[],
+    object: undefined as unknown,
+  };
+  const note = (report: string): void =>
+    void ((seen.reports.at(-1) ?? 'working') !== report && seen.reports.push(report));
   const open = ({ resourceVersion, signal }: WatchOptions) => {
     seen.openedAt.push(resourceVersion);
     return server.answer((seconds) => clock.sleep(seconds * 1000, signal!));
@@ -67,7 +81,10 @@ function startWatch(first: Answer, read: () => Promise<KubeObject | undefined> =
 
 describe('a watch that', () => {
   it.each([
-    ...[403, 410, 429, 500].map((code): [string, Answer] => [`is answered ${code}`, answer(false, 0, code)]),
+    ...[403, 410, 429, 500].map((code): [string, Answer] => [
+      `is answered ${code}`,
+      answer(false, 0, code),
+    ]),
     ['loses its connection', answer(false, 0, 0)],
     ['fails after the object', answer(true, 1, 500)],
     ['ends at once', answer(false, 0)],
@@ -79,7 +96,11 @@ describe('a watch that', () => {
     expect(seen.reports).toEqual(['failing']);
     server.answer = healthy;
     await advance(70);
-    expect([seen.reports, seen.object, await wakesWithin(200)]).toEqual([['failing', 'working'], object, false]);
+    expect([seen.reports, seen.object, await wakesWithin(200)]).toEqual([
+      ['failing', 'working'],
+      object,
+      false,
+    ]);
   });
 
   it.each([
@@ -105,7 +126,12 @@ describe('a watch that', () => {
   it('is answered with Retry-After is not opened again sooner', async () => {
     const { seen, advance } = startWatch(async function* () {
       yield* [];
-      throw new KubeError({ code: 429, reason: '', message: 'too many requests', retryAfterSeconds: 60 });
+      throw new KubeError({
+        code: 429,
+        reason: '',
+        message: 'too many requests',
+        retryAfterSeconds: 60,
+      });
     });
     await advance(150);
     expect(seen.openedAt).toHaveLength(3);
@@ -118,7 +144,9 @@ describe('a watch that', () => {
   });
 
   it('fails while the API server restarts is not reported', async () => {
-    const { server, seen, advance } = startWatch(answer(false, 0, 0), () => Promise.reject(error(0)));
+    const { server, seen, advance } = startWatch(answer(false, 0, 0), () =>
+      Promise.reject(error(0)),
+    );
     await advance(120);
     Object.assign(server, { answer: answer(false, 0, 429), read: async () => object });
     await advance(8);

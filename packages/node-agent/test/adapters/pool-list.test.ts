@@ -1,5 +1,9 @@
 import { type InPlacePool, resources } from '@gardener-inplace/api';
-import { type ClosableKubeClient, createKubeClient, type KubeClient } from '@gardener-inplace/kube-runtime';
+import {
+  type ClosableKubeClient,
+  createKubeClient,
+  type KubeClient,
+} from '@gardener-inplace/kube-runtime';
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { createPoolList } from '../../src/adapters/pool-list.js';
@@ -11,7 +15,8 @@ const poolOf = (name: string, target: string): InPlacePool => ({
   metadata: { name },
   spec: { nodeSelector: {}, target, upToDate: ['true'], reboot: 'Always' },
 });
-const create = (name: string, target: string) => client.create(resources.inPlacePools, poolOf(name, target));
+const create = (name: string, target: string) =>
+  client.create(resources.inPlacePools, poolOf(name, target));
 const remove = () => client.delete(resources.inPlacePools, { name: 'a' });
 const patch = (body: object, subresource?: 'status') =>
   client.patch(resources.inPlacePools, { name: 'a' }, { type: 'merge', body }, { subresource });
@@ -27,7 +32,10 @@ afterEach(() => client.close().then(() => cluster.stop()));
 function start(hasMetadataLists = true) {
   let hasSentSpec = false;
   const list: KubeClient['list'] = async (resource, options) => {
-    const page = await client.list<never>(resource, hasMetadataLists ? options : { ...options, metadataOnly: false });
+    const page = await client.list<never>(
+      resource,
+      hasMetadataLists ? options : { ...options, metadataOnly: false },
+    );
     hasSentSpec ||= page.items.some((item) => 'spec' in item);
     return page;
   };
@@ -60,22 +68,32 @@ const changes: readonly [string, () => Promise<unknown>, readonly string[]][] = 
   ['an edit', () => patch({ spec: { target: 'v2' } }), ['v2']],
   ['a new pool', () => create('b', 'v2'), ['v1', 'v2']],
   ['a deletion', remove, []],
-  ['a pool that was deleted and created again', () => remove().then(() => create('a', 'v2')), ['v2']],
+  [
+    'a pool that was deleted and created again',
+    () => remove().then(() => create('a', 'v2')),
+    ['v2'],
+  ],
 ];
 
 it.each(changes)('notices %s, and then reads only metadata again', async (_, change, targets) => {
   const list = start();
   await list();
   await change();
-  expect([(await list()).targets, await list()]).toEqual([targets, { targets, hasSentSpec: false }]);
+  expect([(await list()).targets, await list()]).toEqual([
+    targets,
+    { targets, hasSentSpec: false },
+  ]);
 });
 
-it.each(changes)('notices %s on a server that always sends whole objects', async (_, change, targets) => {
-  const list = start(false);
-  await list();
-  await change();
-  expect((await list()).targets).toEqual(targets);
-});
+it.each(changes)(
+  'notices %s on a server that always sends whole objects',
+  async (_, change, targets) => {
+    const list = start(false);
+    await list();
+    await change();
+    expect((await list()).targets).toEqual(targets);
+  },
+);
 
 it('reads the specs before a command', async () => {
   const list = start();

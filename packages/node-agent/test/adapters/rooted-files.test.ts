@@ -1,4 +1,14 @@
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
@@ -22,8 +32,16 @@ const text = async (path: string): Promise<string | undefined> => {
 describe('the temporary file of a killed write', () => {
   it.each([
     ['goes when the file is removed', () => files.remove('/file'), []],
-    ['goes when the agent reads the file', () => createAgentFiles(join(root, 'node')).read('/file'), ['file']],
-    ['stays when another program reads the file', () => files.read('/file'), ['.file.inplace-new', 'file']],
+    [
+      'goes when the agent reads the file',
+      () => createAgentFiles(join(root, 'node')).read('/file'),
+      ['file'],
+    ],
+    [
+      'stays when another program reads the file',
+      () => files.read('/file'),
+      ['.file.inplace-new', 'file'],
+    ],
   ])('%s', async (_, act: () => Promise<unknown>, names) => {
     await files.write('/file', 'whole', 0o600);
     writeFileSync(join(root, 'node/.file.inplace-new'), 'half');

@@ -1,6 +1,12 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { resources } from '@gardener-inplace/api';
-import { type ClosableKubeClient, createKubeClient, type KubeClient, KubeError, type WatchOptions } from '@gardener-inplace/kube-runtime';
+import {
+  type ClosableKubeClient,
+  createKubeClient,
+  type KubeClient,
+  KubeError,
+  type WatchOptions,
+} from '@gardener-inplace/kube-runtime';
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
 import { watchOrList } from '../../src/adapters/object-watch.js';
 import { createNodeApi, systemClock } from '../../src/index.js';
@@ -34,14 +40,19 @@ afterEach(async () => {
 const failingWith = (code: number): KubeClient => ({
   ...client,
   async *watch(resource, options) {
-    if (options?.resourceVersion === undefined) throw new KubeError({ code, reason: '', message: 'no initial events' });
+    if (options?.resourceVersion === undefined)
+      throw new KubeError({ code, reason: '', message: 'no initial events' });
     yield* client.watch(resource, options);
   },
 });
 
 async function firstEvents(through: KubeClient, count: number, options: WatchOptions = {}) {
   const events = [];
-  for await (const event of watchOrList(through, resources.secrets, { ...selection, ...options, signal: stop.signal })) {
+  for await (const event of watchOrList(through, resources.secrets, {
+    ...selection,
+    ...options,
+    signal: stop.signal,
+  })) {
     events.push(event);
     if (events.length === count) break;
   }
@@ -69,7 +80,10 @@ describe('if the API server cannot begin a watch with the existing objects', () 
 
   it('the watch is resumed from the version of the list, which is newer than that of the object', async () => {
     const { resourceVersion } = await client.list(resources.secrets, selection);
-    expect(await firstEvents(failingWith(500), 2)).toMatchObject([{ object: { metadata: secret } }, { type: 'BOOKMARK', resourceVersion }]);
+    expect(await firstEvents(failingWith(500), 2)).toMatchObject([
+      { object: { metadata: secret } },
+      { type: 'BOOKMARK', resourceVersion },
+    ]);
   });
 
   it("a role without the right to list leaves the watch's own error", async () => {
@@ -91,7 +105,9 @@ describe('nothing is listed', () => {
 
   it('if a resumed watch fails', async () => {
     cluster.faults.add({ effect: { type: 'error', code: 500 } });
-    await expect(firstEvents(client, 1, { resourceVersion: '1', retry: false })).rejects.toMatchObject({ code: 500 });
+    await expect(
+      firstEvents(client, 1, { resourceVersion: '1', retry: false }),
+    ).rejects.toMatchObject({ code: 500 });
     expect(requests).toEqual(['watch secrets']);
   });
 });

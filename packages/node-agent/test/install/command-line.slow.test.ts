@@ -48,12 +48,21 @@ function prepare(settings: (root: string) => object = () => ({}), script = 'exit
     return join(machine.folder, name);
   };
   const systemctl = [put('systemctl', '#!/bin/sh\necho "$1" >> "$INPLACE_ROOT/jobs"')];
-  const config = put('agent.yaml', JSON.stringify({ nodeName: 'node-1', kubeconfig: '/kubeconfig', systemctl, ...settings(machine.root) }));
+  const config = put(
+    'agent.yaml',
+    JSON.stringify({
+      nodeName: 'node-1',
+      kubeconfig: '/kubeconfig',
+      systemctl,
+      ...settings(machine.root),
+    }),
+  );
   const executable = put('agent', `#!/bin/sh\n${script}`);
   return {
     ...machine,
     config,
-    install: (...args: string[]) => runInstaller('install', ['--root', machine.root, '--config', config, ...args], executable),
+    install: (...args: string[]) =>
+      runInstaller('install', ['--root', machine.root, '--config', config, ...args], executable),
   };
 }
 
@@ -61,7 +70,11 @@ describe('install --root', () => {
   it('enables the unit of a machine image without calling systemctl', async () => {
     const { install, root } = prepare();
     expect(await install()).toContain('starts at the next boot');
-    expect(readlinkSync(join(root, 'etc/systemd/system/multi-user.target.wants/gardener-node-agent.service'))).toBe(unit);
+    expect(
+      readlinkSync(
+        join(root, 'etc/systemd/system/multi-user.target.wants/gardener-node-agent.service'),
+      ),
+    ).toBe(unit);
     expect(statSync(join(root, agentConfig)).mode & 0o777).toBe(0o600);
     expect(existsSync(join(root, 'jobs'))).toBe(false);
   });
@@ -85,7 +98,11 @@ describe('install --root', () => {
     const { install, folder, read } = prepare();
     execFileSync('mkfifo', ['pipe'], { cwd: folder });
     // The loop gives a second reader nothing, as a closed standard input would.
-    const writer = spawn('sh', ['-c', 'echo "kubeconfig: /piped" > pipe; while :; do : > pipe; done'], { cwd: folder });
+    const writer = spawn(
+      'sh',
+      ['-c', 'echo "kubeconfig: /piped" > pipe; while :; do : > pipe; done'],
+      { cwd: folder },
+    );
     await install('--config', join(folder, 'pipe')).finally(() => writer.kill());
     expect(read(agentConfig)).toBe('kubeconfig: /piped\n');
   });
@@ -98,7 +115,12 @@ describe('install --root', () => {
 
   it.each<[string, string, (root: string) => object, string[]]>([
     ['a misspelt key', 'CONFIG_INVALID', () => ({ nodename: 'a' }), []],
-    ['a config for another root', 'ARGUMENTS_INVALID', (root) => ({ root: join(root, 'other') }), []],
+    [
+      'a config for another root',
+      'ARGUMENTS_INVALID',
+      (root) => ({ root: join(root, 'other') }),
+      [],
+    ],
     ['an option of another command', 'ARGUMENTS_INVALID', () => ({}), ['--force']],
   ])('refuses %s and writes nothing', async (_, code, settings, args) => {
     const { install, files } = prepare(settings);
@@ -108,7 +130,9 @@ describe('install --root', () => {
 
   it('refuses a root that does not exist', async () => {
     const { install, root } = prepare();
-    await expect(install('--root', join(root, 'absent'))).rejects.toThrow('--root must be an existing directory');
+    await expect(install('--root', join(root, 'absent'))).rejects.toThrow(
+      '--root must be an existing directory',
+    );
   });
 
   it('runs the copy of the executable before it switches', async () => {
@@ -132,12 +156,23 @@ describe('uninstall', () => {
   ])('removes the annotations that would go stale, after a %s update', async (result, kept) => {
     const cluster = await startTestCluster();
     try {
-      const annotations = { foreign: 'x', [marks.attempt]: 'x', [marks.heldBack]: 'x', [marks.agentProblems]: 'x' };
-      cluster.store.put(resources.nodes, { metadata: { name: 'node-1', annotations, labels: { [marks.updateResult]: result } } });
+      const annotations = {
+        foreign: 'x',
+        [marks.attempt]: 'x',
+        [marks.heldBack]: 'x',
+        [marks.agentProblems]: 'x',
+      };
+      cluster.store.put(resources.nodes, {
+        metadata: { name: 'node-1', annotations, labels: { [marks.updateResult]: result } },
+      });
       const machine = prepare((root) => ({ root, kubeconfig: undefined, server: cluster.url }));
       await machine.install();
-      expect(await runInstaller('uninstall', ['--root', machine.root], 'unused')).toBe('Removed the agent.');
-      expect(cluster.store.get(resources.nodes, { name: 'node-1' })?.metadata?.annotations).toEqual(kept);
+      expect(await runInstaller('uninstall', ['--root', machine.root], 'unused')).toBe(
+        'Removed the agent.',
+      );
+      expect(cluster.store.get(resources.nodes, { name: 'node-1' })?.metadata?.annotations).toEqual(
+        kept,
+      );
     } finally {
       await cluster.stop();
     }
@@ -146,7 +181,9 @@ describe('uninstall', () => {
   it('works without access to the API server, and says what is left to do', async () => {
     const machine = prepare((root) => ({ root }));
     await machine.install();
-    expect(await runInstaller('uninstall', ['--root', machine.root], 'unused')).toMatch(/^Removed the agent.*kubectl annotate node/s);
+    expect(await runInstaller('uninstall', ['--root', machine.root], 'unused')).toMatch(
+      /^Removed the agent.*kubectl annotate node/s,
+    );
   });
 });
 
@@ -157,12 +194,17 @@ describe('inPlacePools', () => {
     const { root, config } = machine;
     return {
       ...machine,
-      configure: (settings: object) => writeFileSync(config, JSON.stringify({ kubeconfig: '/kubeconfig', ...settings })),
+      configure: (settings: object) =>
+        writeFileSync(config, JSON.stringify({ kubeconfig: '/kubeconfig', ...settings })),
       // The link that enables the unit points outside the folder.
-      installed: () => [layout.executable, layout.config, layout.unit, poolService.unit].map((path) => textIfAny(join(root, path))),
+      installed: () =>
+        [layout.executable, layout.config, layout.unit, poolService.unit].map((path) =>
+          textIfAny(join(root, path)),
+        ),
     };
   }
-  const textIfAny = (path: string): string | undefined => (existsSync(path) ? readFileSync(path, 'utf8') : undefined);
+  const textIfAny = (path: string): string | undefined =>
+    existsSync(path) ? readFileSync(path, 'utf8') : undefined;
 
   it.each([true, false])('cannot be changed from %s before an uninstall', async (inPlacePools) => {
     const { install, installed, configure, root } = preparePools(inPlacePools);
@@ -173,7 +215,10 @@ describe('inPlacePools', () => {
     expect(installed()).toEqual(before);
     await runInstaller('uninstall', ['--root', root], 'unused');
     await install();
-    expect([layout.unit, poolService.unit].map((path) => existsSync(join(root, path)))).toEqual([inPlacePools, !inPlacePools]);
+    expect([layout.unit, poolService.unit].map((path) => existsSync(join(root, path)))).toEqual([
+      inPlacePools,
+      !inPlacePools,
+    ]);
   });
 
   it.each([
@@ -184,49 +229,71 @@ describe('inPlacePools', () => {
     ['/etc/kubernetes/kubelet.conf', undefined, '/usr/bin/kubeadm'],
     ['/etc/kubernetes/kubelet.conf', 'KUBECONFIG_NOT_FOUND', '/var/snap/kubelet.config'],
     ['/etc/misspelt.conf', 'KUBECONFIG_NOT_FOUND', '/var/lib/k0s/kubelet.conf'],
-  ])('with the kubeconfig %s is refused with %s on a running machine that has %s', async (kubeconfig, code, path) => {
-    const { install, root } = prepare((folder) => ({ root: folder, inPlacePools: true, kubeconfig }));
-    mkdirSync(dirname(join(root, path)), { recursive: true });
-    writeFileSync(join(root, path), '');
-    const refusal = await install().then(
-      () => undefined,
-      (error: { code: string }) => error.code,
-    );
-    expect([refusal, existsSync(join(root, poolService.unit))]).toEqual([code, code === undefined]);
-  });
+  ])(
+    'with the kubeconfig %s is refused with %s on a running machine that has %s',
+    async (kubeconfig, code, path) => {
+      const { install, root } = prepare((folder) => ({
+        root: folder,
+        inPlacePools: true,
+        kubeconfig,
+      }));
+      mkdirSync(dirname(join(root, path)), { recursive: true });
+      writeFileSync(join(root, path), '');
+      const refusal = await install().then(
+        () => undefined,
+        (error: { code: string }) => error.code,
+      );
+      expect([refusal, existsSync(join(root, poolService.unit))]).toEqual([
+        code,
+        code === undefined,
+      ]);
+    },
+  );
 
   it('is never installed by update', async () => {
     const { root, config, files } = preparePools(true);
-    await expect(runInstaller('update', ['--root', root, '--config', config], 'unused')).rejects.toMatchObject({ code: 'NOT_INSTALLED' });
+    await expect(
+      runInstaller('update', ['--root', root, '--config', config], 'unused'),
+    ).rejects.toMatchObject({ code: 'NOT_INSTALLED' });
     expect(files()).toEqual({});
   });
 
   const command = { id: 'id', name: 'prepare', work: usualWork, bootID: 'boot-1', since: 0 };
-  const updating = (root: string) => writeFileSync(join(root, paths.journal), JSON.stringify({ format: 1, pool: { command } }));
+  const updating = (root: string) =>
+    writeFileSync(join(root, paths.journal), JSON.stringify({ format: 1, pool: { command } }));
   const beginning = (root: string) => acquireAgentLock(join(root, layout.runtime));
 
-  it.each<[Parameters<typeof runInstaller>[0], number, string, boolean, (root: string) => unknown]>([
-    ['install', 75, 'UPDATE_IN_PROGRESS', true, updating],
-    ['update', 75, 'UPDATE_IN_PROGRESS', true, updating],
-    ['uninstall', 75, 'UPDATE_IN_PROGRESS', true, updating],
-    ['install', 75, 'INSTALLER_RUNNING', true, beginning],
-    ['install', 1, 'OTHER_MODE_INSTALLED', false, updating],
-  ])('makes %s exit with %d for %s, and change nothing', async (verb, exitCode, code, inPlacePools, change) => {
-    const { install, installed, configure, root, config } = preparePools(true);
-    await install();
-    await change(root);
-    configure({ inPlacePools });
-    const before = installed();
-    const args = ['--root', root, ...(verb === 'uninstall' ? [] : ['--config', config])];
-    const error: unknown = await runInstaller(verb, args, 'unused').catch((found: unknown) => found);
-    expect([error, exitCodeOf(error), installed()]).toMatchObject([{ code }, exitCode, before]);
-  });
+  it.each<[Parameters<typeof runInstaller>[0], number, string, boolean, (root: string) => unknown]>(
+    [
+      ['install', 75, 'UPDATE_IN_PROGRESS', true, updating],
+      ['update', 75, 'UPDATE_IN_PROGRESS', true, updating],
+      ['uninstall', 75, 'UPDATE_IN_PROGRESS', true, updating],
+      ['install', 75, 'INSTALLER_RUNNING', true, beginning],
+      ['install', 1, 'OTHER_MODE_INSTALLED', false, updating],
+    ],
+  )(
+    'makes %s exit with %d for %s, and change nothing',
+    async (verb, exitCode, code, inPlacePools, change) => {
+      const { install, installed, configure, root, config } = preparePools(true);
+      await install();
+      await change(root);
+      configure({ inPlacePools });
+      const before = installed();
+      const args = ['--root', root, ...(verb === 'uninstall' ? [] : ['--config', config])];
+      const error: unknown = await runInstaller(verb, args, 'unused').catch(
+        (found: unknown) => found,
+      );
+      expect([error, exitCodeOf(error), installed()]).toMatchObject([{ code }, exitCode, before]);
+    },
+  );
 
   it('lets uninstall --force remove the agent during an update', async () => {
     const { install, root, files } = preparePools(true);
     await install();
     updating(root);
-    expect(await runInstaller('uninstall', ['--root', root, '--force'], 'unused')).toBe('Removed the agent.');
+    expect(await runInstaller('uninstall', ['--root', root, '--force'], 'unused')).toBe(
+      'Removed the agent.',
+    );
     expect(files()).toEqual({});
   });
 });

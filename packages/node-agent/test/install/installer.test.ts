@@ -5,7 +5,17 @@ import { unitStatesFrom } from '../../src/adapters/unit-properties.js';
 import { readAgentConfig } from '../../src/index.js';
 import { install, uninstall, update } from '../../src/install/installer.js';
 import type { Target } from '../../src/install/switch-over.js';
-import { agentConfig, applied, createMachine, entry, gardenletUnit, interrupt, type Machine, shootNode, unit } from './machine.js';
+import {
+  agentConfig,
+  applied,
+  createMachine,
+  entry,
+  gardenletUnit,
+  interrupt,
+  type Machine,
+  shootNode,
+  unit,
+} from './machine.js';
 
 async function installed(config?: string, files = shootNode('v1')): Promise<Machine> {
   const machine = createMachine(files);
@@ -20,7 +30,11 @@ async function afterGardenerUpgrade(): Promise<Machine> {
   return machine;
 }
 
-async function expectRefusal(machine: Machine, code: string, command: () => Promise<unknown>): Promise<void> {
+async function expectRefusal(
+  machine: Machine,
+  code: string,
+  command: () => Promise<unknown>,
+): Promise<void> {
   const before = [machine.files(), machine.state.running];
   await expect(command()).rejects.toMatchObject({ code });
   expect([machine.files(), machine.state.running]).toEqual(before);
@@ -32,7 +46,8 @@ describe('install', () => {
     ['failed', 'SWITCH_FAILED'],
   ])('follows a slow restart until the unit is %s', async (end, outcome) => {
     const { target, release } = createMachine(shootNode('v1'));
-    const stateOf = (activeState: string) => unitStatesFrom(['agent.service'], `ActiveState=${activeState}`)!;
+    const stateOf = (activeState: string) =>
+      unitStatesFrom(['agent.service'], `ActiveState=${activeState}`)!;
     const course = ['deactivating', 'activating'];
     const services = {
       ...target.services!,
@@ -69,12 +84,16 @@ describe('install', () => {
   it('does not cut off a command of gardener-node-agent', async () => {
     const machine = createMachine(shootNode('v1'));
     const busy = { ...machine.target, childOf: async () => 'inplace-update' };
-    await expectRefusal(machine, 'UPDATE_IN_PROGRESS', () => install(busy, machine.release('ours 2')));
+    await expectRefusal(machine, 'UPDATE_IN_PROGRESS', () =>
+      install(busy, machine.release('ours 2')),
+    );
   });
 
   it('needs a config on a machine without gardener-node-agent', async () => {
     const machine = createMachine();
-    await expectRefusal(machine, 'CONFIG_MISSING', () => install(machine.target, machine.release('ours 2')));
+    await expectRefusal(machine, 'CONFIG_MISSING', () =>
+      install(machine.target, machine.release('ours 2')),
+    );
   });
 
   it.each([
@@ -83,7 +102,9 @@ describe('install', () => {
   ])('leaves %s as it was if the agent does not stay up', async (_, files) => {
     const machine = createMachine(files);
     machine.state.crashing = 'ours 2';
-    await expectRefusal(machine, 'SWITCH_FAILED', () => install(machine.target, machine.release('ours 2', 'settings')));
+    await expectRefusal(machine, 'SWITCH_FAILED', () =>
+      install(machine.target, machine.release('ours 2', 'settings')),
+    );
   });
 });
 
@@ -96,18 +117,24 @@ describe('update', () => {
 
   it('never takes a node over', async () => {
     const machine = createMachine(shootNode('v1'));
-    await expectRefusal(machine, 'NOT_INSTALLED', () => update(machine.target, machine.release('ours 3')));
+    await expectRefusal(machine, 'NOT_INSTALLED', () =>
+      update(machine.target, machine.release('ours 3')),
+    );
   });
 
   it('refuses an executable that cannot read the config', async () => {
     const machine = await installed('needs ours 2');
-    await expectRefusal(machine, 'CHECK_FAILED', () => update(machine.target, machine.release('ours 1')));
+    await expectRefusal(machine, 'CHECK_FAILED', () =>
+      update(machine.target, machine.release('ours 1')),
+    );
   });
 
   it('restores executable and config if the new agent does not stay up', async () => {
     const machine = await installed();
     machine.state.crashing = 'ours 3';
-    await expectRefusal(machine, 'SWITCH_FAILED', () => update(machine.target, machine.release('ours 3', 'other settings')));
+    await expectRefusal(machine, 'SWITCH_FAILED', () =>
+      update(machine.target, machine.release('ours 3', 'other settings')),
+    );
   });
 });
 
@@ -115,7 +142,11 @@ describe('uninstall', () => {
   it.each([
     ['a node of a Shoot', shootNode('v1'), 'original:v1'],
     ['a bare machine', {}, undefined],
-    ["a machine with Gardener's executable but not its unit", { [entry]: 'original:v1' }, undefined],
+    [
+      "a machine with Gardener's executable but not its unit",
+      { [entry]: 'original:v1' },
+      undefined,
+    ],
   ])('leaves %s as it was before install, without a registry', async (_, before, running) => {
     const { target, state, files } = await installed('settings', before);
     state.isRegistryUp = false;
@@ -135,7 +166,9 @@ describe('uninstall', () => {
     await expectRefusal(machine, 'IMAGE_PULL_FAILED', () => uninstall(machine.target, false));
     await uninstall(machine.target, true);
     expect(machine.state.running).toBe('original:v1');
-    expect(machine.read('/var/lib/gardener-node-agent/config-v1.yaml')).toBe('kind: NodeAgentConfiguration');
+    expect(machine.read('/var/lib/gardener-node-agent/config-v1.yaml')).toBe(
+      'kind: NodeAgentConfiguration',
+    );
   });
 
   it('stays if gardener-node-agent does not stay up', async () => {
@@ -161,7 +194,10 @@ describe('uninstall', () => {
   });
 
   it('leaves alone an agent that was installed from npm', async () => {
-    const before = { [unit]: 'ExecStart=/opt/node_modules/.bin/gardener-inplace-node-agent', [agentConfig]: 'settings' };
+    const before = {
+      [unit]: 'ExecStart=/opt/node_modules/.bin/gardener-inplace-node-agent',
+      [agentConfig]: 'settings',
+    };
     const { target, files } = createMachine(before);
     expect(await uninstall(target, true)).toBe('The agent is not installed.');
     expect(files()).toEqual(before);
@@ -169,24 +205,51 @@ describe('uninstall', () => {
 });
 
 describe('interrupted before any one of its changes', () => {
-  it.each<[string, () => Promise<Machine>, (target: Target, machine: Machine) => Promise<unknown>]>([
-    ['install', async () => createMachine(shootNode('v1')), (target, { release }) => install(target, release('ours 2'))],
-    ['an upgrade', () => installed('needs ours 2'), (target, { release }) => update(target, release('ours 3', 'needs ours 3'))],
-    ['a downgrade', () => installed('needs ours 2'), (target, { release }) => update(target, release('ours 1', 'needs ours 1'))],
-    ['uninstall', afterGardenerUpgrade, (target) => uninstall(target, false)],
-  ])('%s leaves an agent that can start, and a second run completes it', async (_, prepare, command) => {
-    const reference = await prepare();
-    await command(reference.target, reference);
-    let at = 1;
-    for (; ; at += 1) {
-      const machine = await prepare();
-      if (!(await interrupt(machine.target, at, (target) => command(target, machine)))) break;
-      const [, version] = machine.started().split(':');
-      if (version === undefined) expect(await machine.target.check('/opt/bin/gardener-inplace-node-agent', agentConfig)).toBeUndefined();
-      else expect(machine.read(`/var/lib/gardener-node-agent/config-${version}.yaml`)).toBe('kind: NodeAgentConfiguration');
-      await command(machine.target, machine);
-      expect([at, machine.files(), machine.state.running]).toEqual([at, reference.files(), reference.state.running]);
-    }
-    expect(at).toBeGreaterThan(10);
-  });
+  it.each<[string, () => Promise<Machine>, (target: Target, machine: Machine) => Promise<unknown>]>(
+    [
+      [
+        'install',
+        async () => createMachine(shootNode('v1')),
+        (target, { release }) => install(target, release('ours 2')),
+      ],
+      [
+        'an upgrade',
+        () => installed('needs ours 2'),
+        (target, { release }) => update(target, release('ours 3', 'needs ours 3')),
+      ],
+      [
+        'a downgrade',
+        () => installed('needs ours 2'),
+        (target, { release }) => update(target, release('ours 1', 'needs ours 1')),
+      ],
+      ['uninstall', afterGardenerUpgrade, (target) => uninstall(target, false)],
+    ],
+  )(
+    '%s leaves an agent that can start, and a second run completes it',
+    async (_, prepare, command) => {
+      const reference = await prepare();
+      await command(reference.target, reference);
+      let at = 1;
+      for (; ; at += 1) {
+        const machine = await prepare();
+        if (!(await interrupt(machine.target, at, (target) => command(target, machine)))) break;
+        const [, version] = machine.started().split(':');
+        if (version === undefined)
+          expect(
+            await machine.target.check('/opt/bin/gardener-inplace-node-agent', agentConfig),
+          ).toBeUndefined();
+        else
+          expect(machine.read(`/var/lib/gardener-node-agent/config-${version}.yaml`)).toBe(
+            'kind: NodeAgentConfiguration',
+          );
+        await command(machine.target, machine);
+        expect([at, machine.files(), machine.state.running]).toEqual([
+          at,
+          reference.files(),
+          reference.state.running,
+        ]);
+      }
+      expect(at).toBeGreaterThan(10);
+    },
+  );
 });

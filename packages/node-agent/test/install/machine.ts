@@ -17,7 +17,14 @@ export const applied = (version: string): Record<string, string> => ({
     apiVersion: 'extensions.gardener.cloud/v1alpha1',
     kind: 'OperatingSystemConfig',
     spec: {
-      files: [{ path: entry, content: { imageRef: { image: `original:${version}`, filePathInImage: '/gardener-node-agent' } } }],
+      files: [
+        {
+          path: entry,
+          content: {
+            imageRef: { image: `original:${version}`, filePathInImage: '/gardener-node-agent' },
+          },
+        },
+      ],
       units: [
         {
           name: 'gardener-node-agent.service',
@@ -44,10 +51,13 @@ export function createMachine(initial: Record<string, string> = {}) {
     if (!stored.has(path)) throw new Error(`${path} does not exist`);
     return stored.get(path)!;
   };
-  const targetOf = (path: string): string | undefined => /^-> (.*)/.exec(stored.get(path) ?? '')?.[1];
+  const targetOf = (path: string): string | undefined =>
+    /^-> (.*)/.exec(stored.get(path) ?? '')?.[1];
   const read = (path: string): string => raw(resolve(dirname(path), targetOf(path) ?? path));
-  const write = (files: Record<string, string>): void => Object.entries(files).forEach(([path, text]) => stored.set(path, text));
-  const below = (path: string): string[] => [...stored.keys()].filter((file) => `${file}/`.startsWith(`${path}/`));
+  const write = (files: Record<string, string>): void =>
+    Object.entries(files).forEach(([path, text]) => stored.set(path, text));
+  const below = (path: string): string[] =>
+    [...stored.keys()].filter((file) => `${file}/`.startsWith(`${path}/`));
   const disk: Disk = {
     locate: async (path) => path,
     has: async (path) => below(path).length > 0,
@@ -70,19 +80,26 @@ export function createMachine(initial: Record<string, string> = {}) {
     sleep: idle,
     // Each version reads the configs of earlier ones.
     check: async (executable, config) =>
-      read(config).startsWith('needs ours') && read(config) > `needs ${read(executable)}` ? 'unknown key' : undefined,
+      read(config).startsWith('needs ours') && read(config) > `needs ${read(executable)}`
+        ? 'unknown key'
+        : undefined,
     services: {
       daemonReload: idle,
       enable: idle,
       disable: idle,
       stop: async () => void (state.running = undefined),
       restart: async () => void (state.running = started()),
-      process: async () => ({ mainPID: state.running === state.crashing ? (state.pid += 1) : state.pid, restartMilliseconds: 5000 }),
+      process: async () => ({
+        mainPID: state.running === state.crashing ? (state.pid += 1) : state.pid,
+        restartMilliseconds: 5000,
+      }),
     },
     images: {
       removeMounts: idle,
       extract: ({ image, destination, mode }) =>
-        state.isRegistryUp ? disk.write(destination, image, mode) : Promise.reject(new Error('no route')),
+        state.isRegistryUp
+          ? disk.write(destination, image, mode)
+          : Promise.reject(new Error('no route')),
     },
   };
   const release = (executable: string, config?: string): Release => ({ executable, config });
@@ -93,7 +110,11 @@ export function createMachine(initial: Record<string, string> = {}) {
 export type Machine = ReturnType<typeof createMachine>;
 
 /** Runs a command whose change number `at` never happens, nor anything after it. Resolves to false if the command has fewer changes. */
-export function interrupt(target: Target, at: number, command: (target: Target) => Promise<unknown>): Promise<boolean> {
+export function interrupt(
+  target: Target,
+  at: number,
+  command: (target: Target) => Promise<unknown>,
+): Promise<boolean> {
   let changes = 0;
   return new Promise((resolve, reject) => {
     const counted =

@@ -29,13 +29,18 @@ function createPoolMachine(initial: Record<string, string> = {}) {
     locate: async (path) => realFile(read(path)),
     copyExecutable: (source, path) => memory.disk.write(path, readFileSync(source, 'utf8'), 0o755),
   };
-  const state = { running: undefined as string | undefined, crashing: 'nothing', jobs: [] as string[] };
+  const state = {
+    running: undefined as string | undefined,
+    crashing: 'nothing',
+    jobs: [] as string[],
+  };
   const target: Target = {
     disk,
     service: poolService,
     images: undefined,
     sleep: async () => undefined,
-    check: async (executable) => ((await disk.text(executable)) === 'broken' ? 'cannot run' : undefined),
+    check: async (executable) =>
+      (await disk.text(executable)) === 'broken' ? 'cannot run' : undefined,
     services: {
       daemonReload: async () => undefined,
       enable: () => disk.symlink(poolService.unit, poolService.enabled),
@@ -47,13 +52,21 @@ function createPoolMachine(initial: Record<string, string> = {}) {
       restart: async (unit) => {
         state.jobs.push(`restart ${unit}`);
         const executable = await disk.text(layout.executable);
-        state.running = executable === state.crashing ? undefined : `${executable} with ${await disk.text(layout.config)}`;
+        state.running =
+          executable === state.crashing
+            ? undefined
+            : `${executable} with ${await disk.text(layout.config)}`;
       },
-      process: async () => ({ mainPID: state.running === undefined ? 0 : 1, restartMilliseconds: 5000 }),
+      process: async () => ({
+        mainPID: state.running === undefined ? 0 : 1,
+        restartMilliseconds: 5000,
+      }),
     },
   };
-  const install = (executable: string, config?: string, on = target) => installForPools(on, { executable: realFile(executable), config });
-  const record = (journal: PoolJournal) => disk.write(paths.journal, JSON.stringify({ format: 1, pool: journal }), 0o600);
+  const install = (executable: string, config?: string, on = target) =>
+    installForPools(on, { executable: realFile(executable), config });
+  const record = (journal: PoolJournal) =>
+    disk.write(paths.journal, JSON.stringify({ format: 1, pool: journal }), 0o600);
   return { target, state, files, install, record };
 }
 
@@ -67,7 +80,11 @@ async function installed(journal?: PoolJournal): Promise<Machine> {
   return machine;
 }
 
-async function expectRefusal({ files, state }: Machine, code: string, command: () => Promise<unknown>): Promise<void> {
+async function expectRefusal(
+  { files, state }: Machine,
+  code: string,
+  command: () => Promise<unknown>,
+): Promise<void> {
   const before = [files(), state.running];
   const error = await command().catch((thrown: unknown) => thrown);
   expect(error).toMatchObject({ code });
@@ -83,22 +100,32 @@ const installation = (executable: string, config: string): Record<string, string
 });
 
 const started = { work: usualWork, bootID: 'boot-1', since: 0 };
-const order = { claim: 'claim', vocabulary: 'gep', attempt: { bootID: 'boot-1', started: '2026-01-01T00:00:00Z' } } as const;
-const runAt = (step: PoolRun['step']): PoolJournal => ({ run: { ...started, order, step, starts: { prepare: 0, apply: 0 } } });
+const order = {
+  claim: 'claim',
+  vocabulary: 'gep',
+  attempt: { bootID: 'boot-1', started: '2026-01-01T00:00:00Z' },
+} as const;
+const runAt = (step: PoolRun['step']): PoolJournal => ({
+  run: { ...started, order, step, starts: { prepare: 0, apply: 0 } },
+});
 const busy: [string, PoolJournal][] = [
   ['prepare runs before the drain', { command: { ...started, id: 'id', name: 'prepare' } }],
-  ...(['record', 'ask', 'prepare', 'apply', 'resume', 'reboot', 'verify'] as const).map((step): [string, PoolJournal] => [
-    `a run is at the step ${step}`,
-    runAt(step),
-  ]),
+  ...(['record', 'ask', 'prepare', 'apply', 'resume', 'reboot', 'verify'] as const).map(
+    (step): [string, PoolJournal] => [`a run is at the step ${step}`, runAt(step)],
+  ),
 ];
 
 describe('the first install', () => {
   it('starts a unit of its own', async () => {
     const { install, files, state } = createPoolMachine();
-    expect(await install('v1', 'settings')).toMatch(/^Installed .* gardener-inplace-node-agent.service is running/);
+    expect(await install('v1', 'settings')).toMatch(
+      /^Installed .* gardener-inplace-node-agent.service is running/,
+    );
     expect(files()).toEqual(installation('v1', 'settings'));
-    expect(state).toMatchObject({ running: 'v1 with settings', jobs: ['restart gardener-inplace-node-agent.service'] });
+    expect(state).toMatchObject({
+      running: 'v1 with settings',
+      jobs: ['restart gardener-inplace-node-agent.service'],
+    });
   });
 });
 
@@ -122,7 +149,10 @@ describe('a repeated install', () => {
     const machine = await installed();
     await damage(machine);
     await machine.install('v1', 'settings');
-    expect([machine.files(), machine.state.running]).toEqual([installation('v1', 'settings'), 'v1 with settings']);
+    expect([machine.files(), machine.state.running]).toEqual([
+      installation('v1', 'settings'),
+      'v1 with settings',
+    ]);
   });
 
   it('starts a stopped agent during an update, so that it can finish', async () => {
@@ -139,10 +169,15 @@ describe('an upgrade', () => {
     ['the config', 'v1', 'other', 'v1 with other'],
     ['both', 'v2', 'other', 'v2 with other'],
   ])('replaces %s, and keeps the journal', async (_, executable, config, running) => {
-    const { install, files, state } = await installed({ success: { revision: 'revision', relapses: 1 } });
+    const { install, files, state } = await installed({
+      success: { revision: 'revision', relapses: 1 },
+    });
     const before = files();
     await install(executable, config);
-    expect([files(), state.running]).toEqual([{ ...before, ...installation(executable, config ?? 'settings') }, running]);
+    expect([files(), state.running]).toEqual([
+      { ...before, ...installation(executable, config ?? 'settings') },
+      running,
+    ]);
   });
 
   it.each(busy)('waits while %s', async (_, journal) => {
@@ -181,7 +216,11 @@ describe('an upgrade', () => {
       const { install, target, files, state } = await installed();
       if (!(await interrupt(target, at, (on) => install('v2', 'other', on)))) break;
       await install('v2', 'other');
-      expect([at, files(), state.running]).toEqual([at, installation('v2', 'other'), 'v2 with other']);
+      expect([at, files(), state.running]).toEqual([
+        at,
+        installation('v2', 'other'),
+        'v2 with other',
+      ]);
     }
     expect(at).toBeGreaterThan(10);
   });
@@ -189,23 +228,32 @@ describe('an upgrade', () => {
 
 describe('uninstall', () => {
   it('stops the agent and removes all its files, and can be repeated', async () => {
-    const { target, files, state } = await installed({ success: { revision: 'revision', relapses: 0 } });
+    const { target, files, state } = await installed({
+      success: { revision: 'revision', relapses: 0 },
+    });
     expect(await uninstallForPools(target, false)).toBe('Removed the agent.');
     await uninstallForPools(target, false);
     expect([files(), state.jobs]).toEqual([{}, ['stop gardener-inplace-node-agent.service']]);
   });
 
-  it.each([...busy, ['a result is not reported yet', runAt('report')]])('waits while %s, unless forced', async (_, journal) => {
-    const machine = await installed(journal);
-    await expectRefusal(machine, 'UPDATE_IN_PROGRESS', () => uninstallForPools(machine.target, false));
-    await uninstallForPools(machine.target, true);
-    expect([machine.files(), machine.state.running]).toEqual([{}, undefined]);
-  });
+  it.each([...busy, ['a result is not reported yet', runAt('report')]])(
+    'waits while %s, unless forced',
+    async (_, journal) => {
+      const machine = await installed(journal);
+      await expectRefusal(machine, 'UPDATE_IN_PROGRESS', () =>
+        uninstallForPools(machine.target, false),
+      );
+      await uninstallForPools(machine.target, true);
+      expect([machine.files(), machine.state.running]).toEqual([{}, undefined]);
+    },
+  );
 
   it('cleans the Node once the agent has stopped, and passes on a warning', async () => {
     const { target, state } = await installed();
     const leaveNode = async (): Promise<string> => `a warning after ${state.jobs.join()}`;
-    expect(await uninstallForPools({ ...target, leaveNode }, false)).toBe(`Removed the agent.\na warning after stop ${poolService.name}`);
+    expect(await uninstallForPools({ ...target, leaveNode }, false)).toBe(
+      `Removed the agent.\na warning after stop ${poolService.name}`,
+    );
   });
 
   it('leaves gardener-node-agent as it was before install', async () => {

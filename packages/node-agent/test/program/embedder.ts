@@ -15,7 +15,9 @@ const logger = {
   },
 };
 const api = createNodeApi(client, { nodeName: 'node-1', clock: systemClock });
-const end = await runNodeAgent({ ports: { ...ports, api, logger, clock: systemClock }, nodeName: 'node-1', signal: stop.signal }).catch(
-  (error: unknown) => String(error),
-);
+const end = await runNodeAgent({
+  ports: { ...ports, api, logger, clock: systemClock },
+  nodeName: 'node-1',
+  signal: stop.signal,
+}).catch((error: unknown) => String(error));
 process.stdout.write(`${end}, aborted: ${stop.signal.aborted}`);

@@ -41,7 +41,9 @@ describe('an agent that asks for its restart', () => {
 
     const second = machine.startAgent();
     const applied = (): unknown =>
-      (cluster.store.get(resources.nodes, { name: 'node-1' }) as Node).metadata?.annotations?.[marks.appliedChecksum];
+      (cluster.store.get(resources.nodes, { name: 'node-1' }) as Node).metadata?.annotations?.[
+        marks.appliedChecksum
+      ];
     await until(() => applied() === checksumOf(config({ units: [ownUnit] })));
     expect(machine.read('jobs.log')).toContain('restart -- kubelet.service');
     second.kill('SIGTERM');
@@ -56,7 +58,9 @@ describe('a program that embeds the agent', () => {
     ['error', [], 'Error: the log is full, aborted: false'],
   ] as const)('has nothing left to wait for after its %s', async (wayOut, units, said) => {
     const cluster = await clusterWith({ units });
-    const child = spawn(process.execPath, [embedder, cluster.url, wayOut], { stdio: ['ignore', 'pipe', 'inherit'] });
+    const child = spawn(process.execPath, [embedder, cluster.url, wayOut], {
+      stdio: ['ignore', 'pipe', 'inherit'],
+    });
     cleanUp.push(() => void child.kill('SIGKILL'));
     const exit = exitOf(child);
     expect(await text(child.stdout)).toBe(said);

@@ -1,5 +1,14 @@
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
-import { appendFileSync, chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  chmodSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -55,12 +64,14 @@ export interface MachineOptions {
 }
 
 /** A directory that stands for a machine, and the agent's process on it. */
-export async function startMachine(server: string, { access = { server }, settings, files = {} }: MachineOptions = {}) {
+export async function startMachine(
+  server: string,
+  { access = { server }, settings, files = {} }: MachineOptions = {},
+) {
   const root = mkdtempSync(join(tmpdir(), 'inplace-machine-'));
-  const health = createServer((_, response) => response.writeHead(existsSync(join(root, 'run/kubelet-hangs')) ? 500 : 200).end()).listen(
-    0,
-    '127.0.0.1',
-  );
+  const health = createServer((_, response) =>
+    response.writeHead(existsSync(join(root, 'run/kubelet-hangs')) ? 500 : 200).end(),
+  ).listen(0, '127.0.0.1');
   await new Promise((resolve) => health.once('listening', resolve));
   const write = (path: string, text: string): void => {
     mkdirSync(dirname(join(root, path)), { recursive: true });
@@ -94,9 +105,13 @@ export async function startMachine(server: string, { access = { server }, settin
     write,
     remove: (path: string): void => rmSync(join(root, path)),
     startAgent: (...nodeFlags: readonly string[]): ChildProcess => {
-      const child = spawn(process.execPath, [...nodeFlags, program, '--config', join(root, 'agent.yaml')], {
-        stdio: ['ignore', 'ignore', 'pipe'],
-      });
+      const child = spawn(
+        process.execPath,
+        [...nodeFlags, program, '--config', join(root, 'agent.yaml')],
+        {
+          stdio: ['ignore', 'ignore', 'pipe'],
+        },
+      );
       child.stderr?.on('data', (chunk: Buffer) => appendFileSync(join(root, 'agent.log'), chunk));
       processes.push(child);
       return child;

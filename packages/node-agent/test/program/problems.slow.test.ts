@@ -3,7 +3,13 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { marks, resources } from '@gardener-inplace/api';
 import { paths } from '../../src/index.js';
-import { config, readied, secretName, secretOf, textFile } from '../../../node-update/test/fixture.js';
+import {
+  config,
+  readied,
+  secretName,
+  secretOf,
+  textFile,
+} from '../../../node-update/test/fixture.js';
 import { bundleProgram, exitOf, until } from './machine.js';
 import { type Scene, startScene } from './scene.js';
 
@@ -31,7 +37,10 @@ const file =
 const forbid =
   (verb: 'get' | 'watch', resource: string): Fault =>
   ({ cluster }) =>
-    cluster.faults.add({ match: { verb, resource }, effect: { type: 'error', code: 403, message: `cannot ${verb} ${resource}` } });
+    cluster.faults.add({
+      match: { verb, resource },
+      effect: { type: 'error', code: 403, message: `cannot ${verb} ${resource}` },
+    });
 const noSecret: Fault = ({ cluster }) => {
   cluster.store.remove(resources.secrets, { namespace: 'kube-system', name: secretName });
   return () => cluster.store.put(resources.secrets, secretOf(config()));
@@ -39,10 +48,14 @@ const noSecret: Fault = ({ cluster }) => {
 const noSecretName: Fault = ({ cluster, node }) => {
   const labels = { [marks.nodeAgentSecretName]: secretName };
   cluster.store.put(resources.nodes, { metadata: { name: 'node-1' } });
-  return () => cluster.store.put(resources.nodes, { ...node(), metadata: { ...node().metadata, labels } });
+  return () =>
+    cluster.store.put(resources.nodes, { ...node(), metadata: { ...node().metadata, labels } });
 };
 const failingUnit = file('run/systemctl.sh', '[ "$1" = restart ] && echo "no such user" && exit 1');
-const failingPull = file('run/ctr.sh', 'case "$*" in *pull*) echo "not found at $(date +%N)"; exit 1;; esac');
+const failingPull = file(
+  'run/ctr.sh',
+  'case "$*" in *pull*) echo "not found at $(date +%N)"; exit 1;; esac',
+);
 
 function startAgent({ machine }: Scene) {
   machine.write('bad-disk.cjs', badDisk);
@@ -52,22 +65,78 @@ function startAgent({ machine }: Scene) {
 describe('the Node says what is wrong, and takes it back', () => {
   it.each<[string, Fault, string, string, string]>([
     ['a unit that fails', failingUnit, 'UNIT_FAILED', 'kubelet.service', 'no such user'],
-    ['an image that cannot be pulled', failingPull, 'IMAGE_PULL_FAILED', 'kubelet:1.31.1', 'not found'],
-    ['a disk that is full at the start', file('run/disk', 'ENOSPC'), 'DISK_FULL', dirname(paths.lock), 'ENOSPC'],
-    ['a disk that is read-only at the start', file('run/disk', 'EROFS'), 'DISK_READ_ONLY', dirname(paths.lock), 'EROFS'],
-    ['a torn journal', file(paths.journal, '{"form'), 'JOURNAL_UNREADABLE', paths.journal, 'journal'],
+    [
+      'an image that cannot be pulled',
+      failingPull,
+      'IMAGE_PULL_FAILED',
+      'kubelet:1.31.1',
+      'not found',
+    ],
+    [
+      'a disk that is full at the start',
+      file('run/disk', 'ENOSPC'),
+      'DISK_FULL',
+      dirname(paths.lock),
+      'ENOSPC',
+    ],
+    [
+      'a disk that is read-only at the start',
+      file('run/disk', 'EROFS'),
+      'DISK_READ_ONLY',
+      dirname(paths.lock),
+      'EROFS',
+    ],
+    [
+      'a torn journal',
+      file(paths.journal, '{"form'),
+      'JOURNAL_UNREADABLE',
+      paths.journal,
+      'journal',
+    ],
     ['a missing Secret', noSecret, 'SECRET_MISSING', secretName, 'does not exist'],
-    ['no name of a Secret', noSecretName, 'SECRET_MISSING', 'Node node-1', marks.nodeAgentSecretName],
-    ['a missing right', forbid('get', 'secrets'), 'ACCESS_MISSING', 'API server', 'cannot get secrets'],
-    ['a refused watch of the Node', forbid('watch', 'nodes'), 'WATCH_REFUSED', 'Node node-1', 'cannot watch nodes'],
-    ['a refused watch of the Secret', forbid('watch', 'secrets'), 'WATCH_REFUSED', secretName, 'cannot watch secrets'],
-    ["a torn config of Gardener's", file('var/lib/gardener-node-agent/config.yaml', '{'), 'CONFIG_INVALID', 'config.yaml', 'YAML'],
+    [
+      'no name of a Secret',
+      noSecretName,
+      'SECRET_MISSING',
+      'Node node-1',
+      marks.nodeAgentSecretName,
+    ],
+    [
+      'a missing right',
+      forbid('get', 'secrets'),
+      'ACCESS_MISSING',
+      'API server',
+      'cannot get secrets',
+    ],
+    [
+      'a refused watch of the Node',
+      forbid('watch', 'nodes'),
+      'WATCH_REFUSED',
+      'Node node-1',
+      'cannot watch nodes',
+    ],
+    [
+      'a refused watch of the Secret',
+      forbid('watch', 'secrets'),
+      'WATCH_REFUSED',
+      secretName,
+      'cannot watch secrets',
+    ],
+    [
+      "a torn config of Gardener's",
+      file('var/lib/gardener-node-agent/config.yaml', '{'),
+      'CONFIG_INVALID',
+      'config.yaml',
+      'YAML',
+    ],
   ])('%s', async (_, fault, code, place, detail) => {
     const scene = await startScene();
     const repair = fault(scene);
     startAgent(scene);
     await until(() => scene.problems().length > 0);
-    expect(scene.problems()).toMatchObject([{ code, place: expect.stringContaining(place), detail: expect.stringContaining(detail) }]);
+    expect(scene.problems()).toMatchObject([
+      { code, place: expect.stringContaining(place), detail: expect.stringContaining(detail) },
+    ]);
     repair();
     await scene.applied();
     await until(() => scene.annotation(marks.agentProblems) === undefined);
@@ -133,13 +202,19 @@ it('an agent that may not watch, write its Lease or list Nodes still follows its
   expect(scene.machine.read('agent.log')?.match(/a watch was refused/gu)).toHaveLength(2);
 });
 
-it.each(['restart', 'daemon-reload', 'show'])('SIGTERM ends the agent cleanly while "systemctl %s" hangs', async (verb) => {
-  const { machine, withFile } = await startScene();
-  withFile('run/systemctl.sh', `[ "$1" = ${verb} ] && touch "$INPLACE_ROOT/run/hanging" && exec sleep 60`);
-  const agent = machine.startAgent();
-  await until(() => machine.read('run/hanging') !== undefined);
-  agent.kill('SIGTERM');
-  expect(await exitOf(agent)).toBe(0);
-  expect(machine.read('agent.log')).toContain('"end":"stopped"');
-  expect(machine.read(paths.lock)).toBeUndefined();
-});
+it.each(['restart', 'daemon-reload', 'show'])(
+  'SIGTERM ends the agent cleanly while "systemctl %s" hangs',
+  async (verb) => {
+    const { machine, withFile } = await startScene();
+    withFile(
+      'run/systemctl.sh',
+      `[ "$1" = ${verb} ] && touch "$INPLACE_ROOT/run/hanging" && exec sleep 60`,
+    );
+    const agent = machine.startAgent();
+    await until(() => machine.read('run/hanging') !== undefined);
+    agent.kill('SIGTERM');
+    expect(await exitOf(agent)).toBe(0);
+    expect(machine.read('agent.log')).toContain('"end":"stopped"');
+    expect(machine.read(paths.lock)).toBeUndefined();
+  },
+);

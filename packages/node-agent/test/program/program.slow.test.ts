@@ -5,7 +5,13 @@ import { join } from 'node:path';
 import { afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { marks, type Node, resources } from '@gardener-inplace/api';
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
-import { checksumOf, config, plainNode, readied, secretOf } from '../../../node-update/test/fixture.js';
+import {
+  checksumOf,
+  config,
+  plainNode,
+  readied,
+  secretOf,
+} from '../../../node-update/test/fixture.js';
 import { bundleProgram, exitOf, program, startMachine, until } from './machine.js';
 
 beforeAll(bundleProgram);
@@ -16,7 +22,8 @@ afterEach(async () => {
   cleanUp = [];
 });
 
-const nodeIn = (cluster: TestCluster): Node => cluster.store.get(resources.nodes, { name: 'node-1' }) as Node;
+const nodeIn = (cluster: TestCluster): Node =>
+  cluster.store.get(resources.nodes, { name: 'node-1' }) as Node;
 
 describe('gardener-inplace-node-agent', () => {
   it('updates its machine although it is killed in the middle of the update command', async () => {
@@ -29,7 +36,9 @@ describe('gardener-inplace-node-agent', () => {
     const first = machine.startAgent();
     await until(() => nodeIn(cluster).metadata?.annotations?.[marks.appliedChecksum] !== undefined);
     expect(machine.read('opt/bin/kubelet')).toBe('kubelet of an image');
-    expect(machine.read('jobs.log')).toBe('enable -- kubelet.service\ndaemon-reload\nrestart -- kubelet.service\n');
+    expect(machine.read('jobs.log')).toBe(
+      'enable -- kubelet.service\ndaemon-reload\nrestart -- kubelet.service\n',
+    );
 
     const desired = config({ os: '1.1.0', kubelet: '1.32.0' });
     cluster.store.put(resources.secrets, secretOf(desired));
@@ -41,14 +50,22 @@ describe('gardener-inplace-node-agent', () => {
     const second = machine.startAgent();
     await until(() => nodeIn(cluster).metadata?.labels?.[marks.updateResult] !== undefined);
     expect(nodeIn(cluster).metadata?.labels?.[marks.updateResult]).toBe('successful');
-    expect(nodeIn(cluster).metadata?.annotations?.[marks.appliedChecksum]).toBe(checksumOf(desired));
+    expect(nodeIn(cluster).metadata?.annotations?.[marks.appliedChecksum]).toBe(
+      checksumOf(desired),
+    );
     expect(machine.read('updates.log')).toBe('--to 1.1.0\n');
 
-    const probes = [...(machine.read('agent.log') ?? '').matchAll(/"probes":"([^"]+)"/g)].at(-1)?.[1];
-    expect(await (await fetch(`${probes}/metrics`)).text()).toContain('rest_client_requests_total{code="200",method="GET"');
+    const probes = [...(machine.read('agent.log') ?? '').matchAll(/"probes":"([^"]+)"/g)].at(
+      -1,
+    )?.[1];
+    expect(await (await fetch(`${probes}/metrics`)).text()).toContain(
+      'rest_client_requests_total{code="200",method="GET"',
+    );
 
     expect(await exitOf(machine.startAgent())).toBe(1);
-    expect(machine.read('agent.log')).toContain(`AGENT_RUNNING: process ${second.pid}: another agent runs on this node`);
+    expect(machine.read('agent.log')).toContain(
+      `AGENT_RUNNING: process ${second.pid}: another agent runs on this node`,
+    );
 
     second.kill('SIGTERM');
     expect(await exitOf(second)).toBe(0);
@@ -70,17 +87,24 @@ describe('gardener-inplace-node-agent', () => {
   });
 
   it('explains itself when asked', () => {
-    const { status, stdout } = spawnSync(process.execPath, [program, '--help'], { encoding: 'utf8' });
+    const { status, stdout } = spawnSync(process.execPath, [program, '--help'], {
+      encoding: 'utf8',
+    });
     expect([status, stdout.split('\n')[0]]).toEqual([0, 'Examples:']);
     expect(stdout).toContain('usage: gardener-inplace-node-agent --config FILE');
     expect(spawnSync(process.execPath, [program, '--what'], { encoding: 'utf8' }).status).toBe(1);
   });
 
   it('tells that its config cannot be read', () => {
-    const { status, stderr } = spawnSync(process.execPath, [program, '--config', '/no/such/file'], { encoding: 'utf8' });
+    const { status, stderr } = spawnSync(process.execPath, [program, '--config', '/no/such/file'], {
+      encoding: 'utf8',
+    });
     expect([status, stderr.split('\n').slice(0, 2)]).toEqual([
       1,
-      ["CONFIG_UNREADABLE: /no/such/file: the file can't be read (ENOENT)", '  help: name a readable YAML file with --config'],
+      [
+        "CONFIG_UNREADABLE: /no/such/file: the file can't be read (ENOENT)",
+        '  help: name a readable YAML file with --config',
+      ],
     ]);
   });
 
@@ -89,7 +113,9 @@ describe('gardener-inplace-node-agent', () => {
     cleanUp = [() => rmSync(folder, { recursive: true })];
     const file = join(folder, 'agent.yaml');
     writeFileSync(file, 'nodeName: 7\nserver: http://127.0.0.1:1\ntimeouts:\n  reboot: soon\n');
-    const { status, stderr } = spawnSync(process.execPath, [program, '--config', file], { encoding: 'utf8' });
+    const { status, stderr } = spawnSync(process.execPath, [program, '--config', file], {
+      encoding: 'utf8',
+    });
     expect(status).toBe(1);
     expect(stderr.split('\n')).toEqual([
       `CONFIG_INVALID: ${file} nodeName: must be a lowercase DNS name, got 7`,

@@ -11,10 +11,16 @@ afterEach(async () => {
 });
 
 /** A cluster with a Node and its Secret, and a machine whose agent checks often. */
-export async function startScene({ settings, ...options }: MachineOptions = {}, osc: OperatingSystemConfig = config()) {
+export async function startScene(
+  { settings, ...options }: MachineOptions = {},
+  osc: OperatingSystemConfig = config(),
+) {
   const cluster = await startTestCluster();
   const health = { interval: '100ms', restartAfter: '300ms' };
-  const machine = await startMachine(cluster.url, { ...options, settings: { health, ...settings } });
+  const machine = await startMachine(cluster.url, {
+    ...options,
+    settings: { health, ...settings },
+  });
   cleanUps.push(machine.stop, () => cluster.stop());
   cluster.store.put(resources.nodes, plainNode);
   cluster.store.put(resources.secrets, secretOf(osc));
@@ -33,7 +39,8 @@ export async function startScene({ settings, ...options }: MachineOptions = {}, 
       });
     },
     problems: () => JSON.parse(annotation(marks.agentProblems) ?? '[]') as readonly ListedProblem[],
-    applied: (wanted = osc) => until(() => annotation(marks.appliedChecksum) === checksumOf(wanted)),
+    applied: (wanted = osc) =>
+      until(() => annotation(marks.appliedChecksum) === checksumOf(wanted)),
     /** Adds a file, and returns the function that removes it. */
     withFile: (path: string, text: string) => {
       machine.write(path, text);

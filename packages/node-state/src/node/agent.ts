@@ -39,7 +39,8 @@ export function readiness(node: Node): Readiness {
 }
 
 /** Each retry request is a new order. The failure and earlier requests may stay on the node, so nothing else tells them apart. */
-const unclaimedOrder = (node: Node): string => (hasRetryRequest(node) ? `unclaimed retry ${countRetryRequests(node)}` : 'unclaimed');
+const unclaimedOrder = (node: Node): string =>
+  hasRetryRequest(node) ? `unclaimed retry ${countRetryRequests(node)}` : 'unclaimed';
 
 /** Whether `Readiness.claim` comes from an orchestrator that writes no claims, such as machine-controller-manager or gardenlet. */
 export const isUnclaimed = (claim: string): boolean => /^unclaimed( retry \d+)?$/.test(claim);
@@ -62,17 +63,28 @@ export const messageLimit = 4096;
  *
  * @source GEP-0031 "Gardener Node Agent"
  */
-export function resultPatch(node: Input<Node>, vocabulary: 'gep' | 'shipped', outcome: Outcome): object {
+export function resultPatch(
+  node: Input<Node>,
+  vocabulary: 'gep' | 'shipped',
+  outcome: Outcome,
+): object {
   requireOptions('resultPatch', outcome, ['result', 'attempt']);
   const failed = outcome.result === 'failed';
   const message = failed ? outcome.message.slice(0, messageLimit) : null;
   const labels =
     vocabulary === 'shipped'
       ? { [marks.updateResult]: outcome.result }
-      : { [marks.updateSuccessful]: failed ? null : 'true', [marks.updateFailed]: failed ? 'true' : null };
+      : {
+          [marks.updateSuccessful]: failed ? null : 'true',
+          [marks.updateFailed]: failed ? 'true' : null,
+        };
   const text = vocabulary === 'shipped' ? marks.updateFailedReason : marks.updateFailureMessage;
   return {
-    metadata: { ...precondition(node), labels, annotations: { [text]: message, [marks.attempt]: formatAttempt(outcome.attempt) } },
+    metadata: {
+      ...precondition(node),
+      labels,
+      annotations: { [text]: message, [marks.attempt]: formatAttempt(outcome.attempt) },
+    },
   };
 }
 

@@ -1,4 +1,11 @@
-import { type Condition, type InPlaceReason, type Input, marks, type Node, toPlain } from '@gardener-inplace/api';
+import {
+  type Condition,
+  type InPlaceReason,
+  type Input,
+  marks,
+  type Node,
+  toPlain,
+} from '@gardener-inplace/api';
 import { readableNode } from '../objects/read.js';
 import { decodeNode } from './decode.js';
 import { inPlaceCondition } from './marks.js';
@@ -66,10 +73,15 @@ export function conditionOf(input: Input<Node>): Condition | undefined {
  *
  * @source machine-controller-manager, machine_util.go
  */
-export function mergeCondition(existingInput: Input<Condition> | undefined, wantedInput: Input<Condition>): Condition | undefined {
+export function mergeCondition(
+  existingInput: Input<Condition> | undefined,
+  wantedInput: Input<Condition>,
+): Condition | undefined {
   const existing = toPlain<Condition | undefined>(existingInput);
   const wanted = toPlain<Condition>(wantedInput);
   if (!wanted.type || !wanted.status) return existing;
   const isSame = existing?.status === wanted.status && existing.reason === wanted.reason;
-  return isSame && existing.lastTransitionTime !== undefined ? { ...wanted, lastTransitionTime: existing.lastTransitionTime } : wanted;
+  return isSame && existing.lastTransitionTime !== undefined
+    ? { ...wanted, lastTransitionTime: existing.lastTransitionTime }
+    : wanted;
 }

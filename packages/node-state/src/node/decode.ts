@@ -24,7 +24,8 @@ const stateOf = (found: NodeMarks): NodeState => ({ phase: phaseOf(found), marks
 export function phaseOf(found: NodeMarks): Phase {
   const isClaimed = found.claim !== undefined && !isClaimOver(found);
   const takenUp = isClaimed || (found.candidate && found.selected);
-  if (takenUp && found.results.length > 0) return found.results.includes('failed') ? 'Failed' : 'Succeeded';
+  if (takenUp && found.results.length > 0)
+    return found.results.includes('failed') ? 'Failed' : 'Succeeded';
   if (takenUp && isReadyMarkCurrent(found)) return isAttemptRunning(found) ? 'Updating' : 'Ready';
   if (isClaimed) return 'Draining';
   if (found.candidate && isTakenUpElsewhere(found)) return 'Draining';
@@ -36,7 +37,15 @@ export function phaseOf(found: NodeMarks): Phase {
  * Whether machine-controller-manager finished the claimed update. It removes its labels and the cordon and reports success, but leaves our
  * claim behind.
  */
-export const isClaimOver = ({ claim, candidate, selected, cordoned, results, reason, reasonSince }: NodeMarks): boolean =>
+export const isClaimOver = ({
+  claim,
+  candidate,
+  selected,
+  cordoned,
+  results,
+  reason,
+  reasonSince,
+}: NodeMarks): boolean =>
   claim !== undefined &&
   !candidate &&
   !selected &&
@@ -54,8 +63,16 @@ export function isReadyMarkCurrent(found: NodeMarks): boolean {
   if (!found.ready) return false;
   const { claim, readyFor, results, attempt, reasonSince = '' } = found;
   if (isOrderOfOthers(found))
-    return results.length > 0 || claim === undefined || attempt?.ended === undefined || !isBefore(reasonSince, attempt.ended);
-  return (claim === undefined ? readyFor === undefined : readyFor === claimId(claim)) && (results.length > 0 || !isRunOver(found));
+    return (
+      results.length > 0 ||
+      claim === undefined ||
+      attempt?.ended === undefined ||
+      !isBefore(reasonSince, attempt.ended)
+    );
+  return (
+    (claim === undefined ? readyFor === undefined : readyFor === claimId(claim)) &&
+    (results.length > 0 || !isRunOver(found))
+  );
 }
 
 /**
@@ -63,7 +80,13 @@ export function isReadyMarkCurrent(found: NodeMarks): boolean {
  * the annotations `ready-for` and `ready-since`, so a condition without them, or newer than them, is theirs. One that is older than the
  * claim is stale.
  */
-export const isOrderOfOthers = ({ reason, reasonSince, claim, readyFor, readySince }: NodeMarks): boolean =>
+export const isOrderOfOthers = ({
+  reason,
+  reasonSince,
+  claim,
+  readyFor,
+  readySince,
+}: NodeMarks): boolean =>
   reason === 'ReadyForUpdate' &&
   reasonSince !== undefined &&
   (claim === undefined || !isBefore(reasonSince, claim.since)) &&
@@ -71,28 +94,34 @@ export const isOrderOfOthers = ({ reason, reasonSince, claim, readyFor, readySin
 
 /** Whether an attempt has ended since the node was claimed. */
 export const isRunOver = ({ attempt, claim }: NodeMarks): boolean =>
-  attempt?.ended !== undefined && claim !== undefined && Date.parse(attempt.ended) > Date.parse(claim.since);
+  attempt?.ended !== undefined &&
+  claim !== undefined &&
+  Date.parse(attempt.ended) > Date.parse(claim.since);
 
 /** Whether an agent has begun an update since the node was last in service. The attempt of a finished update stays on the node. */
 export function hasOpenAttempt({ attempt, claim, lastUpdate = '' }: NodeMarks): boolean {
   if (attempt === undefined) return false;
   const isOfLastUpdate = lastUpdate.startsWith(`${attempt.target}@`);
   // A host may be claimed for the target that it has reached before.
-  if (attempt.target === claim?.target) return !(isOfLastUpdate && Date.parse(attempt.ended ?? '') <= Date.parse(claim?.since ?? ''));
+  if (attempt.target === claim?.target)
+    return !(isOfLastUpdate && Date.parse(attempt.ended ?? '') <= Date.parse(claim?.since ?? ''));
   const lastClaimedAt = Date.parse(lastUpdate.slice(lastUpdate.lastIndexOf('@') + 1)) || 0;
   return !isOfLastUpdate && Date.parse(attempt.started) >= lastClaimedAt;
 }
 
 /** An attempt that began under another orchestrator has no target. */
 const isAttemptRunning = ({ attempt, claim }: NodeMarks): boolean =>
-  attempt !== undefined && attempt.ended === undefined && (attempt.target === undefined || attempt.target === claim?.target);
+  attempt !== undefined &&
+  attempt.ended === undefined &&
+  (attempt.target === undefined || attempt.target === claim?.target);
 
 /** Whether the agent may be changing the host. A node that has failed by its deadline has an agent that has not given up. */
 export const isAtWork = ({ phase, marks: found }: Pick<NodeState, 'phase' | 'marks'>): boolean =>
   phase === 'Updating' || (phase === 'Failed' && isAttemptRunning(found));
 
 /** machine-controller-manager reports its progress only in the condition. */
-export const isTakenUpElsewhere = ({ reason }: NodeMarks): boolean => reason === 'SelectedForUpdate' || reason === 'DrainSuccessful';
+export const isTakenUpElsewhere = ({ reason }: NodeMarks): boolean =>
+  reason === 'SelectedForUpdate' || reason === 'DrainSuccessful';
 
 /**
  * Whether a provider's machine controller, if one is running, drains the node. It starts on a node that has both labels. From then on it
@@ -115,16 +144,26 @@ export const isDrainedByMachineController = (found: NodeMarks): boolean =>
  * @source gardener v1.155, pkg/gardenlet/controller/shoot/inplaceupdate
  */
 export const isUpdatedByGardenlet = ({ metadata }: Node): boolean =>
-  metadata?.annotations?.[marks.gardenletNeedsDrain] !== undefined || metadata?.annotations?.[marks.gardenletDrainStart] !== undefined;
+  metadata?.annotations?.[marks.gardenletNeedsDrain] !== undefined ||
+  metadata?.annotations?.[marks.gardenletDrainStart] !== undefined;
 
 /** Compares whole seconds, because conditions store no fractions. */
-const isBefore = (a: string, b: string): boolean => Math.floor(Date.parse(a) / 1000) < Math.floor(Date.parse(b) / 1000);
+const isBefore = (a: string, b: string): boolean =>
+  Math.floor(Date.parse(a) / 1000) < Math.floor(Date.parse(b) / 1000);
 
 /**
  * Whether the cordon comes from a provider's machine controller. It cordons the nodes that it drains without recording an owner, so only
  * the condition shows this. machine-controller-manager removes the cordon after the update, no matter who set it.
  */
-export const isCordonOfMachineController = ({ cordoned, cordonOwner, claim, candidate, selected, reason, results }: NodeMarks): boolean =>
+export const isCordonOfMachineController = ({
+  cordoned,
+  cordonOwner,
+  claim,
+  candidate,
+  selected,
+  reason,
+  results,
+}: NodeMarks): boolean =>
   cordoned &&
   cordonOwner === undefined &&
   claim === undefined &&

@@ -10,8 +10,18 @@ export function mermaidDiagram(): string {
 /** The transition table in Graphviz' DOT language. */
 export function dotDiagram(): string {
   const nodes = phases.map((phase) => `  ${phase};`);
-  const edges = transitions.map(({ from, on, by, to }) => `  ${from} -> ${to} [label="${on}\\n${by}"];`);
-  return ['digraph node {', '  rankdir=LR;', '  node [shape=box, style=rounded];', ...nodes, ...edges, '}', ''].join('\n');
+  const edges = transitions.map(
+    ({ from, on, by, to }) => `  ${from} -> ${to} [label="${on}\\n${by}"];`,
+  );
+  return [
+    'digraph node {',
+    '  rankdir=LR;',
+    '  node [shape=box, style=rounded];',
+    ...nodes,
+    ...edges,
+    '}',
+    '',
+  ].join('\n');
 }
 
 const columnWidth = 150;

@@ -30,11 +30,16 @@ export interface DrainNote {
   readonly askedAt?: string | undefined;
   /** The times before that in which they were not asked, oldest first. */
   readonly gaps?: readonly { readonly from: string; readonly to: string }[] | undefined;
-  readonly refusal?: { readonly pod: string; readonly outcome: string; readonly detail: string } | undefined;
+  readonly refusal?:
+    | { readonly pod: string; readonly outcome: string; readonly detail: string }
+    | undefined;
   /** The budgets that could not let all their pods go. After the first eviction, nothing else shows that. */
   readonly deadlocks?: readonly string[] | undefined;
   /** The traces of earlier updates that the node had when a conductor selected it. */
-  readonly handedOver?: { readonly reasonSince?: string | undefined; readonly lastUpdate?: string | undefined };
+  readonly handedOver?: {
+    readonly reasonSince?: string | undefined;
+    readonly lastUpdate?: string | undefined;
+  };
   readonly obstacle?: Obstacle | undefined;
 }
 

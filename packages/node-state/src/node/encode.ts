@@ -66,12 +66,19 @@ export function encodeEffects(
   effects: readonly (Effect | TaintEffect)[],
   context: Context,
 ): NodePatch | undefined {
-  const draft: Draft = { labels: {}, annotations: {}, unschedulable: undefined, taints: undefined, condition: undefined };
+  const draft: Draft = {
+    labels: {},
+    annotations: {},
+    unschedulable: undefined,
+    taints: undefined,
+    condition: undefined,
+  };
   for (const effect of effects) writers[effect](draft, before, context, node);
   const patch = patchOf(node, draft);
   const isReleased = draft.unschedulable === false || draft.taints !== undefined;
   // The other marks stay until the cordon can go with them. After a crash, the node is then still in the phase that has this event.
-  const closesGateFirst = patch?.subresource === 'status' && isReleased && effects.includes('close gate');
+  const closesGateFirst =
+    patch?.subresource === 'status' && isReleased && effects.includes('close gate');
   return closesGateFirst ? encodeEffects(node, before, ['close gate'], context) : patch;
 }
 
@@ -97,7 +104,8 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
   'release autoscaler': (draft, _, __, node) => {
     const { annotations = {} } = node.metadata ?? {};
     if (annotations[marks.autoscalerScaleDownDisabledByUs] === undefined) return;
-    draft.annotations[marks.autoscalerScaleDownDisabled] = annotations[marks.autoscalerPrevious] ?? null;
+    draft.annotations[marks.autoscalerScaleDownDisabled] =
+      annotations[marks.autoscalerPrevious] ?? null;
     draft.annotations[marks.autoscalerScaleDownDisabledByUs] = null;
     draft.annotations[marks.autoscalerPrevious] = null;
   },
@@ -139,7 +147,8 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
   },
   cordon: (draft, found, { owner }, node) => {
     // An existing cordon belongs to someone else, and stays after the update. A conductor hands its own over with the node.
-    if (found.cordoned && !isCordonOfMachineController(found) && !isCordonOfConductor(node, found)) return;
+    if (found.cordoned && !isCordonOfMachineController(found) && !isCordonOfConductor(node, found))
+      return;
     draft.unschedulable = true;
     draft.annotations[marks.cordonOwner] = owner;
   },
@@ -162,7 +171,8 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
     const { claim, lastUpdate = '' } = found;
     if (claim !== undefined) draft.annotations[marks.readyFor] = claimId(claim);
     // An earlier slot for this target must not pass for the end of the attempt that is ordered now.
-    if (isPlanned && claim !== undefined && lastUpdate.startsWith(`${claim.target}@`)) draft.annotations[marks.lastUpdate] = null;
+    if (isPlanned && claim !== undefined && lastUpdate.startsWith(`${claim.target}@`))
+      draft.annotations[marks.lastUpdate] = null;
     draft.annotations[marks.readySince] = now;
     draft.annotations[marks.reboot] = null;
     if (vocabulary === 'gep') draft.labels[marks.readyForUpdate] = 'true';
@@ -176,11 +186,13 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
     // A request to retry answers the failure, so it stays until the node starts over.
     if (hasRetryRequest(node) && found.results.includes('failed')) return;
     // Agents obey the condition, so it has to go in either vocabulary.
-    if (found.reason === 'ReadyForUpdate' || hasRetryRequest(node)) draft.condition = verdict(draft, found, now);
+    if (found.reason === 'ReadyForUpdate' || hasRetryRequest(node))
+      draft.condition = verdict(draft, found, now);
   },
   'start over': (draft, found, { now, keepsSelection = false }, node) => {
     for (const label of [marks.readyForUpdate, marks.readyToUpdate]) draft.labels[label] = null;
-    for (const annotation of [marks.readyFor, marks.readySince]) draft.annotations[annotation] = null;
+    for (const annotation of [marks.readyFor, marks.readySince])
+      draft.annotations[annotation] = null;
     // With both labels and this condition, a machine controller would drain the node. In an automatic pool we do that.
     if (!keepsSelection) draft.labels[marks.selected] = null;
     if (found.reason !== undefined && (!isWaiting.has(found.reason) || hasRetryRequest(node)))
@@ -210,7 +222,8 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
     draft.labels[marks.candidate] = null;
     draft.annotations[marks.drainRefused] = null;
     draft.annotations[marks.waitingSince] = null;
-    for (const effect of ['remove selected', 'drop claim', 'remove result'] as const) writers[effect](draft, found, context, node);
+    for (const effect of ['remove selected', 'drop claim', 'remove result'] as const)
+      writers[effect](draft, found, context, node);
     draft.labels[marks.readyForUpdate] = null;
     draft.labels[marks.readyToUpdate] = null;
     writers['remove soft taint'](draft, found, context, node);
@@ -218,7 +231,9 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
   'add soft taint': (draft, _, { owner, pool }, node) => {
     if (!hasSoftTaint(node)) draft.taints = withSoftTaint(node);
     // An existing taint belongs to someone else, and stays after the update.
-    draft.annotations[taintOwnerAnnotation] = hasSoftTaint(node) ? (taintOwnerOf(node) ?? '') : owner;
+    draft.annotations[taintOwnerAnnotation] = hasSoftTaint(node)
+      ? (taintOwnerOf(node) ?? '')
+      : owner;
     draft.annotations[poolAnnotation] = pool ?? null;
   },
   'suspend soft taint': (draft, found, { pool }, node) => {
@@ -240,7 +255,11 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
   'remember update': (draft, found) => {
     if (found.claim !== undefined) draft.annotations[marks.lastUpdate] = claimId(found.claim);
   },
-  'remember refusal': (draft, _, { now, obstacle, message = 'its pods could not leave in time' }) => {
+  'remember refusal': (
+    draft,
+    _,
+    { now, obstacle, message = 'its pods could not leave in time' },
+  ) => {
     draft.annotations[marks.drainRefused] = `${now} ${message}`;
     draft.annotations[marks.drain] = obstacle === undefined ? null : JSON.stringify({ obstacle });
   },
@@ -251,7 +270,8 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
 function isCordonOfConductor(node: Node, found: NodeMarks): boolean {
   if (!found.cordonOwner?.startsWith(conductorPrefix)) return false;
   const { since, handedOver } = drainNoteOf(node);
-  const isCurrent = handedOver === undefined ? since !== undefined : handedOver.reasonSince === found.reasonSince;
+  const isCurrent =
+    handedOver === undefined ? since !== undefined : handedOver.reasonSince === found.reasonSince;
   return isCurrent || isCordonOfMachineController({ ...found, cordonOwner: undefined });
 }
 
@@ -267,11 +287,20 @@ const conditionAt = (reason: InPlaceReason, now: string, detail?: string): Condi
  * The condition that replaces `ReadyForUpdate`. It reflects the result as this patch leaves it. It is never `SelectedForUpdate`: a
  * provider's machine controller drains every node with that reason, whatever its labels (`inPlaceUpdate`, machine_util.go).
  */
-function verdict({ labels, annotations }: Draft, { results, failureMessage }: NodeMarks, now: string): Condition {
+function verdict(
+  { labels, annotations }: Draft,
+  { results, failureMessage }: NodeMarks,
+  now: string,
+): Condition {
   const written = labels[marks.updateResult];
-  const message = annotations[marks.updateFailedReason] ?? annotations[marks.updateFailureMessage] ?? undefined;
-  if (written === 'failed' || labels[marks.updateFailed] === 'true') return conditionAt('UpdateFailed', now, message);
+  const message =
+    annotations[marks.updateFailedReason] ?? annotations[marks.updateFailureMessage] ?? undefined;
+  if (written === 'failed' || labels[marks.updateFailed] === 'true')
+    return conditionAt('UpdateFailed', now, message);
   if (written === null) return conditionAt('CandidateForUpdate', now);
   if (results.includes('failed')) return conditionAt('UpdateFailed', now, failureMessage);
-  return conditionAt(results.includes('successful') ? 'UpdateSuccessful' : 'CandidateForUpdate', now);
+  return conditionAt(
+    results.includes('successful') ? 'UpdateSuccessful' : 'CandidateForUpdate',
+    now,
+  );
 }

@@ -95,7 +95,8 @@ const checks: readonly Check[] = [
       help: 'remove the label, or machine-controller-manager will take it for the result of the next update',
     },
     plainHelp: 'remove the label',
-    found: ({ results, claim, candidate, selected }) => results.length > 0 && claim === undefined && !(candidate && selected),
+    found: ({ results, claim, candidate, selected }) =>
+      results.length > 0 && claim === undefined && !(candidate && selected),
   },
   {
     finding: {
@@ -124,7 +125,11 @@ const checks: readonly Check[] = [
     found: ({ claim, candidate }) => claim !== undefined && !candidate,
   },
   {
-    finding: { code: 'CORDON_LOST', detail: 'the node was uncordoned during its update', help: 'the controller cordons it again' },
+    finding: {
+      code: 'CORDON_LOST',
+      detail: 'the node was uncordoned during its update',
+      help: 'the controller cordons it again',
+    },
     where: 'unmanaged',
     found: ({ claim, cordoned }) => claim !== undefined && !cordoned,
   },
@@ -137,7 +142,9 @@ const checks: readonly Check[] = [
     where: 'unmanaged',
     found: ({ claim }, node) => {
       const annotations = annotationsOf(node);
-      return claim === undefined && (marks.target in annotations || marks.selectedSince in annotations);
+      return (
+        claim === undefined && (marks.target in annotations || marks.selectedSince in annotations)
+      );
     },
   },
   {
@@ -146,7 +153,8 @@ const checks: readonly Check[] = [
       detail: 'the attempt annotation is malformed',
       help: 'the agent overwrites it on its next run',
     },
-    found: ({ attempt }, node) => attempt === undefined && annotationsOf(node)[marks.attempt] !== undefined,
+    found: ({ attempt }, node) =>
+      attempt === undefined && annotationsOf(node)[marks.attempt] !== undefined,
   },
   {
     finding: {
@@ -168,11 +176,13 @@ const checks: readonly Check[] = [
   {
     finding: {
       code: 'TAKEN_UP_ELSEWHERE',
-      detail: 'machine-controller-manager or a machine controller started this update, and it has not been taken over yet',
+      detail:
+        'machine-controller-manager or a machine controller started this update, and it has not been taken over yet',
       help: 'if this lasts, check that gardener-inplace-controller is running',
     },
     where: 'unmanaged',
-    found: ({ claim, candidate, reason = '' }) => claim === undefined && candidate && takenUp.includes(reason),
+    found: ({ claim, candidate, reason = '' }) =>
+      claim === undefined && candidate && takenUp.includes(reason),
   },
   {
     finding: {
@@ -180,19 +190,28 @@ const checks: readonly Check[] = [
       detail: 'update-result is neither successful nor failed',
       help: 'remove the label; it has no effect',
     },
-    found: ({ results }, node) => labelsOf(node)[marks.updateResult] !== undefined && results.length === 0,
+    found: ({ results }, node) =>
+      labelsOf(node)[marks.updateResult] !== undefined && results.length === 0,
   },
   {
     finding: {
       code: 'READY_LEFT_BEHIND',
-      detail: 'the node is not being updated but is marked ready, so its agent may start the next update without a drain',
+      detail:
+        'the node is not being updated but is marked ready, so its agent may start the next update without a drain',
       help: cleanUp,
     },
     // gardenlet cordons a node and marks it ready without any label, and it records no last update.
-    found: (state) => state.ready && !holdsSlot(phaseOf(state)) && (!state.cordoned || state.lastUpdate !== undefined),
+    found: (state) =>
+      state.ready &&
+      !holdsSlot(phaseOf(state)) &&
+      (!state.cordoned || state.lastUpdate !== undefined),
   },
   {
-    finding: { code: 'CORDON_LEFT_BEHIND', detail: 'the node is not being updated but still has the cordon of an update', help: cleanUp },
+    finding: {
+      code: 'CORDON_LEFT_BEHIND',
+      detail: 'the node is not being updated but still has the cordon of an update',
+      help: cleanUp,
+    },
     // A conductor's name may stay on a node after its cordon has gone. The cordon of a way back is a person's.
     found: (state) =>
       state.cordoned &&
@@ -219,12 +238,23 @@ const takenUp: readonly string[] = ['SelectedForUpdate', 'DrainSuccessful', 'Rea
 export function lint(node: Node, leader?: Leader): readonly Finding[] {
   const state = readMarks(node);
   // The leader of the pools with Machines does not act on the node of an InPlacePool.
-  const isPlain = (marks.hostReport in annotationsOf(node) || suffixedKeys(node).length > 0) && labelsOf(node)[marks.pool] === undefined;
-  const here = leader === undefined || isPlain ? undefined : leader === 'machine-controller-manager' ? 'managed' : 'unmanaged';
+  const isPlain =
+    (marks.hostReport in annotationsOf(node) || suffixedKeys(node).length > 0) &&
+    labelsOf(node)[marks.pool] === undefined;
+  const here =
+    leader === undefined || isPlain
+      ? undefined
+      : leader === 'machine-controller-manager'
+        ? 'managed'
+        : 'unmanaged';
   return checks
     .filter(({ where, finding, found }) => applies(where, here, finding) && found(state, node))
-    .map(({ finding, plainHelp }) => (isPlain && plainHelp !== undefined ? { ...finding, help: plainHelp } : finding));
+    .map(({ finding, plainHelp }) =>
+      isPlain && plainHelp !== undefined ? { ...finding, help: plainHelp } : finding,
+    );
 }
 
 const applies = (where: Check['where'], here: Check['where'], { code }: Finding): boolean =>
-  where === undefined || where === here || (here === undefined && code !== 'CLAIM_LEFT_BEHIND' && code !== 'TAKEN_UP_ELSEWHERE');
+  where === undefined ||
+  where === here ||
+  (here === undefined && code !== 'CLAIM_LEFT_BEHIND' && code !== 'TAKEN_UP_ELSEWHERE');

@@ -45,7 +45,8 @@ export interface Claim {
 /** A claim goes into the pool record, and a kubelet can write an annotation of any length. */
 export const longestTarget = 200;
 
-const momentOf = (text: unknown): string | undefined => (typeof text === 'string' && isMoment(text) ? text : undefined);
+const momentOf = (text: unknown): string | undefined =>
+  typeof text === 'string' && isMoment(text) ? text : undefined;
 
 /** Identifies one selection of a node, as `TARGET@SINCE`. A ready mark records it, so that a stale one can be recognised. */
 export const claimId = (claim: Claim): string => `${claim.target}@${claim.since}`;
@@ -66,15 +67,19 @@ export function inPlaceCondition(node: Node): Condition | undefined {
   const conditions = inPlaceConditions(node);
   if (conditions.length < 2) return conditions[0];
   const reported = conditions.find((each) => !isReadyCondition(each)) ?? conditions[0];
-  const isStillFailed = reported?.reason === 'UpdateFailed' && !readResults(labelsOf(node)).includes('successful');
+  const isStillFailed =
+    reported?.reason === 'UpdateFailed' && !readResults(labelsOf(node)).includes('successful');
   const isBeingDrained = has(annotationsOf(node), marks.gardenletDrainStart);
-  return isStillFailed && !isBeingDrained ? (conditions.findLast(isReadyCondition) ?? reported) : reported;
+  return isStillFailed && !isBeingDrained
+    ? (conditions.findLast(isReadyCondition) ?? reported)
+    : reported;
 }
 
 /** How many conditions a person has appended to retry the update. If the node had none before, only the manual's message tells. */
 export function countRetryRequests(node: Node): number {
   const conditions = inPlaceConditions(node);
-  if (conditions.length === 1) return conditions[0]?.message === 'Retrying failed in-place update' ? 1 : 0;
+  if (conditions.length === 1)
+    return conditions[0]?.message === 'Retrying failed in-place update' ? 1 : 0;
   return Math.min(conditions.filter(isReadyCondition).length, Math.max(0, conditions.length - 1));
 }
 
@@ -92,17 +97,24 @@ export function readMarks(node: Node): NodeMarks {
     candidate: has(labels, marks.candidate),
     selected: has(labels, marks.selected),
     // Without a valid start time, the claim's deadlines would never pass.
-    claim: target && target.length <= longestTarget && since && isMoment(since) ? { target, since } : undefined,
+    claim:
+      target && target.length <= longestTarget && since && isMoment(since)
+        ? { target, since }
+        : undefined,
     cordoned: node.spec?.unschedulable === true,
     cordonOwner: own(annotations, marks.cordonOwner),
-    ready: condition?.reason === 'ReadyForUpdate' || has(labels, marks.readyForUpdate) || has(labels, marks.readyToUpdate),
+    ready:
+      condition?.reason === 'ReadyForUpdate' ||
+      has(labels, marks.readyForUpdate) ||
+      has(labels, marks.readyToUpdate),
     readyFor: own(annotations, marks.readyFor),
     readySince: own(annotations, marks.readySince),
     reason: condition?.reason,
     reasonSince: momentOf(condition?.lastTransitionTime),
     attempt: parseAttempt(own(annotations, marks.attempt)),
     results: readResults(labels),
-    failureMessage: own(annotations, marks.updateFailedReason) ?? own(annotations, marks.updateFailureMessage),
+    failureMessage:
+      own(annotations, marks.updateFailedReason) ?? own(annotations, marks.updateFailureMessage),
     lastUpdate: own(annotations, marks.lastUpdate),
     rejectedResults: parseCount(own(annotations, marks.rejectedResults)),
   };

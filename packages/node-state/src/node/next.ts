@@ -8,7 +8,12 @@ import type { Claim, NodeMarks } from './marks.js';
 import { type NodePatch, nodePatch } from './patch.js';
 import type { Phase } from './phase.js';
 import { hasTaintOfRollout } from './taints.js';
-import { type Effect, type NodeEvent, possibleTransitions, type Transition } from './transitions.js';
+import {
+  type Effect,
+  type NodeEvent,
+  possibleTransitions,
+  type Transition,
+} from './transitions.js';
 
 /** The result of `transitionNode`. */
 export type NodeTransition =
@@ -42,7 +47,8 @@ interface Context extends Pick<EncodeContext, 'vocabulary' | 'owner' | 'now' | '
 }
 
 /** The rows of Gardener's own programs describe what they write. Of the other rows, phase and event select at most one. */
-const isOurs = ({ by }: Transition): boolean => by === 'orchestrator' || by === 'agent' || by === 'user';
+const isOurs = ({ by }: Transition): boolean =>
+  by === 'orchestrator' || by === 'agent' || by === 'user';
 
 /** The events that need a cordon. */
 const helpWithoutCordon: Readonly<Partial<Record<NodeEvent, string>>> = {
@@ -54,35 +60,58 @@ export function transitionNode(node: Node, event: NodeEvent, context: Context): 
   const { phase: from, marks: found } = decodeNode(node);
   const rows = possibleTransitions(from).filter(isOurs);
   const allowed = rows.map(({ on }) => on);
-  const refuse = (code: 'EVENT_NOT_ALLOWED' | 'MARKS_IN_THE_WAY', detail: string, help: string): NodeTransition => ({
+  const refuse = (
+    code: 'EVENT_NOT_ALLOWED' | 'MARKS_IN_THE_WAY',
+    detail: string,
+    help: string,
+  ): NodeTransition => ({
     ok: false,
     error: { code, detail: `node ${node.metadata?.name} ${detail}`, help, allowed },
   });
   const row = rows.find(({ on }) => on === event);
-  if (row === undefined) return refuse('EVENT_NOT_ALLOWED', `is ${from}, where ${event} cannot happen`, `use one of ${allowed.join(', ')}`);
+  if (row === undefined)
+    return refuse(
+      'EVENT_NOT_ALLOWED',
+      `is ${from}, where ${event} cannot happen`,
+      `use one of ${allowed.join(', ')}`,
+    );
   const withoutCordon = found.cordoned ? undefined : helpWithoutCordon[event];
-  if (withoutCordon !== undefined) return refuse('MARKS_IN_THE_WAY', 'is not cordoned, so pods may return to it', withoutCordon);
+  if (withoutCordon !== undefined)
+    return refuse('MARKS_IN_THE_WAY', 'is not cordoned, so pods may return to it', withoutCordon);
 
   const other = event === 'move-seen' ? attemptAtOtherTarget(found) : undefined;
   if (other !== undefined) {
     const detail = `has a success for ${other.target}, not for its target ${found.claim?.target}`;
-    return refuse('MARKS_IN_THE_WAY', detail, 'send result-rejected, and it is drained and updated again');
+    return refuse(
+      'MARKS_IN_THE_WAY',
+      detail,
+      'send result-rejected, and it is drained and updated again',
+    );
   }
 
-  const patches = row.by === 'agent' ? [agentPatch(node, found, event, context)] : markPatches(node, found, row, context);
+  const patches =
+    row.by === 'agent'
+      ? [agentPatch(node, found, event, context)]
+      : markPatches(node, found, row, context);
   const next = patches.reduce(applied, node);
   const { phase } = decodeNode(next);
   // An agent that never ended its attempt at this target is still updating.
   if (phase === row.to || (phase === 'Updating' && row.to === 'Ready'))
     return { ok: true, phase, patches: patches.map((patch) => nodePatch(node, patch)), node: next };
-  return refuse('MARKS_IN_THE_WAY', `would be ${phase} instead of ${row.to} after ${event}`, helpFor(event, found));
+  return refuse(
+    'MARKS_IN_THE_WAY',
+    `would be ${phase} instead of ${row.to} after ${event}`,
+    helpFor(event, found),
+  );
 }
 
 /** The agent's attempt, if it names another target than the claim and is not that of the last update. */
 function attemptAtOtherTarget(found: NodeMarks): Attempt | undefined {
   const { attempt, claim, lastUpdate = '' } = found;
-  if (attempt?.target === undefined || claim === undefined || attempt.target === claim.target) return undefined;
-  const isOfLastUpdate = attempt.ended !== undefined && !isRunOver(found) && lastUpdate.startsWith(`${attempt.target}@`);
+  if (attempt?.target === undefined || claim === undefined || attempt.target === claim.target)
+    return undefined;
+  const isOfLastUpdate =
+    attempt.ended !== undefined && !isRunOver(found) && lastUpdate.startsWith(`${attempt.target}@`);
   return isOfLastUpdate ? undefined : attempt;
 }
 
@@ -96,7 +125,8 @@ function endsAttempt(event: NodeEvent, found: NodeMarks): boolean {
 }
 
 function helpFor(event: NodeEvent, found: NodeMarks): string {
-  if (event === 'attempt-started') return `its target is ${found.claim?.target ?? 'not set'}, so start no other`;
+  if (event === 'attempt-started')
+    return `its target is ${found.claim?.target ?? 'not set'}, so start no other`;
   return 'remove the labels, annotations and conditions of the earlier update; decodeNode and lint show them';
 }
 
@@ -118,10 +148,19 @@ function renewedClaim(found: NodeMarks, now: string): Claim | undefined {
 function effectsOf({ on, then }: Transition, found: NodeMarks): (Effect | TaintEffect)[] {
   // A planner also notes an update that was called off, to close its own record of it. A caller would take that note for a success.
   const effects = then.filter((effect) => effect !== 'remember update' || on === 'move-seen');
-  return [...effects, ...(userEffects[on] ?? []), ...(endsAttempt(on, found) ? (['forget attempt'] as const) : [])];
+  return [
+    ...effects,
+    ...(userEffects[on] ?? []),
+    ...(endsAttempt(on, found) ? (['forget attempt'] as const) : []),
+  ];
 }
 
-function markPatches(node: Node, before: NodeMarks, row: Transition, context: Context): readonly NodePatch[] {
+function markPatches(
+  node: Node,
+  before: NodeMarks,
+  row: Transition,
+  context: Context,
+): readonly NodePatch[] {
   const renewed = row.on === 'drained' ? renewedClaim(before, context.now) : undefined;
   const found = renewed === undefined ? before : { ...before, claim: renewed };
   const effects = effectsOf(row, before);
@@ -150,28 +189,51 @@ function withoutVersion(node: Node): Node {
   return { ...node, metadata };
 }
 
-function claimOf(found: NodeMarks, event: NodeEvent, { now, target = found.claim?.target }: Context): Claim {
-  if (target === undefined) throw new TypeError(`transitionNode: the option "target" is required for ${event}, because the node has none.`);
+function claimOf(
+  found: NodeMarks,
+  event: NodeEvent,
+  { now, target = found.claim?.target }: Context,
+): Claim {
+  if (target === undefined)
+    throw new TypeError(
+      `transitionNode: the option "target" is required for ${event}, because the node has none.`,
+    );
   if (event !== 'taken-over') return { target, since: now };
   // Another claim, or a newer one, would cancel the ready mark of the previous orchestrator.
-  return found.claim ?? { target, since: (isOrderOfOthers(found) ? found.reasonSince : undefined) ?? now };
+  return (
+    found.claim ?? {
+      target,
+      since: (isOrderOfOthers(found) ? found.reasonSince : undefined) ?? now,
+    }
+  );
 }
 
 function agentPatch(node: Node, found: NodeMarks, event: NodeEvent, context: Context): NodePatch {
   const { now, vocabulary, message = 'The update failed' } = context;
   // A result belongs to the attempt that is running, even if the node has been given another target since.
-  const isAnswered = found.attempt?.ended !== undefined && attemptAtOtherTarget(found) === undefined;
+  const isAnswered =
+    found.attempt?.ended !== undefined && attemptAtOtherTarget(found) === undefined;
   const running = event === 'attempt-started' || isAnswered ? undefined : found.attempt;
   const target = context.target ?? running?.target ?? found.claim?.target;
-  const begun = { bootID: node.status?.nodeInfo?.bootID || 'unknown', started: now, ...running, ...(target !== undefined && { target }) };
-  if (event === 'attempt-started') return { subresource: undefined, body: attemptPatch(node, begun) };
+  const begun = {
+    bootID: node.status?.nodeInfo?.bootID || 'unknown',
+    started: now,
+    ...running,
+    ...(target !== undefined && { target }),
+  };
+  if (event === 'attempt-started')
+    return { subresource: undefined, body: attemptPatch(node, begun) };
   const result = event === 'update-failed' ? 'failed' : 'successful';
   const attempt = { ...begun, ended: endOf(target, found.claim, now) };
-  return { subresource: undefined, body: resultPatch(node, vocabulary, { result, attempt, message }) };
+  return {
+    subresource: undefined,
+    body: resultPatch(node, vocabulary, { result, attempt, message }),
+  };
 }
 
 /** A late result ends after the new claim, also by a slow clock. Otherwise it could pass for that of the last update. */
 function endOf(target: string | undefined, claim: Claim | undefined, now: string): string {
-  if (claim === undefined || target === claim.target || Date.parse(now) > Date.parse(claim.since)) return now;
+  if (claim === undefined || target === claim.target || Date.parse(now) > Date.parse(claim.since))
+    return now;
   return new Date(Date.parse(claim.since) + 1).toJSON() ?? now;
 }

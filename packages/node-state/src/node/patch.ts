@@ -25,21 +25,33 @@ export function patchOf(node: Node, draft: Draft): NodePatch | undefined {
   const spec = specOf(node, draft);
   const hasSpec = spec !== undefined;
   // A merge would change only the first of two conditions, and the request would stay for ever.
-  const removal = draft.condition !== undefined && hasRetryRequest(node) ? [{ type: marks.inPlaceCondition, $patch: 'delete' }] : [];
-  const hasCondition = draft.condition !== undefined && (draft.condition.reason !== inPlaceCondition(node)?.reason || removal.length > 0);
+  const removal =
+    draft.condition !== undefined && hasRetryRequest(node)
+      ? [{ type: marks.inPlaceCondition, $patch: 'delete' }]
+      : [];
+  const hasCondition =
+    draft.condition !== undefined &&
+    (draft.condition.reason !== inPlaceCondition(node)?.reason || removal.length > 0);
   // The status subresource ignores `spec`, so the cordon and the taint are not written and must not get an owner.
   if (hasCondition && hasSpec) delete draft.annotations[marks.cordonOwner];
-  if (hasCondition && draft.taints !== undefined && draft.annotations[taintOwnerAnnotation]) draft.annotations[taintOwnerAnnotation] = '';
+  if (hasCondition && draft.taints !== undefined && draft.annotations[taintOwnerAnnotation])
+    draft.annotations[taintOwnerAnnotation] = '';
   const labels = changed(draft.labels, node.metadata?.labels ?? {});
   const annotations = changed(draft.annotations, node.metadata?.annotations ?? {});
   const metadata: { resourceVersion?: string; labels?: object; annotations?: object } = {};
-  if (node.metadata?.resourceVersion !== undefined) metadata.resourceVersion = node.metadata.resourceVersion;
+  if (node.metadata?.resourceVersion !== undefined)
+    metadata.resourceVersion = node.metadata.resourceVersion;
   if (labels !== undefined) metadata.labels = labels;
   if (annotations !== undefined) metadata.annotations = annotations;
   if (hasCondition)
     return {
       subresource: 'status',
-      body: { metadata, status: { conditions: [...removal, mergeCondition(inPlaceCondition(node), draft.condition!)] } },
+      body: {
+        metadata,
+        status: {
+          conditions: [...removal, mergeCondition(inPlaceCondition(node), draft.condition!)],
+        },
+      },
     };
   if (labels === undefined && annotations === undefined && !hasSpec) return undefined;
   return { subresource: undefined, body: hasSpec ? { metadata, spec } : { metadata } };
@@ -48,10 +60,16 @@ export function patchOf(node: Node, draft: Draft): NodePatch | undefined {
 function specOf({ spec }: Node, { unschedulable, taints }: Draft): object | undefined {
   const hasCordon = unschedulable !== undefined && unschedulable !== (spec?.unschedulable ?? false);
   if (!hasCordon && taints === undefined) return undefined;
-  return { ...(hasCordon ? { unschedulable } : {}), ...(taints === undefined ? {} : { taints: taints.length === 0 ? null : taints }) };
+  return {
+    ...(hasCordon ? { unschedulable } : {}),
+    ...(taints === undefined ? {} : { taints: taints.length === 0 ? null : taints }),
+  };
 }
 
-function changed(wanted: Readonly<Record<string, string | null>>, have: Readonly<Record<string, string>>): object | undefined {
+function changed(
+  wanted: Readonly<Record<string, string | null>>,
+  have: Readonly<Record<string, string>>,
+): object | undefined {
   let different: Record<string, string | null> | undefined;
   for (const key in wanted) {
     const value = wanted[key] ?? null;

@@ -3,7 +3,16 @@
  *
  * @source machine-controller-manager, deployment_inplace.go
  */
-export const phases = ['Idle', 'Candidate', 'Selected', 'Draining', 'Ready', 'Updating', 'Succeeded', 'Failed'] as const;
+export const phases = [
+  'Idle',
+  'Candidate',
+  'Selected',
+  'Draining',
+  'Ready',
+  'Updating',
+  'Succeeded',
+  'Failed',
+] as const;
 /** Where a node is in an in-place update. `decodeNode` derives it from the node's marks, and `phaseMeanings` describes each. */
 export type Phase = (typeof phases)[number];
 
@@ -16,8 +25,10 @@ export const phaseMeanings: Readonly<Record<Phase, string>> = {
   Ready: 'drained, so the agent may start',
   Updating: 'the agent is updating the node',
   Succeeded: 'the agent reported success; not yet back in service',
-  Failed: 'the update failed or timed out; unavailable until the update succeeds, is retried or gets a new target',
+  Failed:
+    'the update failed or timed out; unavailable until the update succeeds, is retried or gets a new target',
 };
 
 /** Whether a node in this phase takes one of the pool's slots. */
-export const holdsSlot = (phase: Phase): boolean => phase !== 'Idle' && phase !== 'Candidate' && phase !== 'Selected';
+export const holdsSlot = (phase: Phase): boolean =>
+  phase !== 'Idle' && phase !== 'Candidate' && phase !== 'Selected';

@@ -11,14 +11,18 @@ const longestSuffix = 47;
 export const poolNamedIn = (annotation: string | undefined): string | undefined =>
   /(?:^|"(?:target|revision|checksum)":")pool:([^:"]+)/.exec(annotation ?? '')?.[1];
 
-const hasSuffix = (key: string): boolean => notes.some((note) => key.startsWith(note) && key[note.length] === '.');
+const hasSuffix = (key: string): boolean =>
+  notes.some((note) => key.startsWith(note) && key[note.length] === '.');
 
-export const suffixedKeys = (node: Node): readonly string[] => Object.keys(annotationsOf(node)).filter(hasSuffix);
+export const suffixedKeys = (node: Node): readonly string[] =>
+  Object.keys(annotationsOf(node)).filter(hasSuffix);
 
-const suffixOf = (pool: string): string => (pool.length > longestSuffix ? `${pool.slice(0, 39)}-${fnv32a(pool).toString(36)}` : pool);
+const suffixOf = (pool: string): string =>
+  pool.length > longestSuffix ? `${pool.slice(0, 39)}-${fnv32a(pool).toString(36)}` : pool;
 
 /** A client that makes Dates makes one here. Plans ask for every node's view, so other nodes are not searched. */
-const hasDates = ({ metadata }: Input<Node>): boolean => typeof metadata?.creationTimestamp === 'object';
+const hasDates = ({ metadata }: Input<Node>): boolean =>
+  typeof metadata?.creationTimestamp === 'object';
 
 /**
  * A node as one of its InPlacePools sees it.

@@ -35,17 +35,26 @@ export interface Staging {
   readonly request?: StagingRequest;
 }
 
-const oneOf = (values: readonly string[]) => scalar(values.join(' or '), (value) => values.some((each) => each === value));
+const oneOf = (values: readonly string[]) =>
+  scalar(values.join(' or '), (value) => values.some((each) => each === value));
 const short = scalar('a short string', (value) => typeof value === 'string' && value.length <= 200);
 const time = scalar('a time', (value) => typeof value === 'string' && isMoment(value));
-const reportShape = object({ state: oneOf(states), checksum: short, applied: text, detail: text, os: oneOf(osStates) }, [
-  'state',
+const reportShape = object(
+  { state: oneOf(states), checksum: short, applied: text, detail: text, os: oneOf(osStates) },
+  ['state', 'checksum'],
+);
+const requestShape = object({ owner: text, checksum: short, since: time }, [
+  'owner',
   'checksum',
+  'since',
 ]);
-const requestShape = object({ owner: text, checksum: short, since: time }, ['owner', 'checksum', 'since']);
 
 const longestText = 1000;
-const unreadable: StagingReport = { state: 'failed', checksum: '', detail: `the annotation ${marks.staging} is malformed` };
+const unreadable: StagingReport = {
+  state: 'failed',
+  checksum: '',
+  detail: `the annotation ${marks.staging} is malformed`,
+};
 const nothing: Staging = {};
 
 /** A stale report is left out, and one that cannot be read counts as a failure. */
@@ -53,7 +62,10 @@ export function stagingOf({ metadata }: Node): Staging {
   const found = metadata?.annotations;
   const [reported, requested] = [found?.[marks.staging], found?.[marks.stagingRequest]];
   if (reported === undefined && requested === undefined) return nothing;
-  const report = reported === undefined ? undefined : readReport(parseJson(reported), found?.[marks.appliedChecksum]);
+  const report =
+    reported === undefined
+      ? undefined
+      : readReport(parseJson(reported), found?.[marks.appliedChecksum]);
   const request = requested === undefined ? undefined : readRequest(parseJson(requested));
   return { ...(report && { report }), ...(request && { request }) };
 }
@@ -62,7 +74,13 @@ function readReport(value: unknown, nowApplied: string | undefined): StagingRepo
   if (!reportShape.fits(value)) return unreadable;
   const { state, checksum, applied, detail, os } = value as StagingReport;
   if ((applied ?? undefined) !== nowApplied) return undefined;
-  return { state, checksum, ...(applied && { applied }), ...(detail && { detail: detail.slice(0, longestText) }), ...(os && { os }) };
+  return {
+    state,
+    checksum,
+    ...(applied && { applied }),
+    ...(detail && { detail: detail.slice(0, longestText) }),
+    ...(os && { os }),
+  };
 }
 
 function readRequest(value: unknown): StagingRequest | undefined {

@@ -51,7 +51,12 @@ const row = <const Event extends string, const By extends string>(
 const byActor: readonly Effect[] = ['written by its actor'];
 
 /** Every way back to Idle. A node may reach it from any earlier step, so it undoes them all. */
-const backToService: readonly Effect[] = ['close gate', 'clear marks', 'uncordon', 'release autoscaler'];
+const backToService: readonly Effect[] = [
+  'close gate',
+  'clear marks',
+  'uncordon',
+  'release autoscaler',
+];
 
 const table = [
   row(
@@ -59,14 +64,56 @@ const table = [
     'template-changed',
     'orchestrator',
     'Candidate',
-    ['add candidate', 'protect from autoscaler', 'remember update', 'drop claim', 'remove result', 'start over'],
+    [
+      'add candidate',
+      'protect from autoscaler',
+      'remember update',
+      'drop claim',
+      'remove result',
+      'start over',
+    ],
     'the node needs an update; the autoscaler must not remove it meanwhile',
   ),
-  row('Candidate', 'template-reverted', 'orchestrator', 'Idle', backToService, 'the node no longer needs the update'),
-  row('Candidate', 'slot-granted', 'orchestrator', 'Draining', ['claim', 'cordon'], 'maxUnavailable allows another update'),
-  row('Candidate', 'user-selected', 'user', 'Selected', byActor, 'in a manual pool a user chooses the node'),
-  row('Selected', 'user-unselected', 'user', 'Candidate', byActor, 'the drain has not started, so the selection can be undone'),
-  row('Selected', 'slot-granted', 'orchestrator', 'Draining', ['claim', 'cordon', 'start over'], 'a user selected the node'),
+  row(
+    'Candidate',
+    'template-reverted',
+    'orchestrator',
+    'Idle',
+    backToService,
+    'the node no longer needs the update',
+  ),
+  row(
+    'Candidate',
+    'slot-granted',
+    'orchestrator',
+    'Draining',
+    ['claim', 'cordon'],
+    'maxUnavailable allows another update',
+  ),
+  row(
+    'Candidate',
+    'user-selected',
+    'user',
+    'Selected',
+    byActor,
+    'in a manual pool a user chooses the node',
+  ),
+  row(
+    'Selected',
+    'user-unselected',
+    'user',
+    'Candidate',
+    byActor,
+    'the drain has not started, so the selection can be undone',
+  ),
+  row(
+    'Selected',
+    'slot-granted',
+    'orchestrator',
+    'Draining',
+    ['claim', 'cordon', 'start over'],
+    'a user selected the node',
+  ),
   row(
     'Draining',
     'taken-over',
@@ -75,7 +122,14 @@ const table = [
     ['claim', 'cordon'],
     'machine-controller-manager selected the node, and another orchestrator finishes it',
   ),
-  row('Ready', 'taken-over', 'orchestrator', 'Ready', ['claim', 'cordon'], 'the agent may continue with its update'),
+  row(
+    'Ready',
+    'taken-over',
+    'orchestrator',
+    'Ready',
+    ['claim', 'cordon'],
+    'the agent may continue with its update',
+  ),
   row(
     'Failed',
     'taken-over',
@@ -100,15 +154,43 @@ const table = [
     ['claim', 'cordon', 'start over'],
     'the target changed before the update started',
   ),
-  row('Draining', 'user-unselected', 'user', 'Draining', byActor, 'removing the label does not stop a drain'),
-  row('Draining', 'template-reverted', 'orchestrator', 'Idle', backToService, 'the change was reverted before the update started'),
-  row('Draining', 'drained', 'orchestrator', 'Ready', ['add selected', 'add ready'], 'the node is drained, so its update may start'),
+  row(
+    'Draining',
+    'user-unselected',
+    'user',
+    'Draining',
+    byActor,
+    'removing the label does not stop a drain',
+  ),
+  row(
+    'Draining',
+    'template-reverted',
+    'orchestrator',
+    'Idle',
+    backToService,
+    'the change was reverted before the update started',
+  ),
+  row(
+    'Draining',
+    'drained',
+    'orchestrator',
+    'Ready',
+    ['add selected', 'add ready'],
+    'the node is drained, so its update may start',
+  ),
   row(
     'Draining',
     'drain-given-up',
     'orchestrator',
     'Candidate',
-    ['remove selected', 'drop claim', 'uncordon', 'close gate', 'remember update', 'remember refusal'],
+    [
+      'remove selected',
+      'drop claim',
+      'uncordon',
+      'close gate',
+      'remember update',
+      'remember refusal',
+    ],
     'its pods could not leave in time, so it returns to service and is retried later',
   ),
   row(
@@ -127,17 +209,73 @@ const table = [
     ['add success'],
     'the agent had already applied the target configuration, and reports nothing',
   ),
-  row('Ready', 'attempt-started', 'agent', 'Updating', byActor, 'the agent started and recorded the boot ID'),
+  row(
+    'Ready',
+    'attempt-started',
+    'agent',
+    'Updating',
+    byActor,
+    'the agent started and recorded the boot ID',
+  ),
   row('Ready', 'update-succeeded', 'agent', 'Succeeded', byActor, 'nothing was left to do'),
   row('Ready', 'update-failed', 'agent', 'Failed', byActor, 'the update could not begin'),
-  row('Updating', 'update-succeeded', 'agent', 'Succeeded', byActor, 'the node reached its target and its pods were restarted'),
-  row('Updating', 'update-failed', 'agent', 'Failed', byActor, 'the agent gave up; its message says why'),
-  row('Ready', 'update-succeeded', 'gardener-node-agent', 'Succeeded', byActor, 'gardener-node-agent does not record when it starts'),
-  row('Ready', 'update-failed', 'gardener-node-agent', 'Failed', byActor, 'gardener-node-agent does not record when it starts'),
-  row('Ready', 'deadline-passed', 'orchestrator', 'Failed', ['add failure'], 'the update did not begin in time'),
-  row('Updating', 'deadline-passed', 'orchestrator', 'Failed', ['add failure'], 'the update did not finish in time'),
+  row(
+    'Updating',
+    'update-succeeded',
+    'agent',
+    'Succeeded',
+    byActor,
+    'the node reached its target and its pods were restarted',
+  ),
+  row(
+    'Updating',
+    'update-failed',
+    'agent',
+    'Failed',
+    byActor,
+    'the agent gave up; its message says why',
+  ),
+  row(
+    'Ready',
+    'update-succeeded',
+    'gardener-node-agent',
+    'Succeeded',
+    byActor,
+    'gardener-node-agent does not record when it starts',
+  ),
+  row(
+    'Ready',
+    'update-failed',
+    'gardener-node-agent',
+    'Failed',
+    byActor,
+    'gardener-node-agent does not record when it starts',
+  ),
+  row(
+    'Ready',
+    'deadline-passed',
+    'orchestrator',
+    'Failed',
+    ['add failure'],
+    'the update did not begin in time',
+  ),
+  row(
+    'Updating',
+    'deadline-passed',
+    'orchestrator',
+    'Failed',
+    ['add failure'],
+    'the update did not finish in time',
+  ),
   row('Failed', 'update-succeeded', 'agent', 'Succeeded', byActor, 'a late success still counts'),
-  row('Failed', 'update-succeeded', 'gardener-node-agent', 'Succeeded', byActor, 'a late success still counts'),
+  row(
+    'Failed',
+    'update-succeeded',
+    'gardener-node-agent',
+    'Succeeded',
+    byActor,
+    'a late success still counts',
+  ),
   row(
     'Failed',
     'retry-requested',
@@ -154,7 +292,14 @@ const table = [
     ['remove result', 'drop claim', 'start over'],
     'drains and updates again under machine-controller-manager, which does not use claims',
   ),
-  row('Failed', 'result-removed', 'user', 'Draining', byActor, 'the failure label was removed by hand'),
+  row(
+    'Failed',
+    'result-removed',
+    'user',
+    'Draining',
+    byActor,
+    'the failure label was removed by hand',
+  ),
   row(
     'Draining',
     'run-over',
@@ -227,9 +372,30 @@ const table = [
     byActor,
     'machine-controller-manager sets the label, then reports progress in the condition',
   ),
-  row('Selected', 'slot-granted', 'machine-controller-manager', 'Draining', byActor, 'condition SelectedForUpdate: cordoned and draining'),
-  row('Draining', 'drained', 'machine-controller-manager', 'Ready', byActor, 'condition ReadyForUpdate'),
-  row('Succeeded', 'move-seen', 'machine-controller-manager', 'Idle', byActor, 'machine-controller-manager cleans up what it wrote'),
+  row(
+    'Selected',
+    'slot-granted',
+    'machine-controller-manager',
+    'Draining',
+    byActor,
+    'condition SelectedForUpdate: cordoned and draining',
+  ),
+  row(
+    'Draining',
+    'drained',
+    'machine-controller-manager',
+    'Ready',
+    byActor,
+    'condition ReadyForUpdate',
+  ),
+  row(
+    'Succeeded',
+    'move-seen',
+    'machine-controller-manager',
+    'Idle',
+    byActor,
+    'machine-controller-manager cleans up what it wrote',
+  ),
 ];
 
 /**
@@ -255,8 +421,11 @@ export type Transition = Row<NodeEvent, Actor>;
 export const transitions: readonly Transition[] = table;
 
 /** What can happen next to a node in a phase, and who would do it. */
-export const possibleTransitions = (phase: Phase): readonly Transition[] => transitions.filter(({ from }) => from === phase);
+export const possibleTransitions = (phase: Phase): readonly Transition[] =>
+  transitions.filter(({ from }) => from === phase);
 
 /** The transition for an event. Undefined if it is not allowed. To list all that are allowed, use `possibleTransitions`. */
 export const transitionFor = (from: Phase, on: NodeEvent, by: Actor): Transition | undefined =>
-  transitions.find((candidate) => candidate.from === from && candidate.on === on && candidate.by === by);
+  transitions.find(
+    (candidate) => candidate.from === from && candidate.on === on && candidate.by === by,
+  );

@@ -1,7 +1,19 @@
 // Objects from outside are checked once, on arrival.
 import type { Input, Node, ObjectMeta } from '@gardener-inplace/api';
 import { warnOfKind } from '@gardener-inplace/api/helpers';
-import { flag, integer, limit, list, map, object, readAs, type Reading, type Shape, text, time } from './shape.js';
+import {
+  flag,
+  integer,
+  limit,
+  list,
+  map,
+  object,
+  readAs,
+  type Reading,
+  type Shape,
+  text,
+  time,
+} from './shape.js';
 
 export const metadata = object({
   name: text,
@@ -15,7 +27,9 @@ export const metadata = object({
   finalizers: list(text),
   labels: map(text),
   annotations: map(text),
-  ownerReferences: list(object({ apiVersion: text, kind: text, name: text, uid: text, controller: flag })),
+  ownerReferences: list(
+    object({ apiVersion: text, kind: text, name: text, uid: text, controller: flag }),
+  ),
 });
 
 export const conditions = list(
@@ -45,7 +59,12 @@ export const nodeShape = object({
   status: object({
     conditions,
     allocatable: map(limit),
-    nodeInfo: object({ kubeletVersion: text, osImage: text, kernelVersion: text, systemUUID: text }),
+    nodeInfo: object({
+      kubeletVersion: text,
+      osImage: text,
+      kernelVersion: text,
+      systemUUID: text,
+    }),
     volumesAttached: list(object({ name: text, devicePath: text }, ['name'])),
     volumesInUse: list(text),
     declaredFeatures: list(text),
@@ -68,22 +87,28 @@ export interface CheckedObject<T> extends Reading<T> {
 /** An object as a client provides it, or one that `readObject` has already checked. */
 export type ObjectInput<T> = Input<T> | CheckedObject<T>;
 
-const checkedKindOf = (found: unknown): string | undefined => (found as Partial<CheckedObject<unknown>> | undefined)?.[checkedAs];
+const checkedKindOf = (found: unknown): string | undefined =>
+  (found as Partial<CheckedObject<unknown>> | undefined)?.[checkedAs];
 
 export function readingOf<T>(kind: Kind, shape: Shape, found: unknown): Reading<T> {
   if (found === undefined || found === null)
-    return { value: undefined, problems: [{ path: '', detail: 'expected an object, found nothing' }] };
+    return {
+      value: undefined,
+      problems: [{ path: '', detail: 'expected an object, found nothing' }],
+    };
   const checked = checkedKindOf(found);
   if (checked === undefined) {
     warnOfKind(found, kind);
     return readAs(found, shape);
   }
-  if (checked !== kind) throw new TypeError(`Expected a ${kind}, but the object was read as a ${checked}`);
+  if (checked !== kind)
+    throw new TypeError(`Expected a ${kind}, but the object was read as a ${checked}`);
   return found as Reading<T>;
 }
 
 export const readableMetadata = (found: unknown): ObjectMeta =>
-  readAs<ObjectMeta>((found as { readonly metadata?: unknown } | undefined)?.metadata, metadata).value ?? {};
+  readAs<ObjectMeta>((found as { readonly metadata?: unknown } | undefined)?.metadata, metadata)
+    .value ?? {};
 
 /** For exported functions: a node that cannot be read at all counts as an empty one. */
 export const readableNode = (found: ObjectInput<Node>): Node =>

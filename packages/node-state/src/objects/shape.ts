@@ -27,46 +27,75 @@ type Fields = Readonly<Record<string, unknown>>;
 
 const noProblems: Reading['problems'] = [];
 const accepted = (value: unknown): Reading => ({ value, problems: noProblems });
-const rejected = (path: string, detail: string): Reading => ({ value: undefined, problems: [{ path, detail }] });
+const rejected = (path: string, detail: string): Reading => ({
+  value: undefined,
+  problems: [{ path, detail }],
+});
 const isAbsent = (value: unknown): boolean => value === undefined || value === null;
 const child = (path: string, key: string): string => (path === '' ? key : `${path}.${key}`);
 
 function mismatch(value: unknown, path: string, expected: string): Reading {
   if (isAbsent(value)) return accepted(undefined);
-  const found = Array.isArray(value) ? 'a list' : typeof value === 'object' ? 'an object' : `a ${typeof value}`;
+  const found = Array.isArray(value)
+    ? 'a list'
+    : typeof value === 'object'
+      ? 'an object'
+      : `a ${typeof value}`;
   return rejected(path, `expected ${expected}, found ${found}`);
 }
 
 export const scalar = (expected: string, fits: Shape['fits']): Shape => ({
   fits,
-  salvage: (value, path) => (value !== null && fits(value) ? accepted(value) : mismatch(value, path, expected)),
+  salvage: (value, path) =>
+    value !== null && fits(value) ? accepted(value) : mismatch(value, path, expected),
 });
 
 export const text = scalar('a string', (value) => typeof value === 'string');
 export const integer = scalar('an integer', Number.isSafeInteger);
 /** A time that can be read, for records: a deadline could not be counted from any other. */
-export const moment = scalar('a time', (value) => typeof value === 'string' && !Number.isNaN(Date.parse(value)));
+export const moment = scalar(
+  'a time',
+  (value) => typeof value === 'string' && !Number.isNaN(Date.parse(value)),
+);
 
 /** A count or a number of milliseconds, for records. */
-export const amount = scalar('a number that is not negative', (value) => typeof value === 'number' && value >= 0 && value < 1e13);
+export const amount = scalar(
+  'a number that is not negative',
+  (value) => typeof value === 'number' && value >= 0 && value < 1e13,
+);
 
 export const flag = scalar('true or false', (value) => typeof value === 'boolean');
 /** An integer or a string such as `25%`. */
-export const limit = scalar('an integer or a string', (value) => typeof value === 'string' || Number.isSafeInteger(value));
+export const limit = scalar(
+  'an integer or a string',
+  (value) => typeof value === 'string' || Number.isSafeInteger(value),
+);
 /** JSON without cycles and of bounded size, which is safe to compare and copy. */
-export const data = scalar('JSON of a bounded size', (value) => sizeOf(value, maximumValues, maximumDepth) <= maximumValues);
+export const data = scalar(
+  'JSON of a bounded size',
+  (value) => sizeOf(value, maximumValues, maximumDepth) <= maximumValues,
+);
 /** A time that is only passed on. A Date is converted; no other value is an error. */
-export const time: Shape = { fits: (value) => typeof value !== 'object' || value === null, salvage: accepted };
+export const time: Shape = {
+  fits: (value) => typeof value !== 'object' || value === null,
+  salvage: accepted,
+};
 
 /** Ten times the nodes that Kubernetes supports. Far above it machine names run out, and a plan would never end. */
 const maximumCount = 50_000;
-const natural = scalar('an integer that is not negative', (value) => Number.isSafeInteger(value) && Number(value) >= 0);
-const isTooMany = (value: unknown): value is number => typeof value === 'number' && value > maximumCount;
+const natural = scalar(
+  'an integer that is not negative',
+  (value) => Number.isSafeInteger(value) && Number(value) >= 0,
+);
+const isTooMany = (value: unknown): value is number =>
+  typeof value === 'number' && value > maximumCount;
 /** A number of machines. */
 export const count: Shape = {
   fits: (value) => natural.fits(value) && !isTooMany(value),
   salvage: (value, path) =>
-    isTooMany(value) ? rejected(path, `expected at most ${maximumCount}, found ${value}`) : natural.salvage(value, path),
+    isTooMany(value)
+      ? rejected(path, `expected at most ${maximumCount}, found ${value}`)
+      : natural.salvage(value, path),
 };
 
 export const list = ({ fits, salvage }: Shape): Shape => ({
@@ -74,9 +103,14 @@ export const list = ({ fits, salvage }: Shape): Shape => ({
   salvage: (value, path) => {
     if (!Array.isArray(value)) return mismatch(value, path, 'a list');
     const entries = value.map((entry, index) =>
-      entry === null ? rejected(`${path}[${index}]`, 'expected an entry, found null') : salvage(entry, `${path}[${index}]`),
+      entry === null
+        ? rejected(`${path}[${index}]`, 'expected an entry, found null')
+        : salvage(entry, `${path}[${index}]`),
     );
-    return { value: entries.flatMap((entry) => entry.value ?? []), problems: entries.flatMap(({ problems }) => problems) };
+    return {
+      value: entries.flatMap((entry) => entry.value ?? []),
+      problems: entries.flatMap(({ problems }) => problems),
+    };
   },
 });
 
@@ -86,12 +120,20 @@ export const map = (entry: Shape): Shape => ({
     for (const key in value) if (!entry.fits(value[key])) return false;
     return true;
   },
-  salvage: (value, path) => (isRecord(value) ? salvageFields(value, path, () => entry) : mismatch(value, path, 'an object')),
+  salvage: (value, path) =>
+    isRecord(value) ? salvageFields(value, path, () => entry) : mismatch(value, path, 'an object'),
 });
 
 /** Fields that are not named are kept unchecked. An object that lacks a required field is left out as a whole. */
-export function object(fields: Readonly<Record<string, Shape>>, required: readonly string[] = []): Shape {
-  const checks = Object.entries(fields).map(([name, { fits }]) => ({ name, fits, isRequired: required.includes(name) }));
+export function object(
+  fields: Readonly<Record<string, Shape>>,
+  required: readonly string[] = [],
+): Shape {
+  const checks = Object.entries(fields).map(([name, { fits }]) => ({
+    name,
+    fits,
+    isRequired: required.includes(name),
+  }));
   return {
     fits: (value) => {
       if (!isRecord(value)) return false;
@@ -106,25 +148,40 @@ export function object(fields: Readonly<Record<string, Shape>>, required: readon
       const kept = salvageFields(value, path, (key) => own(fields, key));
       const missing = required.find((field) => kept.value?.[field] === undefined);
       if (missing === undefined) return kept;
-      const absence = isAbsent(value[missing]) ? [{ path: child(path, missing), detail: 'is required' }] : [];
+      const absence = isAbsent(value[missing])
+        ? [{ path: child(path, missing), detail: 'is required' }]
+        : [];
       return { value: undefined, problems: [...kept.problems, ...absence] };
     },
   };
 }
 
 /** An `object` whose other fields must be `data`. */
-export function objectOfData(fields: Readonly<Record<string, Shape>>, required: readonly string[] = []): Shape {
+export function objectOfData(
+  fields: Readonly<Record<string, Shape>>,
+  required: readonly string[] = [],
+): Shape {
   const named = object(fields, required);
   return {
     fits: (value) => named.fits(value) && data.fits(value),
-    salvage: (value, path) => (isRecord(value) && !data.fits(value) ? data : named).salvage(value, path),
+    salvage: (value, path) =>
+      (isRecord(value) && !data.fits(value) ? data : named).salvage(value, path),
   };
 }
 
-function salvageFields(value: Fields, path: string, shapeOf: (key: string) => Shape | undefined): Reading<Fields> {
-  const fields = Object.entries(value).map(([key, entry]) => ({ key, ...(shapeOf(key)?.salvage ?? accepted)(entry, child(path, key)) }));
+function salvageFields(
+  value: Fields,
+  path: string,
+  shapeOf: (key: string) => Shape | undefined,
+): Reading<Fields> {
+  const fields = Object.entries(value).map(([key, entry]) => ({
+    key,
+    ...(shapeOf(key)?.salvage ?? accepted)(entry, child(path, key)),
+  }));
   return {
-    value: Object.fromEntries(fields.filter((field) => field.value !== undefined).map((field) => [field.key, field.value])),
+    value: Object.fromEntries(
+      fields.filter((field) => field.value !== undefined).map((field) => [field.key, field.value]),
+    ),
     problems: fields.flatMap(({ problems }) => problems),
   };
 }
@@ -136,7 +193,12 @@ const maximumValues = 100_000;
 function sizeOf(value: unknown, most: number, depth: number): number {
   if (most <= 0 || depth === 0) return Infinity;
   if (typeof value !== 'object' || value === null)
-    return isAbsent(value) || typeof value === 'string' || typeof value === 'boolean' || Number.isFinite(value) ? 1 : Infinity;
+    return isAbsent(value) ||
+      typeof value === 'string' ||
+      typeof value === 'boolean' ||
+      Number.isFinite(value)
+      ? 1
+      : Infinity;
   if (timeOf(value) !== undefined) return Infinity;
   let size = 1;
   for (const entry of Object.values(value)) size += sizeOf(entry, most - size, depth - 1);
@@ -147,5 +209,7 @@ function sizeOf(value: unknown, most: number, depth: number): number {
 export function readAs<T>(value: unknown, shape: Shape): Reading<T> {
   if (value === undefined || shape.fits(value)) return accepted(value) as Reading<T>;
   const plain = toPlain(value);
-  return (plain !== value && shape.fits(plain) ? accepted(plain) : shape.salvage(plain, '')) as Reading<T>;
+  return (
+    plain !== value && shape.fits(plain) ? accepted(plain) : shape.salvage(plain, '')
+  ) as Reading<T>;
 }

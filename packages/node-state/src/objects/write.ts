@@ -30,7 +30,9 @@ export type PatchWrite = Addressed & {
 
 /** As a merge patch, but conditions merge by type, as the API server does for nodes. */
 export function strategicPatch(target: object, patch: object): object {
-  const merged = mergePatch(target, patch) as { status?: { conditions?: readonly { readonly type: string }[] } };
+  const merged = mergePatch(target, patch) as {
+    status?: { conditions?: readonly { readonly type: string }[] };
+  };
   const before = (target as typeof merged).status?.conditions ?? [];
   const wanted = (patch as typeof merged).status?.conditions;
   if (wanted === undefined) return merged;

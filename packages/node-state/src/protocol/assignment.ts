@@ -33,7 +33,9 @@ export interface Assignment {
 export function assignmentOf(given: Input<Node>, pools: readonly InPlacePool[]): Assignment {
   warnOfKind(given, 'Node');
   const { metadata } = given;
-  const node: Node = { metadata: { labels: metadata?.labels ?? {}, annotations: metadata?.annotations ?? {} } };
+  const node: Node = {
+    metadata: { labels: metadata?.labels ?? {}, annotations: metadata?.annotations ?? {} },
+  };
   const found = pools.filter((pool) => selectsNode(pool, node));
   const pool = found.length === 1 ? found[0] : undefined;
   const revision = pool && revisionOf(pool);
@@ -56,8 +58,12 @@ export function assignmentOf(given: Input<Node>, pools: readonly InPlacePool[]):
 export function withoutConflicts(pools: readonly InPlacePool[]): readonly InPlacePool[] {
   if (pools.length < 2) return pools;
   const [first = '', ...others] = pools.flatMap(({ spec }) => spec.kubernetesVersion ?? []);
-  const agree = others.map((version) => orderVersions(version, first)).every((order) => order.ok && order.value === 0);
-  return pools.filter(({ spec }) => agree || spec.kubernetesVersion === undefined).sort((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1));
+  const agree = others
+    .map((version) => orderVersions(version, first))
+    .every((order) => order.ok && order.value === 0);
+  return pools
+    .filter(({ spec }) => agree || spec.kubernetesVersion === undefined)
+    .sort((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1));
 }
 
 /** What names an InPlacePool on its candidates, and begins its revisions and targets. */
@@ -65,7 +71,14 @@ export const poolId = (name: string): string => `pool:${name}`;
 
 /** Changes with whatever changes the work on the host. */
 export function revisionOf(pool: InPlacePool): string {
-  const { target = '', kubernetesVersion = '', upToDate, prepare = [], apply = [], reboot = 'Never' } = pool.spec;
+  const {
+    target = '',
+    kubernetesVersion = '',
+    upToDate,
+    prepare = [],
+    apply = [],
+    reboot = 'Never',
+  } = pool.spec;
   const work = JSON.stringify([target, kubernetesVersion, upToDate, prepare, apply, reboot]);
   return `${poolId(nameOf(pool))}:${fnv32a(work).toString(36)}`;
 }
@@ -75,6 +88,9 @@ export const formatTarget = (revision: string, round: number): string => `${revi
 
 /** Undefined for the target of another kind of pool. */
 export function parseTarget(target: string | undefined) {
-  const [, revision, pool, round] = /^(pool:([^:]+):\w+):(\d{1,9})(?:\+\d{1,9})?$/.exec(target ?? '') ?? [];
-  return revision === undefined || pool === undefined ? undefined : { revision, pool, round: Number(round) };
+  const [, revision, pool, round] =
+    /^(pool:([^:]+):\w+):(\d{1,9})(?:\+\d{1,9})?$/.exec(target ?? '') ?? [];
+  return revision === undefined || pool === undefined
+    ? undefined
+    : { revision, pool, round: Number(round) };
 }

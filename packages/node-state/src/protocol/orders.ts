@@ -21,7 +21,10 @@ export interface Order {
  * on a node that gets a new order. Default: false.
  * @example if (mayStart(node)) await update();
  */
-export function mayStart(node: ObjectInput<Node>, options: { readonly despiteResult?: boolean } = {}): boolean {
+export function mayStart(
+  node: ObjectInput<Node>,
+  options: { readonly despiteResult?: boolean } = {},
+): boolean {
   const { cordoned, results } = readMarks(node);
   const isUnanswered = results.length === 0 || options.despiteResult === true;
   return readiness(node).ready && cordoned && isUnanswered;
@@ -48,8 +51,10 @@ interface OrderOptions {
 export function orderOf(node: ObjectInput<Node>, options: OrderOptions): Order {
   requireOptions('orderOf', options, ['now', 'bootID']);
   const { bootID, checksum, digits = '' } = options;
-  if (typeof bootID !== 'string' || bootID === '') throw new TypeError('orderOf: "bootID" must be a non-empty string.');
-  if (!/^\d{0,6}$/.test(digits)) throw new TypeError('orderOf: "digits" must be at most six digits.');
+  if (typeof bootID !== 'string' || bootID === '')
+    throw new TypeError('orderOf: "bootID" must be a non-empty string.');
+  if (!/^\d{0,6}$/.test(digits))
+    throw new TypeError('orderOf: "digits" must be at most six digits.');
   const { claim = '', vocabulary, target, attempt: last } = readiness(node);
   // This clock may be behind, and an attempt that predates its claim would not use up the ready mark.
   const claimedAt = Date.parse(readMarks(node).claim?.since ?? '') || 0;
@@ -59,7 +64,12 @@ export function orderOf(node: ObjectInput<Node>, options: OrderOptions): Order {
   const mustFollow = digits === '' ? lastStart === earliest : lastStart >= earliest;
   const time = mustFollow ? lastStart + 1 : earliest;
   const started = new Date(time).toISOString().replace('Z', `${digits}Z`);
-  const attempt = { ...(target !== undefined && { target }), ...(checksum !== undefined && { checksum }), bootID, started };
+  const attempt = {
+    ...(target !== undefined && { target }),
+    ...(checksum !== undefined && { checksum }),
+    bootID,
+    started,
+  };
   return { claim, vocabulary, attempt };
 }
 
@@ -103,10 +113,16 @@ export function orderView(given: ObjectInput<Node>, order: Order): OrderView {
     due,
     recordPatch: () => (mayRecord ? attemptPatch(node, order.attempt) : undefined),
     endPatch(now, failure) {
-      const end = Math.max(Date.parse(requireTimestamp(now, 'endPatch: now')), Date.parse(order.attempt.started) + 1);
+      const end = Math.max(
+        Date.parse(requireTimestamp(now, 'endPatch: now')),
+        Date.parse(order.attempt.started) + 1,
+      );
       const attempt = { ...order.attempt, ended: new Date(end).toISOString() };
       if (due !== 'result') return due === 'end' ? attemptPatch(node, attempt) : undefined;
-      const result = failure === undefined ? ({ result: 'successful' } as const) : ({ result: 'failed', message: failure } as const);
+      const result =
+        failure === undefined
+          ? ({ result: 'successful' } as const)
+          : ({ result: 'failed', message: failure } as const);
       return resultPatch(node, order.vocabulary, { ...result, attempt });
     },
   };

@@ -27,4 +27,5 @@ export function parseRequestTarget(target: string | undefined) {
   return base === undefined ? undefined : { base, count: Number(count) };
 }
 
-export const isRequestTarget = (target: string | undefined): boolean => parseRequestTarget(target) !== undefined;
+export const isRequestTarget = (target: string | undefined): boolean =>
+  parseRequestTarget(target) !== undefined;

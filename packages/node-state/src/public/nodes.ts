@@ -1,5 +1,11 @@
 // The exported forms of functions that the planner also uses: they check the caller's objects, which the planner does not repeat.
-import { type InputOptions, type Node, requireOptions, requireTimestamp, toPlain } from '@gardener-inplace/api';
+import {
+  type InputOptions,
+  type Node,
+  requireOptions,
+  requireTimestamp,
+  toPlain,
+} from '@gardener-inplace/api';
 import * as agent from '../node/agent.js';
 import type { Attempt } from '../node/attempt.js';
 import * as decode from '../node/decode.js';
@@ -16,7 +22,8 @@ import { type ObjectInput, readableNode } from '../objects/read.js';
  * Reads the labels, annotations and condition of an in-place update, in either vocabulary. Malformed values count as absent. Prefer
  * `decodeNode`, which returns these marks with the phase.
  */
-export const readMarks = (node: ObjectInput<Node>): marks.NodeMarks => marks.readMarks(readableNode(node));
+export const readMarks = (node: ObjectInput<Node>): marks.NodeMarks =>
+  marks.readMarks(readableNode(node));
 
 /** A `NodeState` whose phase narrows its marks. A claim may be absent in any phase, because Gardener's own components write none. */
 type NarrowedState = decode.NodeState &
@@ -35,21 +42,24 @@ type NarrowedState = decode.NodeState &
  *
  * @example decodeNode(node).phase // 'Draining'
  */
-export const decodeNode = (node: ObjectInput<Node>): NarrowedState => decode.decodeNode(readableNode(node)) as NarrowedState;
+export const decodeNode = (node: ObjectInput<Node>): NarrowedState =>
+  decode.decodeNode(readableNode(node)) as NarrowedState;
 
 /**
  * Finds inconsistent marks on a node.
  *
  * @param leader the controller in charge, since some marks are normal under one and stale under the other. Default: ours.
  */
-export const lint = (node: ObjectInput<Node>, leader?: Leader): readonly linter.Finding[] => linter.lint(readableNode(node), leader);
+export const lint = (node: ObjectInput<Node>, leader?: Leader): readonly linter.Finding[] =>
+  linter.lint(readableNode(node), leader);
 
 /**
  * For a node agent: its node's ready mark, target, attempt and result. `mayStart` says whether the update may start.
  *
  * @example if (mayStart(node)) await install(readiness(node).target);
  */
-export const readiness = (node: ObjectInput<Node>): agent.Readiness => agent.readiness(readableNode(node));
+export const readiness = (node: ObjectInput<Node>): agent.Readiness =>
+  agent.readiness(readableNode(node));
 
 /**
  * Whether the node's agent has fetched what its update needs, and whether a rollout has asked it to. A stale report is left out, and one
@@ -57,7 +67,8 @@ export const readiness = (node: ObjectInput<Node>): agent.Readiness => agent.rea
  *
  * @example stagingOf(node).report?.state // 'staged'
  */
-export const stagingOf = (node: ObjectInput<Node>): staging.Staging => staging.stagingOf(readableNode(node));
+export const stagingOf = (node: ObjectInput<Node>): staging.Staging =>
+  staging.stagingOf(readableNode(node));
 
 /**
  * Turns the effects of one transition into one patch. Undefined if the node already has them. The ready mark goes to the status
@@ -70,7 +81,10 @@ export function encodeEffects(
   options: InputOptions<encode.EncodeContext, 'now' | 'claim'>,
 ): NodePatch | undefined {
   requireOptions('encodeEffects', options, ['vocabulary', 'owner']);
-  const context = { ...toPlain<encode.EncodeContext>(options), now: requireTimestamp(options.now, 'encodeEffects: now') };
+  const context = {
+    ...toPlain<encode.EncodeContext>(options),
+    now: requireTimestamp(options.now, 'encodeEffects: now'),
+  };
   const node = readableNode(found);
   return encode.encodeEffects(node, marks.readMarks(node), effects, context);
 }

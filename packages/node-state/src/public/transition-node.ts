@@ -1,5 +1,13 @@
 // The exported form of `transitionNode`: it checks the caller's arguments, and says for each event who sends it and when.
-import { marks, nearestName, nearMisses, type Node, requireOptions, requireTimestamp, toPlain } from '@gardener-inplace/api';
+import {
+  marks,
+  nearestName,
+  nearMisses,
+  type Node,
+  requireOptions,
+  requireTimestamp,
+  toPlain,
+} from '@gardener-inplace/api';
 import { kindProblem } from '@gardener-inplace/api/helpers';
 import { messageLimit } from '../node/agent.js';
 import type { EncodeContext } from '../node/encode.js';
@@ -28,74 +36,168 @@ export interface TransitionNodeOptions {
   readonly owner?: string | undefined;
 }
 
-const optionNames: readonly (keyof TransitionNodeOptions)[] = ['now', 'target', 'message', 'vocabulary', 'owner'];
+const optionNames: readonly (keyof TransitionNodeOptions)[] = [
+  'now',
+  'target',
+  'message',
+  'vocabulary',
+  'owner',
+];
 
 // An editor shows no comment for a string, so each event has a signature of its own.
 
 /** Your controller sends this when an Idle node needs an update. It becomes a Candidate, which the cluster autoscaler leaves alone. */
-export function transitionNode(node: ObjectInput<Node>, event: 'template-changed', options: TransitionNodeOptions): NodeTransition;
+export function transitionNode(
+  node: ObjectInput<Node>,
+  event: 'template-changed',
+  options: TransitionNodeOptions,
+): NodeTransition;
 /**
  * Your controller sends this, with a `target`, when it is a Candidate's or a Selected node's turn. It cordons the node; evict its pods
  * next.
  */
-export function transitionNode(node: ObjectInput<Node>, event: 'slot-granted', options: TransitionNodeOptions): NodeTransition;
+export function transitionNode(
+  node: ObjectInput<Node>,
+  event: 'slot-granted',
+  options: TransitionNodeOptions,
+): NodeTransition;
 /** Your controller sends this once it has seen that the node's pods are gone. It lets the agent start the update. */
-export function transitionNode(node: ObjectInput<Node>, event: 'drained', options: TransitionNodeOptions): NodeTransition;
+export function transitionNode(
+  node: ObjectInput<Node>,
+  event: 'drained',
+  options: TransitionNodeOptions,
+): NodeTransition;
 /** The node's agent sends this when the node is Ready, before it changes anything. It records the attempt. */
-export function transitionNode(node: ObjectInput<Node>, event: 'attempt-started', options: TransitionNodeOptions): NodeTransition;
+export function transitionNode(
+  node: ObjectInput<Node>,
+  event: 'attempt-started',
+  options: TransitionNodeOptions,
+): NodeTransition;
 /**
  * The node's agent sends this when it has installed a target: by default that of its open attempt, or else the node's. The node stays
  * cordoned. A success after a failure still counts.
  */
-export function transitionNode(node: ObjectInput<Node>, event: 'update-succeeded', options: TransitionNodeOptions): NodeTransition;
+export function transitionNode(
+  node: ObjectInput<Node>,
+  event: 'update-succeeded',
+  options: TransitionNodeOptions,
+): NodeTransition;
 /** The node's agent sends this, with a `message`, when it gives up. The node stays cordoned. */
-export function transitionNode(node: ObjectInput<Node>, event: 'update-failed', options: TransitionNodeOptions): NodeTransition;
+export function transitionNode(
+  node: ObjectInput<Node>,
+  event: 'update-failed',
+  options: TransitionNodeOptions,
+): NodeTransition;
 /**
  * Your controller sends this when a Succeeded node is healthy again. It removes the marks and the cordon, notes the target in
  * `marks.lastUpdate`, and the node is Idle. It is refused if the success was for another target: send `result-rejected` then.
  */
-export function transitionNode(node: ObjectInput<Node>, event: 'move-seen', options: TransitionNodeOptions): NodeTransition;
+export function transitionNode(
+  node: ObjectInput<Node>,
+  event: 'move-seen',
+  options: TransitionNodeOptions,
+): NodeTransition;
 /**
  * Your controller sends this when it has seen a result and the node stays cordoned. It removes the ready mark, so that no agent starts
  * again.
  */
-export function transitionNode(node: ObjectInput<Node>, event: 'acknowledged', options: TransitionNodeOptions): NodeTransition;
+export function transitionNode(
+  node: ObjectInput<Node>,
+  event: 'acknowledged',
+  options: TransitionNodeOptions,
+): NodeTransition;
 /** Your controller sends this when the agent has not reported a result in time. The node fails. */
-export function transitionNode(node: ObjectInput<Node>, event: 'deadline-passed', options: TransitionNodeOptions): NodeTransition;
+export function transitionNode(
+  node: ObjectInput<Node>,
+  event: 'deadline-passed',
+  options: TransitionNodeOptions,
+): NodeTransition;
 /** Your controller sends this, with a `message`, when the node's pods do not leave. The node returns to service as a Candidate. */
-export function transitionNode(node: ObjectInput<Node>, event: 'drain-given-up', options: TransitionNodeOptions): NodeTransition;
+export function transitionNode(
+  node: ObjectInput<Node>,
+  event: 'drain-given-up',
+  options: TransitionNodeOptions,
+): NodeTransition;
 /** Your controller sends this when a node no longer needs its update, and is not Ready yet. It returns to service as Idle. */
-export function transitionNode(node: ObjectInput<Node>, event: 'template-reverted', options: TransitionNodeOptions): NodeTransition;
+export function transitionNode(
+  node: ObjectInput<Node>,
+  event: 'template-reverted',
+  options: TransitionNodeOptions,
+): NodeTransition;
 /**
  * Your controller sends this, with the new `target`, when that changes while the node is Draining or has a result. The drain starts again.
  */
-export function transitionNode(node: ObjectInput<Node>, event: 'retargeted', options: TransitionNodeOptions): NodeTransition;
+export function transitionNode(
+  node: ObjectInput<Node>,
+  event: 'retargeted',
+  options: TransitionNodeOptions,
+): NodeTransition;
 /** Your controller sends this when a Draining or Ready node turns out to run its target already. It is Succeeded without its agent. */
-export function transitionNode(node: ObjectInput<Node>, event: 'already-updated', options: TransitionNodeOptions): NodeTransition;
+export function transitionNode(
+  node: ObjectInput<Node>,
+  event: 'already-updated',
+  options: TransitionNodeOptions,
+): NodeTransition;
 /**
  * Your controller sends this when a node is Draining again after its attempt has ended, as after `result-removed`. It renews the claim, and
  * so dates the new drain. It is optional, because `drained` renews such a claim too.
  */
-export function transitionNode(node: ObjectInput<Node>, event: 'run-over', options: TransitionNodeOptions): NodeTransition;
+export function transitionNode(
+  node: ObjectInput<Node>,
+  event: 'run-over',
+  options: TransitionNodeOptions,
+): NodeTransition;
 /** Your controller sends this when the agent has reported success for another target. The node is drained and updated again. */
-export function transitionNode(node: ObjectInput<Node>, event: 'result-rejected', options: TransitionNodeOptions): NodeTransition;
+export function transitionNode(
+  node: ObjectInput<Node>,
+  event: 'result-rejected',
+  options: TransitionNodeOptions,
+): NodeTransition;
 /** Your controller sends this when the agent keeps reporting success for another target. The node fails. */
-export function transitionNode(node: ObjectInput<Node>, event: 'rejected-too-often', options: TransitionNodeOptions): NodeTransition;
+export function transitionNode(
+  node: ObjectInput<Node>,
+  event: 'rejected-too-often',
+  options: TransitionNodeOptions,
+): NodeTransition;
 /**
  * Your controller sends this when it finishes an update that another orchestrator began, or when a Draining node has lost its cordon. It claims
  * and cordons the node.
  */
-export function transitionNode(node: ObjectInput<Node>, event: 'taken-over', options: TransitionNodeOptions): NodeTransition;
+export function transitionNode(
+  node: ObjectInput<Node>,
+  event: 'taken-over',
+  options: TransitionNodeOptions,
+): NodeTransition;
 /** A person's tool sends this to choose a Candidate of a manual pool for the next update. */
-export function transitionNode(node: ObjectInput<Node>, event: 'user-selected', options: TransitionNodeOptions): NodeTransition;
+export function transitionNode(
+  node: ObjectInput<Node>,
+  event: 'user-selected',
+  options: TransitionNodeOptions,
+): NodeTransition;
 /** A person's tool sends this to take that choice back. It does not stop a drain that has begun. */
-export function transitionNode(node: ObjectInput<Node>, event: 'user-unselected', options: TransitionNodeOptions): NodeTransition;
+export function transitionNode(
+  node: ObjectInput<Node>,
+  event: 'user-unselected',
+  options: TransitionNodeOptions,
+): NodeTransition;
 /** A person's tool sends this when the cause of a failure is fixed. The node is drained and updated again. */
-export function transitionNode(node: ObjectInput<Node>, event: 'retry-requested', options: TransitionNodeOptions): NodeTransition;
+export function transitionNode(
+  node: ObjectInput<Node>,
+  event: 'retry-requested',
+  options: TransitionNodeOptions,
+): NodeTransition;
 /** A person's tool sends this in place of `retry-requested` when machine-controller-manager is in charge of the node. */
-export function transitionNode(node: ObjectInput<Node>, event: 'drain-requested', options: TransitionNodeOptions): NodeTransition;
+export function transitionNode(
+  node: ObjectInput<Node>,
+  event: 'drain-requested',
+  options: TransitionNodeOptions,
+): NodeTransition;
 /** A person's tool sends this when it only removes the result of a Failed node. Prefer `retry-requested`. */
-export function transitionNode(node: ObjectInput<Node>, event: 'result-removed', options: TransitionNodeOptions): NodeTransition;
+export function transitionNode(
+  node: ObjectInput<Node>,
+  event: 'result-removed',
+  options: TransitionNodeOptions,
+): NodeTransition;
 /**
  * The next phase of a node after an event, and the patches that take it there. It covers the events of the orchestrator, the agent and the
  * user; `possibleTransitions` lists them. It does not drain the node or keep to a limit: the planners do that for a pool.
@@ -103,17 +205,36 @@ export function transitionNode(node: ObjectInput<Node>, event: 'result-removed',
  * @throws TypeError if the node has no name, the event does not exist, or an option is missing, misspelt or invalid.
  * @example transitionNode(node, 'slot-granted', { now: new Date(), target: 'v2' }) // { ok: true, phase: 'Draining', … }
  */
-export function transitionNode(node: ObjectInput<Node>, event: NodeEvent, options: TransitionNodeOptions): NodeTransition;
-export function transitionNode(node: ObjectInput<Node>, event: NodeEvent, options: TransitionNodeOptions): NodeTransition {
-  requireOptions('transitionNode', options, event === 'slot-granted' || event === 'retargeted' ? ['now', 'target'] : ['now']);
+export function transitionNode(
+  node: ObjectInput<Node>,
+  event: NodeEvent,
+  options: TransitionNodeOptions,
+): NodeTransition;
+export function transitionNode(
+  node: ObjectInput<Node>,
+  event: NodeEvent,
+  options: TransitionNodeOptions,
+): NodeTransition {
+  requireOptions(
+    'transitionNode',
+    options,
+    event === 'slot-granted' || event === 'retargeted' ? ['now', 'target'] : ['now'],
+  );
   const problem = kindProblem(node, 'Node');
-  if (problem !== undefined) throw new TypeError(`transitionNode: the first argument must be ${problem}`);
+  if (problem !== undefined)
+    throw new TypeError(`transitionNode: the first argument must be ${problem}`);
   const found = readableNode(node);
-  if (!found.metadata?.name) throw new TypeError('transitionNode: the first argument must be a Node with a name');
+  if (!found.metadata?.name)
+    throw new TypeError('transitionNode: the first argument must be a Node with a name');
   const [mistake] = mistakesIn(event, options);
   if (mistake !== undefined) throw new TypeError(`transitionNode: ${mistake}`);
   const { now: _, message, ...given } = toPlain<Partial<EncodeContext>>(options);
-  const gepLabels = [marks.readyForUpdate, marks.readyToUpdate, marks.updateSuccessful, marks.updateFailed];
+  const gepLabels = [
+    marks.readyForUpdate,
+    marks.readyToUpdate,
+    marks.updateSuccessful,
+    marks.updateFailed,
+  ];
   return nextOf(found, event, {
     vocabulary: gepLabels.some((label) => label in labelsOf(found)) ? 'gep' : 'shipped',
     owner: 'gardener-inplace',
@@ -137,5 +258,6 @@ function* mistakesIn(event: string, options: TransitionNodeOptions): Generator<s
     else if (name !== 'message' && typeof value === 'string' && value.length > longestTarget)
       yield `${name} must have at most ${longestTarget} characters`;
   }
-  if (![undefined, 'gep', 'shipped'].includes(options.vocabulary)) yield 'vocabulary must be gep or shipped';
+  if (![undefined, 'gep', 'shipped'].includes(options.vocabulary))
+    yield 'vocabulary must be gep or shipped';
 }

@@ -18,11 +18,20 @@ import type { Agent } from './agent.js';
  * Abandons a run for a newer config, and records what it changed. Files that only earlier abandoned runs wrote are removed now, so that
  * neither the disk nor the journal grows with every unfinished config.
  */
-export async function abandon({ run: _, ...journal }: Journal, run: Run, ports: Ports): Promise<void> {
+export async function abandon(
+  { run: _, ...journal }: Journal,
+  run: Run,
+  ports: Ports,
+): Promise<void> {
   // A restoration or a failed run may have restarted a unit without all of its files.
-  const bootID = run.restores === true || run.failure !== undefined ? undefined : await ports.host.bootID();
+  const bootID =
+    run.restores === true || run.failure !== undefined ? undefined : await ports.host.bootID();
   const jobs = run.jobs?.map((job) => (job.bootID === bootID ? { ...job, isSlow: true } : job));
-  await writeJournal(ports.files, { ...journal, jobs: slowJobs(jobs), leftovers: await sweepLeftovers(journal.leftovers, run, ports) });
+  await writeJournal(ports.files, {
+    ...journal,
+    jobs: slowJobs(jobs),
+    leftovers: await sweepLeftovers(journal.leftovers, run, ports),
+  });
 }
 
 /** Milliseconds to wait for the kubelet of a first config to become healthy. */
@@ -32,18 +41,31 @@ const firstKubeletWait = 30_000;
  * Once the kubelet of a first config works, the node may have pods. So newer configs are compared with that config, although it is
  * unfinished, and wait for a drain if they need one. While the kubelet is broken, each config counts as the first and can correct it.
  */
-export async function keepFirstConfig({ done }: Run, { ports, settings, signal }: Agent): Promise<void> {
+export async function keepFirstConfig(
+  { done }: Run,
+  { ports, settings, signal }: Agent,
+): Promise<void> {
   if (!done.includes('write-units') || (await readApplied(ports.files)) !== undefined) return;
-  const timeouts = { ...settings.timeouts, kubeletHealth: Math.min(settings.timeouts.kubeletHealth, firstKubeletWait) };
-  if ((await untilHealthy({ ports, settings: { ...settings, timeouts }, signal })).is !== 'done') return;
+  const timeouts = {
+    ...settings.timeouts,
+    kubeletHealth: Math.min(settings.timeouts.kubeletHealth, firstKubeletWait),
+  };
+  if ((await untilHealthy({ ports, settings: { ...settings, timeouts }, signal })).is !== 'done')
+    return;
   const text = await ports.files.read(paths.inProgress);
   if (text !== undefined) await ports.files.write(paths.lastApplied, text, 0o600);
 }
 
 /** Cleans up after an abandoned run, and returns the leftovers that must stay in the journal. */
-export async function sweepLeftovers(earlier: Plan | undefined, run: Run, ports: Ports): Promise<Plan> {
+export async function sweepLeftovers(
+  earlier: Plan | undefined,
+  run: Run,
+  ports: Ports,
+): Promise<Plan> {
   const { files } = ports;
-  const inUse = [await readApplied(files), await readConfigFile(files, paths.inProgress)].flatMap((config) => usable(config) ?? []);
+  const inUse = [await readApplied(files), await readConfigFile(files, paths.inProgress)].flatMap(
+    (config) => usable(config) ?? [],
+  );
   const obsolete = await cleanUp(run.plan, inUse, ports);
   return withoutObsolete(mergeLeftovers(earlier, run.plan), obsolete);
 }
@@ -51,11 +73,19 @@ export async function sweepLeftovers(earlier: Plan | undefined, run: Run, ports:
 /** A crash at the start of a run leaves its config on disk. If that config is withdrawn, no later run replaces it. */
 export async function forgetUnstarted({ run }: Journal, files: FileSystem): Promise<void> {
   if (run?.failure !== undefined) return;
-  const [stored, applied] = [await files.read(paths.inProgress), await files.read(paths.lastApplied)];
-  if (stored && applied && Buffer.compare(stored, applied) !== 0) await files.write(paths.inProgress, applied, 0o600);
+  const [stored, applied] = [
+    await files.read(paths.inProgress),
+    await files.read(paths.lastApplied),
+  ];
+  if (stored && applied && Buffer.compare(stored, applied) !== 0)
+    await files.write(paths.inProgress, applied, 0o600);
 }
 
-async function cleanUp(plan: Plan, inUse: readonly OperatingSystemConfig[], ports: Ports): Promise<Obsolete> {
+async function cleanUp(
+  plan: Plan,
+  inUse: readonly OperatingSystemConfig[],
+  ports: Ports,
+): Promise<Obsolete> {
   const { files } = ports;
   const remove = await removerFor(inUse, ports);
   const removed: string[] = [];
@@ -64,7 +94,9 @@ async function cleanUp(plan: Plan, inUse: readonly OperatingSystemConfig[], port
     // A file that cannot be removed stays in the journal. It must not block the newer config.
     if (await remove(path).catch(() => false)) removed.push(path);
   }
-  const registries = (plan.containerd?.registries ?? []).filter((upstream) => removed.includes(hostsPath(upstream)));
+  const registries = (plan.containerd?.registries ?? []).filter((upstream) =>
+    removed.includes(hostsPath(upstream)),
+  );
   for (const upstream of registries) await files.removeEmptyDirectory(registryFolder(upstream));
   return { files: removed, registries, ...(await goneUnits(plan, inUse, files)) };
 }
@@ -84,7 +116,9 @@ async function goneUnits(
     if (own.length > 0) await files.removeEmptyDirectory(`${paths.units}/${unit.name}.d`);
     const isGone =
       own.every((path) => dropIns.includes(path)) &&
-      (unit.isOurs ? await sweepIfMissing(files, unit.name) : !(await exists(files, `${paths.units}/${unit.name}`)));
+      (unit.isOurs
+        ? await sweepIfMissing(files, unit.name)
+        : !(await exists(files, `${paths.units}/${unit.name}`)));
     if (isGone && !named.has(unit.name)) units.push(unit.name);
   }
   return { units, dropIns };

@@ -23,10 +23,15 @@ const debianCniFolder = '/usr/lib/cni';
  * @param mayRepair whether the config may be applied again without a drain
  * @returns whether the journal now asks for that
  */
-export async function checkContainerd(journal: Journal, mayRepair: boolean, agent: Agent): Promise<boolean> {
+export async function checkContainerd(
+  journal: Journal,
+  mayRepair: boolean,
+  agent: Agent,
+): Promise<boolean> {
   const { ports, signal, memory = {} } = agent;
   // While a config is half applied, the files match neither the old config nor the new one.
-  if (journal.leftovers !== undefined || memory.containerdCheckedFor === journal.applied) return false;
+  if (journal.leftovers !== undefined || memory.containerdCheckedFor === journal.applied)
+    return false;
   try {
     if (await needsRepair(mayRepair && memory.hasRepairedContainerd !== true, agent)) {
       await writeJournal(ports.files, { ...journal, leftovers: emptyPlan });
@@ -46,9 +51,15 @@ export async function checkContainerd(journal: Journal, mayRepair: boolean, agen
 export const forgetContainerdFault = ({ problems }: Ports): void => problems?.clear(source);
 
 /** @throws ProblemError for a fault that is not going to be repaired */
-async function needsRepair(mayRepair: boolean, { ports, settings: { unmanagedFiles = [] }, signal }: Agent): Promise<boolean> {
-  const text = unmanagedFiles.includes(containerdPaths.config) ? undefined : await readText(ports.files, containerdPaths.config);
-  const settings = text === undefined ? undefined : containerdSettingsOf(usable(await readApplied(ports.files)));
+async function needsRepair(
+  mayRepair: boolean,
+  { ports, settings: { unmanagedFiles = [] }, signal }: Agent,
+): Promise<boolean> {
+  const text = unmanagedFiles.includes(containerdPaths.config)
+    ? undefined
+    : await readText(ports.files, containerdPaths.config);
+  const settings =
+    text === undefined ? undefined : containerdSettingsOf(usable(await readApplied(ports.files)));
   if (text === undefined || settings === undefined) return false;
   await forwardCniPlugins([debianCniFolder], ports.files, unmanagedFiles).catch(() => undefined);
   const [files, release] = [filesAfter(ports, []), await ports.containerd?.version(signal)];

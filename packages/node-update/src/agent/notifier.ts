@@ -20,7 +20,9 @@ export function createNotifier(): Notifier {
       wake = resolve;
       if (isPending) resolve();
     });
-    const elapsed = clock.sleep(milliseconds, AbortSignal.any([signal, timer.signal])).catch(() => undefined);
+    const elapsed = clock
+      .sleep(milliseconds, AbortSignal.any([signal, timer.signal]))
+      .catch(() => undefined);
     await Promise.race([notified, elapsed]);
     wake = undefined;
     timer.abort();

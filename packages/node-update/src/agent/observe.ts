@@ -33,28 +33,49 @@ export async function readDesired(
   const text = data === undefined ? undefined : Buffer.from(data, 'base64');
   // An absent checksum would equal the absent annotation of a node that never applied anything.
   const checksum =
-    text === undefined ? undefined : (secret?.metadata?.annotations?.[marks.secretChecksum] ?? secretChecksum(text.toString('utf8')));
+    text === undefined
+      ? undefined
+      : (secret?.metadata?.annotations?.[marks.secretChecksum] ??
+        secretChecksum(text.toString('utf8')));
   return { node, secretName, text, checksum };
 }
 
-export async function observe(journal: Journal, ports: Ports, settings: Settings): Promise<Observation> {
+export async function observe(
+  journal: Journal,
+  ports: Ports,
+  settings: Settings,
+): Promise<Observation> {
   const { node, secretName, text, checksum } = await readDesired(ports, settings);
   const config = text === undefined ? undefined : await readConfig(text);
-  const plan = config !== undefined && needsPlan(journal, checksum) ? await planTo(config, journal, ports, settings) : undefined;
+  const plan =
+    config !== undefined && needsPlan(journal, checksum)
+      ? await planTo(config, journal, ports, settings)
+      : undefined;
   const desired = usable(config);
-  const running = desired && osVersionOf(desired) !== '' ? await readRunningOs(desired, { ports, settings }) : undefined;
+  const running =
+    desired && osVersionOf(desired) !== ''
+      ? await readRunningOs(desired, { ports, settings })
+      : undefined;
   const isOtherOs = running !== undefined && ('code' in running || !running.isWanted);
   const isInPlace = desired !== undefined && inPlaceSpecOf(desired).value !== undefined;
   const osHint = running === undefined || 'code' in running ? undefined : running.hint;
   return { journal, checksum, node, isInPlace, isOtherOs, osHint, plan, secretName, text, config };
 }
 
-const secretNameOf = (node: Node | undefined): string | undefined => node?.metadata?.labels?.[marks.nodeAgentSecretName];
+const secretNameOf = (node: Node | undefined): string | undefined =>
+  node?.metadata?.labels?.[marks.nodeAgentSecretName];
 
 /** The config that a run applies and stores, including the agent's drop-in for containerd. */
-export async function textToApply({ text, config }: Observation, { files, host }: Ports): Promise<Uint8Array | string | undefined> {
+export async function textToApply(
+  { text, config }: Observation,
+  { files, host }: Ports,
+): Promise<Uint8Array | string | undefined> {
   if (config === undefined || isBadConfig(config)) return text;
-  const desired = withContainerdDropIn(config, usable(await readApplied(files)), host.searchPath?.());
+  const desired = withContainerdDropIn(
+    config,
+    usable(await readApplied(files)),
+    host.searchPath?.(),
+  );
   return desired === config ? text : JSON.stringify(desired);
 }
 
@@ -66,7 +87,13 @@ async function planTo(
 ): Promise<Plan | PlanProblem> {
   if (isBadConfig(config)) return config;
   const applied = await readApplied(ports.files);
-  return planFor(applied, withContainerdDropIn(config, usable(applied), ports.host.searchPath?.()), leftovers, ports, settings);
+  return planFor(
+    applied,
+    withContainerdDropIn(config, usable(applied), ports.host.searchPath?.()),
+    leftovers,
+    ports,
+    settings,
+  );
 }
 
 export async function planFor(

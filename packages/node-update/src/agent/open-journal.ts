@@ -18,13 +18,16 @@ export async function openJournal(agent: Agent): Promise<Journal> {
   const { files, clock } = ports;
   const bytes = await files.read(paths.journal);
   const journal = bytes === undefined ? emptyJournal : parseJournal(bytes);
-  const hasLostConfig = journal?.run?.finished === false && usable(await readConfigFile(files, paths.inProgress)) === undefined;
+  const hasLostConfig =
+    journal?.run?.finished === false &&
+    usable(await readConfigFile(files, paths.inProgress)) === undefined;
   if (journal !== undefined && !hasLostConfig) {
     memory.damagedSince = undefined;
     return journal;
   }
   memory.damagedSince ??= monotonic(clock);
-  if (monotonic(clock) - memory.damagedSince < rebuildDelay) throw damagedState(hasLostConfig ? paths.inProgress : paths.journal);
+  if (monotonic(clock) - memory.damagedSince < rebuildDelay)
+    throw damagedState(hasLostConfig ? paths.inProgress : paths.journal);
   await files.write(paths.damagedJournal, bytes ?? '', 0o600);
   return rebuild(journal, agent);
 }
@@ -32,17 +35,26 @@ export async function openJournal(agent: Agent): Promise<Journal> {
 async function rebuild(old: Journal | undefined, agent: Agent): Promise<Journal> {
   const { files, api, logger } = agent.ports;
   const applied = usable(await readApplied(files));
-  const unfinished = old?.run === undefined ? await lastPlan(agent) : mergeLeftovers(old.run.plan, old.leftovers ?? old.run.plan);
-  const journal = rebuiltJournal({ node: await api.getNode(), hasApplied: applied !== undefined, unfinished });
+  const unfinished =
+    old?.run === undefined
+      ? await lastPlan(agent)
+      : mergeLeftovers(old.run.plan, old.leftovers ?? old.run.plan);
+  const journal = rebuiltJournal({
+    node: await api.getNode(),
+    hasApplied: applied !== undefined,
+    unfinished,
+  });
   await writeJournal(files, journal);
   // A run that only reports a failure still needs a config, to restore a fresh /etc from.
-  if (old !== undefined) await files.write(paths.inProgress, JSON.stringify(applied ?? { spec: {} }), 0o600);
+  if (old !== undefined)
+    await files.write(paths.inProgress, JSON.stringify(applied ?? { spec: {} }), 0o600);
   logger.info({ copy: paths.damagedJournal }, 'rebuilt the journal');
   return journal;
 }
 
 async function lastPlan({ ports, settings }: Agent): Promise<Plan | undefined> {
   const config = usable(await readConfigFile(ports.files, paths.inProgress));
-  const plan = config && (await planFor(await readApplied(ports.files), config, undefined, ports, settings));
+  const plan =
+    config && (await planFor(await readApplied(ports.files), config, undefined, ports, settings));
   return plan === undefined || 'code' in plan ? undefined : plan;
 }

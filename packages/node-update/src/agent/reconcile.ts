@@ -1,5 +1,10 @@
 import { inPlaceSpecOf, type OperatingSystemConfig } from '@gardener-inplace/api';
-import { orderOf, readiness, type Readiness, type StagingReport } from '@gardener-inplace/node-state/agent';
+import {
+  orderOf,
+  readiness,
+  type Readiness,
+  type StagingReport,
+} from '@gardener-inplace/node-state/agent';
 import { scheduleChange } from '../decide/delay.js';
 import { decideNext, mustFinish, type Next } from '../decide/next.js';
 import { damagedState, writeJournal } from '../journal/journal-file.js';
@@ -59,9 +64,14 @@ export async function reconcile(agent: Agent): Promise<Reconciliation> {
       return { then: 'again', secretName };
     case 'start':
       // A node that is drained, or has a config half applied, does not wait.
-      if (delay > 0 && journal.leftovers === undefined && !(seen.node && readiness(seen.node).ready))
+      if (
+        delay > 0 &&
+        journal.leftovers === undefined &&
+        !(seen.node && readiness(seen.node).ready)
+      )
         return { then: 'wait', waitsFor: 'reconciliation delay', requeueAfter: delay, secretName };
-      if (journal.run?.failure !== undefined && journal.run.checksum !== seen.checksum) await abandon(journal, journal.run, ports);
+      if (journal.run?.failure !== undefined && journal.run.checksum !== seen.checksum)
+        await abandon(journal, journal.run, ports);
       else await start(journal, seen, next.plan, next.order, agent);
       return { then: 'again', secretName };
     case 'report-applied': {
@@ -72,9 +82,13 @@ export async function reconcile(agent: Agent): Promise<Reconciliation> {
     }
     case 'wait':
       // If the node runs another OS version, applying the config again would be an update.
-      if (await checkContainerd(journal, next.for === 'change' && seen.isOtherOs !== true, agent)) return { then: 'again', secretName };
+      if (await checkContainerd(journal, next.for === 'change' && seen.isOtherOs !== true, agent))
+        return { then: 'again', secretName };
       if (next.for === 'change') await forgetUnstarted(journal, ports.files);
-      await forgetAnsweredOrder({ ...seen, journal: await keepShared(journal, ports.files) }, ports);
+      await forgetAnsweredOrder(
+        { ...seen, journal: await keepShared(journal, ports.files) },
+        ports,
+      );
       return { ...(await wait(next, seen, agent)), secretName };
   }
 }
@@ -82,8 +96,11 @@ export async function reconcile(agent: Agent): Promise<Reconciliation> {
 /** Shows what is held back, and stages it one download at a time. */
 async function wait(next: Waiting, seen: Observation, agent: Agent): Promise<Reconciliation> {
   const { report, work, ...timer } = await nextStaging(next, seen, agent);
-  const isShown = next.for === 'retry' || (await showHeldBack(reasonOf(next, seen.osHint), seen, agent.ports, report));
-  if (work === undefined) return { then: 'wait', waitsFor: [next.for, reasonOf(next) ?? []].flat().join(': '), ...timer };
+  const isShown =
+    next.for === 'retry' ||
+    (await showHeldBack(reasonOf(next, seen.osHint), seen, agent.ports, report));
+  if (work === undefined)
+    return { then: 'wait', waitsFor: [next.for, reasonOf(next) ?? []].flat().join(': '), ...timer };
   if (isShown) await work();
   return { then: isShown ? 'again' : 'again-soon', waitsFor: 'staging' };
 }
@@ -93,11 +110,18 @@ type Waiting = Extract<Next, { readonly do: 'wait' }>;
 /** Why a config is held back, for operators. Undefined if none is. */
 function reasonOf({ plan, problem }: Waiting, osHint = ''): string | undefined {
   if (problem !== undefined) return `${problem.code}: ${problem.detail}`;
-  return plan === undefined ? undefined : disruptionsOf(plan.flags).join(', ') + (plan.flags.operatingSystem ? osHint : '');
+  return plan === undefined
+    ? undefined
+    : disruptionsOf(plan.flags).join(', ') + (plan.flags.operatingSystem ? osHint : '');
 }
 
 /** Returns false after a conflict. The change to the Node triggers another reconciliation. */
-async function showHeldBack(why: string | undefined, { node }: Observation, { api }: Ports, staging?: StagingReport): Promise<boolean> {
+async function showHeldBack(
+  why: string | undefined,
+  { node }: Observation,
+  { api }: Ports,
+  staging?: StagingReport,
+): Promise<boolean> {
   const patch = node && heldBackPatch(node, why, staging);
   return patch === undefined || (await api.patchNode(patch)) !== undefined;
 }
@@ -120,10 +144,16 @@ async function start(
   const text = await textToApply(seen, ports);
   if (text === undefined || checksum === undefined) return;
   const started = ports.clock.now();
-  const ordered = order && node && { order: orderOf(node, { now: new Date(started), checksum, bootID: await ports.host.bootID() }) };
+  const ordered = order &&
+    node && {
+      order: orderOf(node, { now: new Date(started), checksum, bootID: await ports.host.bootID() }),
+    };
   // Clear the reason that held back an earlier config. An ordered run clears it when it records its attempt.
   if (order === undefined) await showHeldBack(undefined, seen, ports);
-  ports.logger.info({ checksum, inPlace: disruptionsOf(plan.flags), ordered: order !== undefined }, 'applying a config');
+  ports.logger.info(
+    { checksum, inPlace: disruptionsOf(plan.flags), ordered: order !== undefined },
+    'applying a config',
+  );
   forgetContainerdFault(ports);
   ports.problems?.clear('staging');
   await stopStageCommand(ports, await readStaged(ports.files));
@@ -135,14 +165,18 @@ async function start(
     checksum,
     plan,
     ...ordered,
-    jobs: earlier && (await unchangedJobs(earlier, { config: await inProgressConfig(ports), ports })),
+    jobs:
+      earlier && (await unchangedJobs(earlier, { config: await inProgressConfig(ports), ports })),
     done: [],
     finished: false,
   };
   await writeJournal(ports.files, { ...journal, run });
 }
 
-async function continueRun(journal: Journal, { ports, settings, signal, memory = {} }: Agent): Promise<Reconciliation> {
+async function continueRun(
+  journal: Journal,
+  { ports, settings, signal, memory = {} }: Agent,
+): Promise<Reconciliation> {
   const config = await inProgressConfig(ports);
   let current = journal;
   const run = (): Run => {
@@ -178,16 +212,26 @@ const withoutRun = ({ run: _, ...journal }: Journal): Journal => journal;
 function withOutcome(journal: Journal, before: Run): Journal {
   const { leftovers, run, ...rest } = journal;
   if (run === undefined) return journal;
-  const isNewlyLeft = run.failure !== undefined && (run.failure !== before.failure || run.plan !== before.plan);
+  const isNewlyLeft =
+    run.failure !== undefined && (run.failure !== before.failure || run.plan !== before.plan);
   if (isNewlyLeft) return { ...rest, run, leftovers: mergeLeftovers(leftovers, run.plan) };
   const step = run.done.find((name) => !before.done.includes(name));
   if (step === 'record-applied') {
     const kept = run.restores === true ? leftovers : undefined;
     const left = run.defersMirrors === true ? (kept ?? emptyPlan) : kept;
-    return { ...rest, run, applied: run.checksum, sharesConfig: true, ...(left && { leftovers: left }) };
+    return {
+      ...rest,
+      run,
+      applied: run.checksum,
+      sharesConfig: true,
+      ...(left && { leftovers: left }),
+    };
   }
-  if (step === 'configure-mirrors' && run.defersMirrors === true) return { ...journal, leftovers: leftovers ?? emptyPlan };
-  return step === 'report' && run.order !== undefined ? { ...journal, answered: run.order.claim } : journal;
+  if (step === 'configure-mirrors' && run.defersMirrors === true)
+    return { ...journal, leftovers: leftovers ?? emptyPlan };
+  return step === 'report' && run.order !== undefined
+    ? { ...journal, answered: run.order.claim }
+    : journal;
 }
 
 async function inProgressConfig({ files }: Ports): Promise<OperatingSystemConfig> {
@@ -202,13 +246,20 @@ function otherKubeletOf({ node, config }: Observation): readonly string[] {
 }
 
 /** Returns whether the Node was patched. */
-async function reportApplied({ node, checksum, config }: Observation, { api }: Ports): Promise<boolean> {
-  if (node === undefined || checksum === undefined || config === undefined || isBadConfig(config)) return false;
+async function reportApplied(
+  { node, checksum, config }: Observation,
+  { api }: Ports,
+): Promise<boolean> {
+  if (node === undefined || checksum === undefined || config === undefined || isBadConfig(config))
+    return false;
   return (await api.patchNode(withApplied(precondition(node), checksum, config))) !== undefined;
 }
 
 /** Records that the ready mark was removed, so that the next mark counts as a new order even if it is set while the agent is down. */
-async function forgetAnsweredOrder({ journal, node }: Observation, { files }: Ports): Promise<void> {
+async function forgetAnsweredOrder(
+  { journal, node }: Observation,
+  { files }: Ports,
+): Promise<void> {
   if (journal.answered === undefined || node === undefined || readiness(node).ready) return;
   const { answered: _, ...rest } = journal;
   await writeJournal(files, rest);

@@ -2,7 +2,13 @@ import { isSharedConfigNewer, journalAfterTakeover } from '../decide/recovery.js
 import { exists, readText } from '../journal/files.js';
 import { writeJournal } from '../journal/journal-file.js';
 import type { Journal } from '../journal/journal.js';
-import { readApplied, readConfigFile, shareApplied, sharedHeader, usable } from '../journal/last-applied.js';
+import {
+  readApplied,
+  readConfigFile,
+  shareApplied,
+  sharedHeader,
+  usable,
+} from '../journal/last-applied.js';
 import { paths } from '../paths.js';
 import type { FileSystem, Ports } from '../ports.js';
 
@@ -14,7 +20,8 @@ export async function takeOver(journal: Journal, { files, api, logger }: Ports):
   if (!isForeign && changes === undefined) return journal;
   const facts = {
     node: await api.getNode(),
-    hasApplied: isForeign && usable(await readConfigFile(files, paths.foreignLastApplied)) !== undefined,
+    hasApplied:
+      isForeign && usable(await readConfigFile(files, paths.foreignLastApplied)) !== undefined,
     // That file is not written atomically, so it may not parse as a whole.
     workedOn: /^operatingSystemConfigChecksum: "?(\w+)/m.exec(changes ?? '')?.[1],
   };

@@ -5,12 +5,25 @@ import { listOf, type Table, tableOf, valueAt } from './table.js';
 import { criPlugin, runtimePlugin } from './versions.js';
 
 /** For ports that cannot list a directory. */
-const standardPlugins = ['bandwidth', 'bridge', 'firewall', 'host-local', 'ipvlan', 'loopback', 'macvlan', 'portmap', 'ptp', 'tuning'];
+const standardPlugins = [
+  'bandwidth',
+  'bridge',
+  'firewall',
+  'host-local',
+  'ipvlan',
+  'loopback',
+  'macvlan',
+  'portmap',
+  'ptp',
+  'tuning',
+];
 
 /** The directories in which a config.toml looks for CNI plugins. */
 export const cniFoldersOf = (config: Table): readonly unknown[] =>
   ['cri', criPlugin, runtimePlugin].flatMap((plugin) => {
-    const { bin_dir: one, bin_dirs: several } = tableOf(valueAt(config, ['plugins', plugin, 'cni']));
+    const { bin_dir: one, bin_dirs: several } = tableOf(
+      valueAt(config, ['plugins', plugin, 'cni']),
+    );
     return [one, ...listOf(several)];
   });
 
@@ -18,12 +31,22 @@ export const cniFoldersOf = (config: Table): readonly unknown[] =>
  * containerd is pointed at /opt/cni/bin, where Calico and Cilium install themselves. A node may also need the plugins in the directories
  * that it used so far, so each missing one gets a script that runs it. Unlike a copy, that follows updates of the package.
  */
-export async function forwardCniPlugins(folders: readonly unknown[], files: FileSystem, unmanaged: readonly string[] = []): Promise<void> {
+export async function forwardCniPlugins(
+  folders: readonly unknown[],
+  files: FileSystem,
+  unmanaged: readonly string[] = [],
+): Promise<void> {
   for (const folder of folders) {
-    if (typeof folder !== 'string' || !folder.startsWith('/') || folder === containerdPaths.cniPlugins) continue;
+    if (
+      typeof folder !== 'string' ||
+      !folder.startsWith('/') ||
+      folder === containerdPaths.cniPlugins
+    )
+      continue;
     for (const name of (await files.list?.(folder)) ?? standardPlugins) {
       const [from, to] = [`${containerdPaths.cniPlugins}/${name}`, `${folder}/${name}`];
-      if (unmanaged.includes(from) || !(await exists(files, to)) || (await exists(files, from))) continue;
+      if (unmanaged.includes(from) || !(await exists(files, to)) || (await exists(files, from)))
+        continue;
       await files.write(from, `#!/bin/sh\nexec '${to.replaceAll("'", "'\\''")}' "$@"\n`, 0o755);
     }
   }

@@ -2,8 +2,26 @@ import { isDeepStrictEqual } from 'node:util';
 import { type ContainerdPlugin, isRecord } from '@gardener-inplace/api';
 import { runcType, runtimeEdits } from './runtimes.js';
 import { containerdPaths, type ContainerdSettings } from './settings.js';
-import { type Edit, edited, listOf, type Path, readToml, type Table, tableOf, valueAt, writeToml } from './table.js';
-import { criPlugin, fullName, imagesPlugin, isAtLeast, runtimePlugin, upgraded, versionOf } from './versions.js';
+import {
+  type Edit,
+  edited,
+  listOf,
+  type Path,
+  readToml,
+  type Table,
+  tableOf,
+  valueAt,
+  writeToml,
+} from './table.js';
+import {
+  criPlugin,
+  fullName,
+  imagesPlugin,
+  isAtLeast,
+  runtimePlugin,
+  upgraded,
+  versionOf,
+} from './versions.js';
 
 /** The starting point when there is no file and containerd cannot be asked for its defaults. Every release since 1.3 reads it. */
 export const minimalConfig = `version = 2\n[plugins."${criPlugin}".containerd.runtimes.runc]\nruntime_type = "${runcType}"\n`;
@@ -16,31 +34,59 @@ export const minimalConfig = `version = 2\n[plugins."${criPlugin}".containerd.ru
  * @throws Error if the text is not a configuration that this release reads
  * @source gardener-node-agent, `ensureContainerdConfiguration`
  */
-export function patchConfigToml(text: string, settings: ContainerdSettings, release?: string): string {
+export function patchConfigToml(
+  text: string,
+  settings: ContainerdSettings,
+  release?: string,
+): string {
   const before = readToml(text);
   const config = upgraded(before, release);
   const base = folderEdits(config, release).reduce(edited, config);
-  const patched = (isThorough: boolean): string => writeToml(withSettings(base, settings, release, isThorough));
+  const patched = (isThorough: boolean): string =>
+    writeToml(withSettings(base, settings, release, isThorough));
   const wanted = patched(true);
-  return [patched(false), wanted].some((each) => isDeepStrictEqual(readToml(each), before)) ? text : wanted;
+  return [patched(false), wanted].some((each) => isDeepStrictEqual(readToml(each), before))
+    ? text
+    : wanted;
 }
 
 /** A file of version 2 or later with the pool's settings, the CRI plugin enabled, and runtimes that work. */
-export function withSettings(config: Table, settings: ContainerdSettings, release: string | undefined, isThorough: boolean): Table {
+export function withSettings(
+  config: Table,
+  settings: ContainerdSettings,
+  release: string | undefined,
+  isThorough: boolean,
+): Table {
   const { sandboxImage, cgroupDriver, plugins = [], registries = [] } = settings;
   const isSplit = versionOf(config, release) >= 3;
   const [images, runtime] = isSplit ? [imagesPlugin, runtimePlugin] : [criPlugin, criPlugin];
   const isSystemd = cgroupDriver ? cgroupDriver === 'systemd' : undefined;
   const pluginEdits = plugins.map((plugin) => pluginEdit(plugin, runtime));
   const edits: readonly Edit[] = [
-    [['disabled_plugins'], (present) => present && listOf(present).filter((name) => !criNames.includes(name))],
-    ...(sandboxImage ? [set([images, ...(isSplit ? ['pinned_images', 'sandbox'] : ['sandbox_image'])], sandboxImage)] : []),
-    ...(cgroupDriver ? [set([runtime, 'containerd', 'runtimes', 'runc', 'options', 'SystemdCgroup'], isSystemd)] : []),
+    [
+      ['disabled_plugins'],
+      (present) => present && listOf(present).filter((name) => !criNames.includes(name)),
+    ],
+    ...(sandboxImage
+      ? [
+          set(
+            [images, ...(isSplit ? ['pinned_images', 'sandbox'] : ['sandbox_image'])],
+            sandboxImage,
+          ),
+        ]
+      : []),
+    ...(cgroupDriver
+      ? [set([runtime, 'containerd', 'runtimes', 'runc', 'options', 'SystemdCgroup'], isSystemd)]
+      : []),
     ...registryEdits(pluginEdits.reduce(edited, config), images, registries.length > 0),
     ...pluginEdits,
   ];
   const result = edits.reduce(edited, config);
-  return runtimeEdits(result, release, { isSystemd, explicit: pluginEdits.reduce(edited, {}), isThorough }).reduce(edited, result);
+  return runtimeEdits(result, release, {
+    isSystemd,
+    explicit: pluginEdits.reduce(edited, {}),
+    isThorough,
+  }).reduce(edited, result);
 }
 
 /** Docker's package disables the plugin, and the kubelet cannot work without it. */
@@ -51,11 +97,22 @@ const set = (path: Path, value: unknown): Edit => [['plugins', ...path], () => v
 /** containerd's CRI plugin does not start if the file has both `config_path` and the older inline settings. */
 function registryEdits(config: Table, plugin: string, hasRegistries: boolean): readonly Edit[] {
   const { mirrors, configs } = tableOf(valueAt(config, ['plugins', plugin, 'registry']));
-  const isInline = Object.keys(tableOf(mirrors)).length > 0 || Object.values(tableOf(configs)).some((host) => 'tls' in tableOf(host));
+  const isInline =
+    Object.keys(tableOf(mirrors)).length > 0 ||
+    Object.values(tableOf(configs)).some((host) => 'tls' in tableOf(host));
   if (isInline && hasRegistries)
-    throw new Error("registry.mirrors and registry.configs.*.tls cannot be combined with the pool's registries");
+    throw new Error(
+      "registry.mirrors and registry.configs.*.tls cannot be combined with the pool's registries",
+    );
   if (hasRegistries) return [set([plugin, 'registry', 'config_path'], containerdPaths.registries)];
-  return isInline ? [[['plugins', plugin, 'registry', 'config_path'], (present) => (present ? undefined : present)]] : [];
+  return isInline
+    ? [
+        [
+          ['plugins', plugin, 'registry', 'config_path'],
+          (present) => (present ? undefined : present),
+        ],
+      ]
+    : [];
 }
 
 /** Where Gardener's extensions put their files. */
@@ -65,9 +122,14 @@ function folderEdits(config: Table, release: string | undefined): readonly Edit[
   const isSplit = versionOf(config, release) >= 3;
   const cni = [isSplit ? runtimePlugin : criPlugin, 'cni'];
   // From containerd 2.2 on, the list `bin_dirs` replaces `bin_dir`. 2.1 reads either, and refuses both.
-  const takesList = isSplit && (isAtLeast(release, 2, 2) ?? valueAt(config, ['plugins', ...cni, 'bin_dirs']) !== undefined);
+  const takesList =
+    isSplit &&
+    (isAtLeast(release, 2, 2) ?? valueAt(config, ['plugins', ...cni, 'bin_dirs']) !== undefined);
   return [
-    [['imports'], (present) => (listOf(present).includes(pattern) ? present : [...listOf(present), pattern])],
+    [
+      ['imports'],
+      (present) => (listOf(present).includes(pattern) ? present : [...listOf(present), pattern]),
+    ],
     set([isSplit ? imagesPlugin : criPlugin, 'registry', 'config_path'], registries),
     set([...cni, 'bin_dir'], takesList ? undefined : cniPlugins),
     ...(isSplit ? [set([...cni, 'bin_dirs'], takesList ? [cniPlugins] : undefined)] : []),
@@ -75,16 +137,23 @@ function folderEdits(config: Table, release: string | undefined): readonly Edit[
 }
 
 /** Extensions name runtimes by their place in version 2. */
-function pluginEdit({ op, path: [name = '', ...rest], values }: ContainerdPlugin, runtime: string): Edit {
-  const isRuntime = fullName(name) === criPlugin && rest[0] === 'containerd' && rest[1] === 'runtimes';
+function pluginEdit(
+  { op, path: [name = '', ...rest], values }: ContainerdPlugin,
+  runtime: string,
+): Edit {
+  const isRuntime =
+    fullName(name) === criPlugin && rest[0] === 'containerd' && rest[1] === 'runtimes';
   return [
     ['plugins', isRuntime ? runtime : fullName(name), ...rest],
-    (present) => (op === 'remove' ? undefined : { ...tableOf(present), ...tableOf(fromJson(values)) }),
+    (present) =>
+      op === 'remove' ? undefined : { ...tableOf(present), ...tableOf(fromJson(values)) },
   ];
 }
 
 function fromJson(value: unknown): unknown {
   if (typeof value === 'number' && Number.isSafeInteger(value)) return BigInt(value);
   if (Array.isArray(value)) return value.map(fromJson);
-  return isRecord(value) ? Object.fromEntries(Object.entries(value).map(([key, entry]) => [key, fromJson(entry)])) : value;
+  return isRecord(value)
+    ? Object.fromEntries(Object.entries(value).map(([key, entry]) => [key, fromJson(entry)]))
+    : value;
 }

@@ -3,8 +3,25 @@ import { messageOf, ProblemError } from '../problems/problem.js';
 import { withSettings } from './config-toml.js';
 import { checkDefaultRuntime } from './runtimes.js';
 import { containerdPaths, type ContainerdSettings } from './settings.js';
-import { firstDifference, listOf, merged, readToml, type Table, tableOf, valueAt } from './table.js';
-import { checkPluginNames, criPlugin, imagesPlugin, isAtLeast, mayBeRelease1, runtimePlugin, upgraded, versionOf } from './versions.js';
+import {
+  firstDifference,
+  listOf,
+  merged,
+  readToml,
+  type Table,
+  tableOf,
+  valueAt,
+} from './table.js';
+import {
+  checkPluginNames,
+  criPlugin,
+  imagesPlugin,
+  isAtLeast,
+  mayBeRelease1,
+  runtimePlugin,
+  upgraded,
+  versionOf,
+} from './versions.js';
 
 /** The files as containerd finds them. */
 export interface ConfigFiles {
@@ -76,7 +93,11 @@ export interface Fault {
   readonly stopsPods: boolean;
 }
 
-export async function findFault(files: ConfigFiles, settings: ContainerdSettings, release: string | undefined): Promise<Fault | undefined> {
+export async function findFault(
+  files: ConfigFiles,
+  settings: ContainerdSettings,
+  release: string | undefined,
+): Promise<Fault | undefined> {
   // Pods do not run with another cgroup driver than the kubelet's.
   for (const needed of [{ cgroupDriver: settings.cgroupDriver, sandboxImage: '' }, settings]) {
     try {
@@ -89,18 +110,30 @@ export async function findFault(files: ConfigFiles, settings: ContainerdSettings
   return undefined;
 }
 
-async function checkInEffect(files: ConfigFiles, settings: ContainerdSettings, release: string | undefined): Promise<void> {
+async function checkInEffect(
+  files: ConfigFiles,
+  settings: ContainerdSettings,
+  release: string | undefined,
+): Promise<void> {
   // Each import is tried on top of those before it. A later one may put right what an earlier one broke.
   let problem: ProblemError | undefined;
   let all: Table | undefined;
   for (const { path, config } of await loadFiles(files)) {
-    const next = inFile(path, () => (all === undefined ? config : withImport(all, config, release)));
+    const next = inFile(path, () =>
+      all === undefined ? config : withImport(all, config, release),
+    );
     try {
       check(next, settings, release);
       problem = undefined;
     } catch (error) {
-      const isReplaced = all !== undefined && mayBeRelease1(all, release) && valueAt(config, ['plugins', criPlugin]) !== undefined;
-      problem ??= invalidFile(path, `${messageOf(error)}${isReplaced ? '; in containerd 1.x an import replaces all CRI settings' : ''}`);
+      const isReplaced =
+        all !== undefined &&
+        mayBeRelease1(all, release) &&
+        valueAt(config, ['plugins', criPlugin]) !== undefined;
+      problem ??= invalidFile(
+        path,
+        `${messageOf(error)}${isReplaced ? '; in containerd 1.x an import replaces all CRI settings' : ''}`,
+      );
     }
     all = next;
   }
@@ -110,18 +143,27 @@ async function checkInEffect(files: ConfigFiles, settings: ContainerdSettings, r
 function check(config: Table, settings: ContainerdSettings, release: string | undefined): void {
   if (versionOf(config, release) < 2) throw new Error('version must be 2 or later');
   if (isAtLeast(release, 2, 0) === false) checkPluginNames(config);
-  const differenceTo = (isThorough: boolean) => firstDifference(config, withSettings(config, settings, release, isThorough));
+  const differenceTo = (isThorough: boolean) =>
+    firstDifference(config, withSettings(config, settings, release, isThorough));
   const difference = differenceTo(true) && differenceTo(false);
-  if (difference !== undefined) throw new Error(`${difference.join('.')} would not have the value that the pool needs`);
+  if (difference !== undefined)
+    throw new Error(`${difference.join('.')} would not have the value that the pool needs`);
   checkDefaultRuntime(config, release);
 }
 
 /** @source containerd, `LoadConfig` and `mergeConfig` */
 function withImport(all: Table, file: Table, release: string | undefined): Table {
   const [before, own] = [versionOf(all, release), versionOf(file, release)];
-  const disabled = { disabled_plugins: [all, file].flatMap((each) => listOf(each['disabled_plugins'])) };
+  const disabled = {
+    disabled_plugins: [all, file].flatMap((each) => listOf(each['disabled_plugins'])),
+  };
   if (mayBeRelease1(all, release) && own < 3)
-    return { ...all, ...file, ...disabled, plugins: { ...tableOf(all['plugins']), ...tableOf(file['plugins']) } };
+    return {
+      ...all,
+      ...file,
+      ...disabled,
+      plugins: { ...tableOf(all['plugins']), ...tableOf(file['plugins']) },
+    };
   const over = upgraded(file, release);
   if (before < 3 && own < 3) return { ...merged(all, over), ...disabled };
   // Before 2.3, an import of version 3 makes containerd skip the conversion of what came before.
@@ -132,7 +174,11 @@ function withImport(all: Table, file: Table, release: string | undefined): Table
 /** Copies the CRI settings of version 2 to their places in version 3. */
 function split(config: Table): Table {
   if (config['version'] !== 2n) return config;
-  const { sandbox_image: sandbox, registry = {}, containerd = {} } = tableOf(valueAt(config, ['plugins', criPlugin]));
+  const {
+    sandbox_image: sandbox,
+    registry = {},
+    containerd = {},
+  } = tableOf(valueAt(config, ['plugins', criPlugin]));
   const images = { registry, pinned_images: sandbox === undefined ? {} : { sandbox } };
   return merged(config, { plugins: { [imagesPlugin]: images, [runtimePlugin]: { containerd } } });
 }

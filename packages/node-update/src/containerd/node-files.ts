@@ -19,11 +19,15 @@ export function filesAfter(
   return {
     read: async (path) => {
       const file = written.find((each) => each.path === path);
-      return removed.includes(path) ? undefined : ((file && (await textOf(file, ports))) ?? readText(ports.files, path));
+      return removed.includes(path)
+        ? undefined
+        : ((file && (await textOf(file, ports))) ?? readText(ports.files, path));
     },
     list: async (directory) => [
       ...((await ports.files.list?.(directory)) ?? []),
-      ...known.filter((path) => posix.dirname(path) === directory).map((path) => posix.basename(path)),
+      ...known
+        .filter((path) => posix.dirname(path) === directory)
+        .map((path) => posix.basename(path)),
     ],
   };
 }
@@ -35,8 +39,12 @@ export const withConfigToml = (files: ConfigFiles, text: string): ConfigFiles =>
 });
 
 /** Undefined for a file from an image, or from a Secret that is missing. The step that writes it reports the latter. */
-async function textOf({ content: { inline, secretRef } }: File, { api }: Ports): Promise<string | undefined> {
+async function textOf(
+  { content: { inline, secretRef } }: File,
+  { api }: Ports,
+): Promise<string | undefined> {
   if (inline !== undefined && inline.encoding !== 'b64') return inline.data;
-  const data = inline?.data ?? (secretRef && (await api.getSecret(secretRef.name))?.data?.[secretRef.dataKey]);
+  const data =
+    inline?.data ?? (secretRef && (await api.getSecret(secretRef.name))?.data?.[secretRef.dataKey]);
   return data && Buffer.from(data, 'base64').toString();
 }

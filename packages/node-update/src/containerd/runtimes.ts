@@ -15,13 +15,21 @@ interface Runtimes {
 
 function runtimesOf(config: Table, release: string | undefined): Runtimes {
   const place = ['plugins', versionOf(config, release) < 3 ? criPlugin : runtimePlugin];
-  const { default_runtime_name: name, runtimes } = tableOf(valueAt(config, [...place, 'containerd']));
+  const { default_runtime_name: name, runtimes } = tableOf(
+    valueAt(config, [...place, 'containerd']),
+  );
   const hasBuiltInRunc = runtimes === undefined || !mayBeRelease1(config, release);
-  return { place, defaultName: typeof name === 'string' ? name : 'runc', tables: tableOf(runtimes), hasBuiltInRunc };
+  return {
+    place,
+    defaultName: typeof name === 'string' ? name : 'runc',
+    tables: tableOf(runtimes),
+    hasBuiltInRunc,
+  };
 }
 
 const typeOf = ({ tables, hasBuiltInRunc }: Runtimes, name: string): unknown =>
-  valueAt(tables, [name, 'runtime_type']) ?? (name === 'runc' && hasBuiltInRunc ? runcType : undefined);
+  valueAt(tables, [name, 'runtime_type']) ??
+  (name === 'runc' && hasBuiltInRunc ? runcType : undefined);
 
 export interface RuntimeNeeds {
   /** The pool's cgroup driver. Undefined leaves it alone. */
@@ -33,12 +41,19 @@ export interface RuntimeNeeds {
 }
 
 /** Gives runc, and wrappers of it such as NVIDIA's, a type and the cgroup driver. See containerd/containerd#6964. */
-export function runtimeEdits(config: Table, release: string | undefined, needs: RuntimeNeeds): readonly Edit[] {
+export function runtimeEdits(
+  config: Table,
+  release: string | undefined,
+  needs: RuntimeNeeds,
+): readonly Edit[] {
   const { isSystemd, explicit, isThorough } = needs;
   const runtimes = runtimesOf(config, release);
   const { place, defaultName, tables } = runtimes;
   const isUsed = (name: string): boolean => isThorough || name === defaultName || name === 'runc';
-  const names = new Set([...Object.keys(tables), ...(defaultName === 'runc' && !runtimes.hasBuiltInRunc ? ['runc'] : [])]);
+  const names = new Set([
+    ...Object.keys(tables),
+    ...(defaultName === 'runc' && !runtimes.hasBuiltInRunc ? ['runc'] : []),
+  ]);
   const edits = [...names].filter(isUsed).flatMap((name): readonly Edit[] => {
     const path = [...place, 'containerd', 'runtimes', name];
     const type = typeOf(runtimes, name);
@@ -47,21 +62,34 @@ export function runtimeEdits(config: Table, release: string | undefined, needs: 
       : name === 'runc' || valueAt(tables, [name, 'options', 'BinaryName']) !== undefined;
     if (!isRunc) return [];
     const driver = [...path, 'options', 'SystemdCgroup'];
-    const isDriverRight = isSystemd === undefined || (valueAt(config, driver) ?? false) === isSystemd;
+    const isDriverRight =
+      isSystemd === undefined || (valueAt(config, driver) ?? false) === isSystemd;
     return [
-      ...(isThorough || !type ? [[[...path, 'runtime_type'], () => type || runcType] as const] : []),
-      ...(isDriverRight || valueAt(explicit, driver) !== undefined ? [] : [[driver, () => isSystemd] as const]),
+      ...(isThorough || !type
+        ? [[[...path, 'runtime_type'], () => type || runcType] as const]
+        : []),
+      ...(isDriverRight || valueAt(explicit, driver) !== undefined
+        ? []
+        : [[driver, () => isSystemd] as const]),
     ];
   });
   if (!mayBeRelease1(config, release)) return edits;
   // Only the legacy runtime reads this key. With any other, the CRI plugin of 1.x does not start if it is true.
   const isLegacy = typeOf(runtimes, defaultName) === legacyType;
-  return [...edits, [[...place, 'systemd_cgroup'], (present) => (isLegacy ? (isSystemd ?? present) : present && false)]];
+  return [
+    ...edits,
+    [
+      [...place, 'systemd_cgroup'],
+      (present) => (isLegacy ? (isSystemd ?? present) : present && false),
+    ],
+  ];
 }
 
 /** @throws Error if no pod can start with the default runtime */
 export function checkDefaultRuntime(config: Table, release: string | undefined): void {
   const runtimes = runtimesOf(config, release);
   if (!typeOf(runtimes, runtimes.defaultName))
-    throw new Error(`the default runtime "${runtimes.defaultName}" has no table with a runtime_type`);
+    throw new Error(
+      `the default runtime "${runtimes.defaultName}" has no table with a runtime_type`,
+    );
 }

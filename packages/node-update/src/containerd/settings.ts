@@ -1,4 +1,9 @@
-import type { ContainerdConfig, OperatingSystemConfig, RegistryConfig, RegistryHost } from '@gardener-inplace/api';
+import type {
+  ContainerdConfig,
+  OperatingSystemConfig,
+  RegistryConfig,
+  RegistryHost,
+} from '@gardener-inplace/api';
 import { mergeUnits } from '@gardener-inplace/worker-pool';
 
 export const containerdUnit = 'containerd.service';
@@ -17,15 +22,19 @@ export interface ContainerdSettings extends ContainerdConfig {
 }
 
 /** Undefined if the config leaves containerd alone. */
-export function containerdSettingsOf(config: OperatingSystemConfig | undefined): ContainerdSettings | undefined {
+export function containerdSettingsOf(
+  config: OperatingSystemConfig | undefined,
+): ContainerdSettings | undefined {
   const { name, containerd, cgroupDriver } = config?.spec.criConfig ?? {};
   return name === 'containerd' && containerd ? { ...containerd, cgroupDriver } : undefined;
 }
 
-export const registriesOf = (config: OperatingSystemConfig | undefined): readonly RegistryConfig[] =>
-  containerdSettingsOf(config)?.registries ?? [];
+export const registriesOf = (
+  config: OperatingSystemConfig | undefined,
+): readonly RegistryConfig[] => containerdSettingsOf(config)?.registries ?? [];
 
-export const registryFolder = (upstream: string): string => `${containerdPaths.registries}/${upstream}`;
+export const registryFolder = (upstream: string): string =>
+  `${containerdPaths.registries}/${upstream}`;
 export const hostsPath = (upstream: string): string => `${registryFolder(upstream)}/hosts.toml`;
 
 /** A registry's hosts.toml, in the same bytes as gardener-node-agent's, so that its mirrors are not probed again after a takeover. */
@@ -34,11 +43,18 @@ export const hostsToml = ({ server, hosts }: RegistryConfig): string =>
     '# managed by gardener-node-agent',
     ...(server ? [`server = ${JSON.stringify(server)}`, ''] : []),
     // TOML allows a table only once.
-    ...(hosts ?? []).filter((host, at, all) => all.findIndex(({ url }) => url === host.url) === at).flatMap(hostLines),
+    ...(hosts ?? [])
+      .filter((host, at, all) => all.findIndex(({ url }) => url === host.url) === at)
+      .flatMap(hostLines),
     '',
   ].join('\n');
 
-const hostLines = ({ url, capabilities, caCerts, overridePath }: RegistryHost): readonly string[] => [
+const hostLines = ({
+  url,
+  capabilities,
+  caCerts,
+  overridePath,
+}: RegistryHost): readonly string[] => [
   `[host.${JSON.stringify(url)}]`,
   `  capabilities = ${JSON.stringify(capabilities?.length ? capabilities : ['pull', 'resolve'])}`,
   ...(caCerts?.length ? [`  ca = ${JSON.stringify(caCerts)}`] : []),
@@ -61,11 +77,20 @@ export function withContainerdDropIn(
   searchPath = systemdSearchPath,
 ): OperatingSystemConfig {
   if (containerdSettingsOf(config) === undefined || dropInOf(config) !== undefined) return config;
-  const content = (applied && dropInOf(applied)) ?? `[Service]\nEnvironment="PATH=${containerdPaths.runtimes}:${searchPath}"\n`;
+  const content =
+    (applied && dropInOf(applied)) ??
+    `[Service]\nEnvironment="PATH=${containerdPaths.runtimes}:${searchPath}"\n`;
   const present = config.spec.units ?? [];
   const unit = present.find(({ name }) => name === containerdUnit);
-  const extended = { ...unit, name: containerdUnit, dropIns: [...(unit?.dropIns ?? []), { name: dropInName, content }] };
-  const units = unit === undefined ? [...present, extended] : present.map((other) => (other === unit ? extended : other));
+  const extended = {
+    ...unit,
+    name: containerdUnit,
+    dropIns: [...(unit?.dropIns ?? []), { name: dropInName, content }],
+  };
+  const units =
+    unit === undefined
+      ? [...present, extended]
+      : present.map((other) => (other === unit ? extended : other));
   return { ...config, spec: { ...config.spec, units } };
 }
 

@@ -13,36 +13,47 @@ export function readToml(text: string): Table {
     return parse(text, { integersAsBigInt: true });
   } catch (error) {
     // The parser's message quotes the file, which may hold a registry password.
-    throw error instanceof TomlError ? new Error(`invalid TOML in line ${error.line}, column ${error.column}`) : error;
+    throw error instanceof TomlError
+      ? new Error(`invalid TOML in line ${error.line}, column ${error.column}`)
+      : error;
   }
 }
 
-export const writeToml = (table: Table): string => `${stringify(table, { numbersAsFloat: true }).trimEnd()}\n`;
+export const writeToml = (table: Table): string =>
+  `${stringify(table, { numbersAsFloat: true }).trimEnd()}\n`;
 
 export const tableOf = (value: unknown): Table => (isRecord(value) ? value : {});
 export const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
 
 export const valueAt = (table: Table, path: Path): unknown =>
-  path.reduce<unknown>((value, key) => (isRecord(value) && Object.hasOwn(value, key) ? value[key] : undefined), table);
+  path.reduce<unknown>(
+    (value, key) => (isRecord(value) && Object.hasOwn(value, key) ? value[key] : undefined),
+    table,
+  );
 
 export function edited(table: Table, [[key = '', ...rest], change]: Edit): Table {
   const present = valueAt(table, [key]);
   if (present === undefined && change(undefined) === undefined) return table;
   if (rest.length === 0) return { ...table, [key]: change(present) };
-  if (present !== undefined && !isRecord(present)) throw new Error(`cannot set ${rest.join('.')}, because ${key} is not a table`);
+  if (present !== undefined && !isRecord(present))
+    throw new Error(`cannot set ${rest.join('.')}, because ${key} is not a table`);
   return { ...table, [key]: edited(tableOf(present), [rest, change]) };
 }
 
 /** Merges tables at every depth. The values of `over` win. */
 export const merged = (under: Table, over: Table): Table =>
   Object.entries(over).reduce(
-    (table, [key, value]) => ({ ...table, [key]: isRecord(value) ? merged(tableOf(table[key]), value) : value }),
+    (table, [key, value]) => ({
+      ...table,
+      [key]: isRecord(value) ? merged(tableOf(table[key]), value) : value,
+    }),
     under,
   );
 
 /** The path of the first value that differs. Empty tables do not count, and 1 equals 1.0, which gardener-node-agent writes for it. */
 export function firstDifference(one: unknown, other: unknown): Path | undefined {
-  if (!isRecord(one) && !isRecord(other)) return isDeepStrictEqual(plain(one), plain(other)) ? undefined : [];
+  if (!isRecord(one) && !isRecord(other))
+    return isDeepStrictEqual(plain(one), plain(other)) ? undefined : [];
   for (const key of Object.keys({ ...tableOf(one), ...tableOf(other) })) {
     const rest = firstDifference(tableOf(one)[key], tableOf(other)[key]);
     if (rest !== undefined) return [key, ...rest];
@@ -51,4 +62,8 @@ export function firstDifference(one: unknown, other: unknown): Path | undefined 
 }
 
 const plain = (value: unknown): unknown =>
-  JSON.parse(JSON.stringify(value ?? null, (_, entry: unknown) => (typeof entry === 'bigint' ? Number(entry) : entry)));
+  JSON.parse(
+    JSON.stringify(value ?? null, (_, entry: unknown) =>
+      typeof entry === 'bigint' ? Number(entry) : entry,
+    ),
+  );

@@ -6,17 +6,26 @@ export const imagesPlugin = 'io.containerd.cri.v1.images';
 export const runtimePlugin = 'io.containerd.cri.v1.runtime';
 
 /** Whether `containerd --version` names this release or a later one. Undefined if the release is unknown. */
-export function isAtLeast(release: string | undefined, major: number, minor: number): boolean | undefined {
+export function isAtLeast(
+  release: string | undefined,
+  major: number,
+  minor: number,
+): boolean | undefined {
   const [, first, second] = /(\d{1,9})\.(\d{1,9})\.\d/.exec(release ?? '') ?? [];
-  return first === undefined ? undefined : Number(first) > major || (Number(first) === major && Number(second) >= minor);
+  return first === undefined
+    ? undefined
+    : Number(first) > major || (Number(first) === major && Number(second) >= minor);
 }
 
 /** @throws Error if the installed containerd does not know the file's version. It would not start, or ignore the settings. */
 export function versionOf(config: Table, release: string | undefined): number {
   const version = config['version'] ?? 1n;
-  if (typeof version !== 'bigint' || version < 1n || version > 4n) throw new Error('version must be 1, 2, 3 or 4');
-  if (version === 3n && isAtLeast(release, 2, 0) === false) throw new Error('version 3 needs containerd 2.0 or newer');
-  if (version === 4n && isAtLeast(release, 2, 3) === false) throw new Error('version 4 needs containerd 2.3 or newer');
+  if (typeof version !== 'bigint' || version < 1n || version > 4n)
+    throw new Error('version must be 1, 2, 3 or 4');
+  if (version === 3n && isAtLeast(release, 2, 0) === false)
+    throw new Error('version 3 needs containerd 2.0 or newer');
+  if (version === 4n && isAtLeast(release, 2, 3) === false)
+    throw new Error('version 4 needs containerd 2.3 or newer');
   return Number(version);
 }
 
@@ -56,13 +65,24 @@ export function upgraded(config: Table, release: string | undefined): Table {
     // If a plugin has both names, the short one was in effect.
     .sort(([a], [b]) => Number(b.includes('.')) - Number(a.includes('.')))
     .reduce<Table>((all, [name, values]) => merged(all, { [fullName(name)]: values }), {});
-  const lists = pluginLists.filter((key) => key in config).map((key) => [key, listOf(config[key]).map(String).map(fullName)] as const);
-  return { ...config, ...Object.fromEntries(lists), ...(Object.keys(plugins).length > 0 && { plugins }), version: 2n };
+  const lists = pluginLists
+    .filter((key) => key in config)
+    .map((key) => [key, listOf(config[key]).map(String).map(fullName)] as const);
+  return {
+    ...config,
+    ...Object.fromEntries(lists),
+    ...(Object.keys(plugins).length > 0 && { plugins }),
+    version: 2n,
+  };
 }
 
 /** @throws Error if the file has a short plugin name, with which containerd 1.x does not start */
 export function checkPluginNames(config: Table): void {
-  const names = [...Object.keys(tableOf(config['plugins'])), ...pluginLists.flatMap((key) => listOf(config[key]).map(String))];
+  const names = [
+    ...Object.keys(tableOf(config['plugins'])),
+    ...pluginLists.flatMap((key) => listOf(config[key]).map(String)),
+  ];
   const short = names.find((name) => name.split('.').length < 4);
-  if (short !== undefined) throw new Error(`the plugin ${short} needs its full name, such as ${criPlugin}`);
+  if (short !== undefined)
+    throw new Error(`the plugin ${short} needs its full name, such as ${criPlugin}`);
 }

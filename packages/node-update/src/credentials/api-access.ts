@@ -7,7 +7,10 @@ import { type Authorities, type Fields, targetOf } from './kubeconfig.js';
 
 /** What it takes to look after credentials; an agent has it all. */
 export interface CredentialContext {
-  readonly ports: Pick<Ports, 'files' | 'clock' | 'certificates' | 'access' | 'authorities' | 'problems' | 'logger'>;
+  readonly ports: Pick<
+    Ports,
+    'files' | 'clock' | 'certificates' | 'access' | 'authorities' | 'problems' | 'logger'
+  >;
   readonly settings: Settings;
   readonly signal: AbortSignal;
 }
@@ -22,9 +25,13 @@ export interface Destination {
  * The API server of the agent, with the authorities that are right now: their bytes, since a path on the node leads elsewhere for an
  * agent that sees the node below another root. `undefined` where neither the settings nor a kubeconfig of the agent or the kubelet name one.
  */
-export async function destinationOf({ ports, settings }: Omit<CredentialContext, 'signal'>): Promise<Destination | undefined> {
+export async function destinationOf({
+  ports,
+  settings,
+}: Omit<CredentialContext, 'signal'>): Promise<Destination | undefined> {
   const { files } = ports;
-  const { cluster: known, path } = (await knownCluster(files, [settings.agentKubeconfig, paths.kubeletKubeconfig])) ?? {};
+  const { cluster: known, path } =
+    (await knownCluster(files, [settings.agentKubeconfig, paths.kubeletKubeconfig])) ?? {};
   const server = settings.apiServer ?? known?.['server'];
   if (server === undefined) return undefined;
   const { 'certificate-authority-data': data, 'certificate-authority': file } = known ?? {};
@@ -40,7 +47,10 @@ export async function destinationOf({ ports, settings }: Omit<CredentialContext,
 }
 
 /** The cluster's CAs as the last config delivered them. */
-export const presentAuthorities = async ({ ports, settings }: Omit<CredentialContext, 'signal'>): Promise<Uint8Array | undefined> =>
+export const presentAuthorities = async ({
+  ports,
+  settings,
+}: Omit<CredentialContext, 'signal'>): Promise<Uint8Array | undefined> =>
   (await ports.files.read(settings.clusterCA)) ?? ports.authorities?.();
 
 async function knownCluster(files: FileSystem, kubeconfigs: readonly string[]) {
@@ -53,10 +63,16 @@ async function knownCluster(files: FileSystem, kubeconfigs: readonly string[]) {
 }
 
 /** Who the agent is: the machine, because there may be no Node yet. */
-export async function agentSubject({ ports, settings }: Omit<CredentialContext, 'signal'>): Promise<CertificateSubject> {
+export async function agentSubject({
+  ports,
+  settings,
+}: Omit<CredentialContext, 'signal'>): Promise<CertificateSubject> {
   const bytes = await ports.files.read(paths.machineName);
   const machine = bytes === undefined ? settings.nodeName : new TextDecoder().decode(bytes).trim();
-  return { commonName: `gardener.cloud:node-agent:machine:${machine}`, organization: 'gardener.cloud:node-agents' };
+  return {
+    commonName: `gardener.cloud:node-agent:machine:${machine}`,
+    organization: 'gardener.cloud:node-agents',
+  };
 }
 
 export type Trial = { readonly accepted: string } | { readonly refusal: string };

@@ -15,7 +15,11 @@ export function validityOf(pem: Uint8Array | string): Validity | undefined {
   if (block === undefined) return undefined;
   try {
     const { validFrom, validTo, fingerprint256 } = new X509Certificate(block);
-    return { from: Date.parse(validFrom), to: Date.parse(validTo), spread: parseInt(fingerprint256.slice(0, 2), 16) / 255 };
+    return {
+      from: Date.parse(validFrom),
+      to: Date.parse(validTo),
+      spread: parseInt(fingerprint256.slice(0, 2), 16) / 255,
+    };
   } catch {
     return undefined;
   }
@@ -25,4 +29,5 @@ export function validityOf(pem: Uint8Array | string): Validity | undefined {
  * When a certificate is to be renewed: between 76 and 84 % of its life. Nodes that got theirs in the same minute ask for the next one
  * hours apart, and an agent that is started again asks no earlier or later for it.
  */
-export const renewalTime = ({ from, to, spread }: Validity): number => from + (to - from) * (0.76 + 0.08 * spread);
+export const renewalTime = ({ from, to, spread }: Validity): number =>
+  from + (to - from) * (0.76 + 0.08 * spread);

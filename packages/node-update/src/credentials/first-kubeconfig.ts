@@ -14,7 +14,11 @@ export async function writeFirstKubeconfig(context: CredentialContext): Promise<
   const path = context.settings.agentKubeconfig;
   const present = await files.read(path);
   if (present !== undefined && (await targetOf(present)) !== undefined) return;
-  if ((await files.read(paths.bootstrapToken)) === undefined && (await files.read(paths.kubeletClientCertificate)) === undefined) return;
+  if (
+    (await files.read(paths.bootstrapToken)) === undefined &&
+    (await files.read(paths.kubeletClientCertificate)) === undefined
+  )
+    return;
   logger.info({ path }, 'the agent has no kubeconfig and asks for a certificate');
   const kubeconfig = await insist(
     () => newAgentKubeconfig(context, (...wanted) => requestByAnyMeans(context, true, ...wanted)),
@@ -23,7 +27,11 @@ export async function writeFirstKubeconfig(context: CredentialContext): Promise<
   );
   if (kubeconfig === undefined) return;
   if ('text' in kubeconfig) await files.write(path, kubeconfig.text, 0o600);
-  else logger.error({ detail: kubeconfig.problem, help: 'set apiServer in the config file' }, 'cannot create a kubeconfig for the agent');
+  else
+    logger.error(
+      { detail: kubeconfig.problem, help: 'set apiServer in the config file' },
+      'cannot create a kubeconfig for the agent',
+    );
 }
 
 const firstPause = 1000;

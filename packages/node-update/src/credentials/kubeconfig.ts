@@ -11,7 +11,8 @@ export interface KubeconfigTarget {
 
 export type Identity =
   /** Both PEM. */
-  { readonly certificate: string | Uint8Array; readonly key: string | Uint8Array } | { readonly token: string };
+  | { readonly certificate: string | Uint8Array; readonly key: string | Uint8Array }
+  | { readonly token: string };
 
 /** The certificate authorities themselves, or the file in which the reader finds them. */
 export type Authorities = { readonly data: Uint8Array } | { readonly file: string };
@@ -25,8 +26,15 @@ const contextName = 'default-context';
  *
  * @param authorities in place of those that `cluster` has
  */
-export const renderKubeconfig = (cluster: Fields, authorities: Authorities | undefined, identity: Identity): string =>
-  render({ cluster: authorities === undefined ? cluster : withAuthorities(cluster, authorities), user: userOf(identity) });
+export const renderKubeconfig = (
+  cluster: Fields,
+  authorities: Authorities | undefined,
+  identity: Identity,
+): string =>
+  render({
+    cluster: authorities === undefined ? cluster : withAuthorities(cluster, authorities),
+    user: userOf(identity),
+  });
 
 function render({ cluster, user }: KubeconfigTarget): string {
   const value = {
@@ -41,10 +49,18 @@ function render({ cluster, user }: KubeconfigTarget): string {
 }
 
 /** The same kubeconfig with other authorities; `undefined` where it has them already, or where somebody else wrote it. */
-export async function withOtherAuthorities(kubeconfig: Uint8Array, data: Uint8Array): Promise<string | undefined> {
+export async function withOtherAuthorities(
+  kubeconfig: Uint8Array,
+  data: Uint8Array,
+): Promise<string | undefined> {
   const text = new TextDecoder().decode(kubeconfig);
   const target = await targetOf(text);
-  if (target === undefined || render(target) !== text || !('certificate-authority-data' in target.cluster)) return undefined;
+  if (
+    target === undefined ||
+    render(target) !== text ||
+    !('certificate-authority-data' in target.cluster)
+  )
+    return undefined;
   const changed = render({ ...target, cluster: withAuthorities(target.cluster, { data }) });
   return changed === text ? undefined : changed;
 }
@@ -61,30 +77,43 @@ function withAuthorities(cluster: Fields, authorities: Authorities): Fields {
 const userOf = (identity: Identity): Fields =>
   'token' in identity
     ? { token: identity.token }
-    : { 'client-certificate-data': base64(identity.certificate), 'client-key-data': base64(identity.key) };
+    : {
+        'client-certificate-data': base64(identity.certificate),
+        'client-key-data': base64(identity.key),
+      };
 
 /** `undefined` if the text is no kubeconfig or its context names no server. */
-export async function targetOf(kubeconfig: Uint8Array | string): Promise<KubeconfigTarget | undefined> {
+export async function targetOf(
+  kubeconfig: Uint8Array | string,
+): Promise<KubeconfigTarget | undefined> {
   let value: unknown;
   try {
-    value = parseYamlDocuments(typeof kubeconfig === 'string' ? kubeconfig : new TextDecoder().decode(kubeconfig), kubeconfigYaml)[0]
-      ?.value;
+    value = parseYamlDocuments(
+      typeof kubeconfig === 'string' ? kubeconfig : new TextDecoder().decode(kubeconfig),
+      kubeconfigYaml,
+    )[0]?.value;
   } catch {
     return undefined;
   }
   const context = field(entryOf(value, 'contexts', field(value, 'current-context')), 'context');
   const cluster = fieldsOf(field(entryOf(value, 'clusters', field(context, 'cluster')), 'cluster'));
   const user = fieldsOf(field(entryOf(value, 'users', field(context, 'user')), 'user'));
-  return typeof cluster['server'] === 'string' && cluster['server'] !== '' ? { cluster, user } : undefined;
+  return typeof cluster['server'] === 'string' && cluster['server'] !== ''
+    ? { cluster, user }
+    : undefined;
 }
 
 /** The entry of that name; the first one where none has it. */
 function entryOf(value: unknown, list: string, name: unknown): unknown {
   const entries = field(value, list);
-  return Array.isArray(entries) ? (entries.find((entry) => field(entry, 'name') === name) ?? entries[0]) : undefined;
+  return Array.isArray(entries)
+    ? (entries.find((entry) => field(entry, 'name') === name) ?? entries[0])
+    : undefined;
 }
 
-const fieldsOf = (value: unknown): Fields => (typeof value === 'object' && value !== null ? (value as Fields) : {});
+const fieldsOf = (value: unknown): Fields =>
+  typeof value === 'object' && value !== null ? (value as Fields) : {};
 const field = (value: unknown, key: string): unknown => fieldsOf(value)[key];
 
-const base64 = (bytes: string | Uint8Array): string => Buffer.from(bytes as Uint8Array).toString('base64');
+const base64 = (bytes: string | Uint8Array): string =>
+  Buffer.from(bytes as Uint8Array).toString('base64');

@@ -7,18 +7,25 @@ import { type Identity, renderKubeconfig, targetOf } from './kubeconfig.js';
  * Why the kubelet still needs what it was bootstrapped with; `undefined` once it has succeeded with a certificate of its own. Its
  * kubeconfig proves nothing: a kubelet writes it at its start, and the certificate follows when somebody signs it.
  */
-export async function kubeletLacks({ ports, signal }: CredentialContext): Promise<string | undefined> {
+export async function kubeletLacks({
+  ports,
+  signal,
+}: CredentialContext): Promise<string | undefined> {
   const { files, clock, access } = ports;
   const certificate = await files.read(paths.kubeletClientCertificate);
   if (certificate === undefined) return `${paths.kubeletClientCertificate} is not there`;
   const validity = validityOf(certificate);
-  if (validity !== undefined && validity.to <= clock.now()) return `${paths.kubeletClientCertificate} has expired`;
+  if (validity !== undefined && validity.to <= clock.now())
+    return `${paths.kubeletClientCertificate} has expired`;
   const kubeconfig = await files.read(paths.kubeletKubeconfig);
   if (kubeconfig === undefined) return `${paths.kubeletKubeconfig} is not there`;
   if (access === undefined) return undefined;
   const target = await targetOf(kubeconfig);
   if (target === undefined) return `${paths.kubeletKubeconfig} names no API server`;
-  const refusal = await access.refusalOf(renderKubeconfig(target.cluster, undefined, { certificate, key: certificate }), signal);
+  const refusal = await access.refusalOf(
+    renderKubeconfig(target.cluster, undefined, { certificate, key: certificate }),
+    signal,
+  );
   return refusal && `${paths.kubeletClientCertificate}: ${refusal}`;
 }
 
@@ -30,7 +37,9 @@ const unsyncedFiles = [
 ] as const;
 
 /** Writes the kubelet's new files again, durably. A power cut would otherwise leave them empty, and the kubelet unable to start. */
-export async function persistKubeletCredentials({ ports: { files } }: CredentialContext): Promise<void> {
+export async function persistKubeletCredentials({
+  ports: { files },
+}: CredentialContext): Promise<void> {
   for (const [path, mode] of unsyncedFiles) {
     const content = await files.read(path);
     if (content !== undefined && content.length > 0) await files.write(path, content, mode);
@@ -38,10 +47,13 @@ export async function persistKubeletCredentials({ ports: { files } }: Credential
 }
 
 /** Credentials that are no longer needed are not left lying around. Answers why they are still needed, if they are. */
-export async function forgetBootstrapCredentials(context: CredentialContext): Promise<string | undefined> {
+export async function forgetBootstrapCredentials(
+  context: CredentialContext,
+): Promise<string | undefined> {
   const { files } = context.ports;
   const left: string[] = [];
-  for (const path of [paths.kubeletBootstrapKubeconfig, paths.bootstrapToken]) if (await files.read(path)) left.push(path);
+  for (const path of [paths.kubeletBootstrapKubeconfig, paths.bootstrapToken])
+    if (await files.read(path)) left.push(path);
   if (left.length === 0) return undefined;
   const reason = await kubeletLacks(context);
   if (reason !== undefined) return reason;
@@ -67,20 +79,35 @@ export async function bootstrapKubelet(agent: CredentialContext): Promise<void> 
   if (token === undefined || !(await isWithoutCertificate(agent))) return;
   const destination = await destinationOf(agent);
   if (destination === undefined) return;
-  const wanted = await kubeletKubeconfig(agent, destination, { token: new TextDecoder().decode(token).trim() });
+  const wanted = await kubeletKubeconfig(agent, destination, {
+    token: new TextDecoder().decode(token).trim(),
+  });
   const present = await files.read(paths.kubeletBootstrapKubeconfig);
-  if (present !== undefined && !(await isBetter(agent, wanted, new TextDecoder().decode(present)))) return;
+  if (present !== undefined && !(await isBetter(agent, wanted, new TextDecoder().decode(present))))
+    return;
   await files.write(paths.kubeletBootstrapKubeconfig, wanted, 0o600);
-  logger.info({ path: paths.kubeletBootstrapKubeconfig }, 'the kubelet can ask for its certificate');
+  logger.info(
+    { path: paths.kubeletBootstrapKubeconfig },
+    'the kubelet can ask for its certificate',
+  );
 }
 
 /** One that is there may be the kubelet's only way in, so only one that is refused gives way to one that isn't. */
-async function isBetter({ ports: { access }, signal }: CredentialContext, wanted: string, present: string): Promise<boolean> {
+async function isBetter(
+  { ports: { access }, signal }: CredentialContext,
+  wanted: string,
+  present: string,
+): Promise<boolean> {
   if (access === undefined || wanted === present) return false;
-  return (await access.refusalOf(present, signal)) !== undefined && (await access.refusalOf(wanted, signal)) === undefined;
+  return (
+    (await access.refusalOf(present, signal)) !== undefined &&
+    (await access.refusalOf(wanted, signal)) === undefined
+  );
 }
 
-async function isWithoutCertificate({ ports: { files, clock } }: CredentialContext): Promise<boolean> {
+async function isWithoutCertificate({
+  ports: { files, clock },
+}: CredentialContext): Promise<boolean> {
   const certificate = await files.read(paths.kubeletClientCertificate);
   const validity = certificate && validityOf(certificate);
   return certificate === undefined || (validity !== undefined && validity.to <= clock.now());

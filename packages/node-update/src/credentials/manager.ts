@@ -25,7 +25,10 @@ const longestPause = 4 * 3600_000;
  * Credentials outside of rotations: the kubelet's first ones, and the agent's, renewed in time. It is asked whenever there is nothing else
  * to do. A certificate may be signed late, so one is awaited in the background, and `changed` is called when it is there.
  */
-export function createCredentialManager(context: CredentialContext, changed: () => void): CredentialManager {
+export function createCredentialManager(
+  context: CredentialContext,
+  changed: () => void,
+): CredentialManager {
   const agent = withOptionalAuthorities(context);
   const { ports, settings, signal } = agent;
   const { files, clock, logger } = ports;
@@ -40,7 +43,9 @@ export function createCredentialManager(context: CredentialContext, changed: () 
   const renew = async (isOver: boolean): Promise<void> => {
     isAsking = true;
     try {
-      const result = await newAgentKubeconfig(agent, (...wanted) => requestByAnyMeans(agent, isOver, ...wanted));
+      const result = await newAgentKubeconfig(agent, (...wanted) =>
+        requestByAnyMeans(agent, isOver, ...wanted),
+      );
       if ('problem' in result) throw new Error(result.problem);
       renewed = result.text;
       changed();
@@ -51,7 +56,10 @@ export function createCredentialManager(context: CredentialContext, changed: () 
       const detail = error instanceof Error ? error.message : String(error);
       const code = isOver ? 'CERTIFICATE_EXPIRED' : 'CERTIFICATE_NOT_RENEWED';
       logger.error({ code, detail, help }, 'the agent needs another certificate');
-      ports.problems?.report('certificate', new ProblemError({ code, place: settings.agentKubeconfig, detail, help }));
+      ports.problems?.report(
+        'certificate',
+        new ProblemError({ code, place: settings.agentKubeconfig, detail, help }),
+      );
     } finally {
       isAsking = false;
     }
@@ -86,7 +94,8 @@ export function createCredentialManager(context: CredentialContext, changed: () 
 
   const hasNewToken = async (): Promise<boolean> => {
     const token = await files.read(paths.bootstrapToken);
-    const isNew = token !== undefined && (triedToken === undefined || Buffer.compare(token, triedToken) !== 0);
+    const isNew =
+      token !== undefined && (triedToken === undefined || Buffer.compare(token, triedToken) !== 0);
     triedToken = token;
     return isNew;
   };
@@ -105,7 +114,10 @@ export function createCredentialManager(context: CredentialContext, changed: () 
     } catch (error) {
       signal.throwIfAborted();
       ports.problems?.report('credentials', error);
-      logger.error({ detail: error instanceof Error ? error.message : String(error) }, 'cannot check the credentials; will retry');
+      logger.error(
+        { detail: error instanceof Error ? error.message : String(error) },
+        'cannot check the credentials; will retry',
+      );
       return false;
     }
   };
@@ -130,7 +142,11 @@ export function createCredentialManager(context: CredentialContext, changed: () 
         if (isTimeToTry && !isAsking) void renew(isOver);
         await bootstrapKubelet(agent);
         // The agent may need the token itself.
-        if (!mustRenew) logOnce(await forgetBootstrapCredentials(agent), 'keeping the bootstrap credentials of the kubelet');
+        if (!mustRenew)
+          logOnce(
+            await forgetBootstrapCredentials(agent),
+            'keeping the bootstrap credentials of the kubelet',
+          );
         return false;
       }),
   };
@@ -142,7 +158,10 @@ const withOptionalAuthorities = ({ ports, ...context }: CredentialContext): Cred
   ports: { ...ports, authorities: async () => ports.authorities?.().catch(() => undefined) },
 });
 
-async function refusalOf({ ports: { access }, signal }: CredentialContext, kubeconfig: Uint8Array): Promise<string | undefined> {
+async function refusalOf(
+  { ports: { access }, signal }: CredentialContext,
+  kubeconfig: Uint8Array,
+): Promise<string | undefined> {
   if ((await targetOf(kubeconfig)) === undefined) return 'it names no API server';
   return access?.refusalOf(new TextDecoder().decode(kubeconfig), signal);
 }

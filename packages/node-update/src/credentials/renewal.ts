@@ -1,7 +1,13 @@
 import { isKubeError } from '@gardener-inplace/kube-runtime';
 import { paths } from '../paths.js';
 import type { CertificateSubject, ClientCertificate } from '../ports.js';
-import { agentSubject, type CredentialContext, type Destination, destinationOf, tryKubeconfigs } from './api-access.js';
+import {
+  agentSubject,
+  type CredentialContext,
+  type Destination,
+  destinationOf,
+  tryKubeconfigs,
+} from './api-access.js';
 import { renderKubeconfig, targetOf } from './kubeconfig.js';
 import { renewalTime, type Validity, validityOf } from './certificate.js';
 
@@ -13,10 +19,15 @@ export async function newAgentKubeconfig(
   request: (subject: CertificateSubject, destination: Destination) => Promise<ClientCertificate>,
 ): Promise<NewKubeconfig> {
   const destination = await destinationOf(agent);
-  if (destination === undefined) return { problem: `${agent.settings.agentKubeconfig} names no API server` };
+  if (destination === undefined)
+    return { problem: `${agent.settings.agentKubeconfig} names no API server` };
   const certificate = await request(await agentSubject(agent), destination);
-  const trial = await tryKubeconfigs(agent, [renderKubeconfig(destination.cluster, destination.authorities, certificate)]);
-  return 'accepted' in trial ? { text: trial.accepted } : { problem: `the API server refuses the new certificate: ${trial.refusal}` };
+  const trial = await tryKubeconfigs(agent, [
+    renderKubeconfig(destination.cluster, destination.authorities, certificate),
+  ]);
+  return 'accepted' in trial
+    ? { text: trial.accepted }
+    : { problem: `the API server refuses the new certificate: ${trial.refusal}` };
 }
 
 /** How long the certificate in the agent's kubeconfig is good for; `undefined` where it speaks with something else. */
@@ -24,13 +35,15 @@ export async function validityIn(
   { ports: { files } }: Pick<CredentialContext, 'ports'>,
   kubeconfig: Uint8Array,
 ): Promise<Validity | undefined> {
-  const { 'client-certificate-data': data, 'client-certificate': file } = (await targetOf(kubeconfig))?.user ?? {};
+  const { 'client-certificate-data': data, 'client-certificate': file } =
+    (await targetOf(kubeconfig))?.user ?? {};
   if (typeof data === 'string') return validityOf(Buffer.from(data, 'base64'));
   const bytes = typeof file === 'string' ? await files.read(file) : undefined;
   return bytes && validityOf(bytes);
 }
 
-export const isDue = (validity: Validity | undefined, now: number): boolean => validity !== undefined && now >= renewalTime(validity);
+export const isDue = (validity: Validity | undefined, now: number): boolean =>
+  validity !== undefined && now >= renewalTime(validity);
 
 /**
  * Asks with the agent's own certificate. Where that is over, because the node was off for long, with whatever else the node has: a
@@ -65,11 +78,26 @@ export async function requestByAnyMeans(
 
 const own = 'the present certificate';
 
-async function otherMeans({ ports: { files } }: CredentialContext, { cluster, authorities }: Destination) {
+async function otherMeans(
+  { ports: { files } }: CredentialContext,
+  { cluster, authorities }: Destination,
+) {
   const token = await files.read(paths.bootstrapToken);
   const certificate = await files.read(paths.kubeletClientCertificate);
   return [
-    ...(token === undefined ? [] : [{ name: paths.bootstrapToken, identity: { token: new TextDecoder().decode(token).trim() } }]),
-    ...(certificate === undefined ? [] : [{ name: paths.kubeletClientCertificate, identity: { certificate, key: certificate } }]),
-  ].map(({ name, identity }) => ({ name, kubeconfig: renderKubeconfig(cluster, authorities, identity) }));
+    ...(token === undefined
+      ? []
+      : [
+          {
+            name: paths.bootstrapToken,
+            identity: { token: new TextDecoder().decode(token).trim() },
+          },
+        ]),
+    ...(certificate === undefined
+      ? []
+      : [{ name: paths.kubeletClientCertificate, identity: { certificate, key: certificate } }]),
+  ].map(({ name, identity }) => ({
+    name,
+    kubeconfig: renderKubeconfig(cluster, authorities, identity),
+  }));
 }

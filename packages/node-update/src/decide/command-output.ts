@@ -22,7 +22,10 @@ export const describeOutput = (output: string): string =>
   output.trim() === '' ? 'without output' : `output: ${output.trim().slice(-shownOutput)}`;
 
 /** The failure message for the Node. */
-export function describeCommandFailure({ exitCode, output, problem }: CommandResult, name = 'the OS update command'): string {
+export function describeCommandFailure(
+  { exitCode, output, problem }: CommandResult,
+  name = 'the OS update command',
+): string {
   const end = problem ?? `exit status ${exitCode ?? 'unknown'}`;
   const fatal = /invalid arguments|system failure/iu.exec(output)?.[0];
   return `${name} failed${fatal === undefined ? '' : ` (${fatal.toLowerCase()})`}: ${end}, ${describeOutput(output)}`;

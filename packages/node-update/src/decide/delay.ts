@@ -12,9 +12,16 @@ export interface Schedule {
  *
  * @source gardener-node-agent, `EnqueueWithJitterDelay`
  */
-export function scheduleChange(before: Schedule | undefined, checksum: string, node: Node | undefined, now: number): Schedule {
+export function scheduleChange(
+  before: Schedule | undefined,
+  checksum: string,
+  node: Node | undefined,
+  now: number,
+): Schedule {
   if (before === undefined) return { checksum, dueAt: now };
   if (before.checksum === checksum || before.dueAt > now) return { checksum, dueAt: before.dueAt };
-  const delay = durationMilliseconds(node?.metadata?.annotations?.[marks.reconciliationDelay] ?? '0s');
+  const delay = durationMilliseconds(
+    node?.metadata?.annotations?.[marks.reconciliationDelay] ?? '0s',
+  );
   return { checksum, dueAt: now + (delay.ok ? Math.max(0, delay.value) : 0) };
 }

@@ -49,7 +49,10 @@ export function decideOsUpdate(
     if (elapsed < timeouts.osCommand) return { do: 'wait', for: 'command' };
     return {
       do: 'stop-command',
-      failure: failure('OS_UPDATE_FAILED', `the OS update command was stopped after ${timeouts.osCommand / 1000} s`),
+      failure: failure(
+        'OS_UPDATE_FAILED',
+        `the OS update command was stopped after ${timeouts.osCommand / 1000} s`,
+      ),
     };
   }
   // After a reboot the running version decides, even if the command failed.
@@ -57,15 +60,25 @@ export function decideOsUpdate(
   if (record.state === 'running' && facts.hasBegun === false) return { do: 'run' };
   const mayRunAgain = record.runs - (record.knownRuns ?? 0) < interruptedRuns;
   if (hasRebooted) {
-    if (mayRunAgain && finalFailure === undefined && isUnfinished(record, facts)) return { do: 'run' };
+    if (mayRunAgain && finalFailure === undefined && isUnfinished(record, facts))
+      return { do: 'run' };
     const reboot = `the node rebooted into ${facts.version} instead of ${facts.wanted}`;
     // Here a reboot by the command cannot be distinguished from a power loss.
-    if (record.state === 'running') return fail('OS_ROLLED_BACK', `${reboot} before the OS update command ended${facts.hint ?? ''}`);
+    if (record.state === 'running')
+      return fail(
+        'OS_ROLLED_BACK',
+        `${reboot} before the OS update command ended${facts.hint ?? ''}`,
+      );
     const before = record.failure === undefined ? '' : `; before, ${record.failure.detail}`;
-    return fail('OS_ROLLED_BACK', `${reboot}: the update was rolled back${before}${facts.hint ?? ''}`);
+    return fail(
+      'OS_ROLLED_BACK',
+      `${reboot}: the update was rolled back${before}${facts.hint ?? ''}`,
+    );
   }
   if (finalFailure !== undefined) {
-    return elapsed < timeouts.osRetryPause ? { do: 'wait', for: 'reboot' } : { do: 'fail', failure: finalFailure };
+    return elapsed < timeouts.osRetryPause
+      ? { do: 'wait', for: 'reboot' }
+      : { do: 'fail', failure: finalFailure };
   }
   if (record.state === 'installed') {
     if (elapsed < timeouts.reboot) return { do: 'wait', for: 'reboot' };
@@ -80,7 +93,10 @@ export function decideOsUpdate(
   if (record.state === 'interrupted') {
     return mayRunAgain
       ? { do: 'run' }
-      : fail('OS_UPDATE_RETRIES_EXHAUSTED', `the OS update command was interrupted ${interruptedRuns} times`);
+      : fail(
+          'OS_UPDATE_RETRIES_EXHAUSTED',
+          `the OS update command was interrupted ${interruptedRuns} times`,
+        );
   }
   if (ageOf(record, 'firstRun', facts) < timeouts.osRetryWindow) return { do: 'run' };
   const lastRun = record.failure === undefined ? '' : `; in the last run, ${record.failure.detail}`;
@@ -95,11 +111,23 @@ const isUnfinished = ({ state }: OsUpdateRecord, { hasBegun }: OsUpdateFacts): b
   state === 'running' ? hasBegun === true : state !== 'installed';
 
 /** Milliseconds since a recorded time. If the clock was set back and that time is in the future, the age is 0. */
-const ageOf = (record: OsUpdateRecord, moment: 'since' | 'firstRun', { now, monotonic }: OsUpdateFacts): number =>
-  Math.max(0, monotonic === undefined || record.monotonic === undefined ? now - record[moment] : monotonic - record.monotonic[moment]);
+const ageOf = (
+  record: OsUpdateRecord,
+  moment: 'since' | 'firstRun',
+  { now, monotonic }: OsUpdateFacts,
+): number =>
+  Math.max(
+    0,
+    monotonic === undefined || record.monotonic === undefined
+      ? now - record[moment]
+      : monotonic - record.monotonic[moment],
+  );
 
 /** Limit on interrupted runs, so that an agent that is always killed with its command does not repeat it forever. */
 const interruptedRuns = 3;
 
 const failure = (code: Failure['code'], detail: string): Failure => ({ code, detail });
-const fail = (code: Failure['code'], detail: string): OsUpdateDecision => ({ do: 'fail', failure: failure(code, detail) });
+const fail = (code: Failure['code'], detail: string): OsUpdateDecision => ({
+  do: 'fail',
+  failure: failure(code, detail),
+});

@@ -19,7 +19,10 @@ export interface TakeoverFacts {
 }
 
 /** Earlier releases of this agent did not update the shared file, so it may be stale. For their journals, the Node's checksum decides. */
-export function isSharedConfigNewer({ applied, sharesConfig }: Journal, { node, hasApplied, workedOn }: TakeoverFacts): boolean {
+export function isSharedConfigNewer(
+  { applied, sharesConfig }: Journal,
+  { node, hasApplied, workedOn }: TakeoverFacts,
+): boolean {
   if (!hasApplied || sharesConfig === true || applied === undefined) return hasApplied;
   const reported = node?.metadata?.annotations?.[marks.appliedChecksum];
   return reported !== undefined && reported !== applied && reported === (workedOn ?? reported);
@@ -29,15 +32,28 @@ export function isSharedConfigNewer({ applied, sharesConfig }: Journal, { node, 
 export function journalAfterTakeover(journal: Journal, facts: TakeoverFacts): Journal {
   const { run, ...rest } = journal;
   const answer = answerOn(facts.node);
-  const unfinished = run?.finished === false ? mergeLeftovers(journal.leftovers, run.plan) : journal.leftovers;
+  const unfinished =
+    run?.finished === false ? mergeLeftovers(journal.leftovers, run.plan) : journal.leftovers;
   if (isSharedConfigNewer(journal, facts)) {
     const wasCompleted = run !== undefined && run.checksum === facts.workedOn;
     // No drain will come for an update that the other agent has ended.
     const leftovers = wasCompleted ? undefined : unfinished && { ...unfinished, flags: noFlags };
-    return { format: 1, applied: unknownChecksum, sharesConfig: true, ...answer, ...(leftovers && { leftovers }) };
+    return {
+      format: 1,
+      applied: unknownChecksum,
+      sharesConfig: true,
+      ...answer,
+      ...(leftovers && { leftovers }),
+    };
   }
-  const isOver = run?.finished === false && run.order !== undefined && facts.node !== undefined && !isOpen(run.order, facts.node);
-  return isOver ? { ...rest, ...answer, ...(unfinished && { leftovers: unfinished }) } : { ...journal, ...answer };
+  const isOver =
+    run?.finished === false &&
+    run.order !== undefined &&
+    facts.node !== undefined &&
+    !isOpen(run.order, facts.node);
+  return isOver
+    ? { ...rest, ...answer, ...(unfinished && { leftovers: unfinished }) }
+    : { ...journal, ...answer };
 }
 
 /** Once an order has a result or is withdrawn, the node may have pods again. */
@@ -62,7 +78,8 @@ export interface RebuildFacts {
 
 const progressLost: Failure = {
   code: 'STEP_FAILED',
-  detail: 'the journal was damaged during the update, so it is unknown whether the OS update command ran; check the node and retry',
+  detail:
+    'the journal was damaged during the update, so it is unknown whether the OS update command ran; check the node and retry',
 };
 
 /** Everything unfinished is done again, except for an OS update in progress. That fails, because its command may still be running. */
@@ -76,6 +93,15 @@ export function rebuiltJournal({ node, hasApplied, unfinished }: RebuildFacts): 
   if (node === undefined || unfinished?.flags.operatingSystem !== true) return journal;
   const { ready, claim = '', vocabulary, attempt } = readiness(node);
   if (!ready || attempt === undefined || attempt.ended !== undefined) return journal;
-  const run = { id: 'recovery', checksum: attempt.checksum ?? unknownChecksum, plan: unfinished, done: [], finished: false };
-  return { ...journal, run: { ...run, order: { claim, vocabulary, attempt }, failure: progressLost } };
+  const run = {
+    id: 'recovery',
+    checksum: attempt.checksum ?? unknownChecksum,
+    plan: unfinished,
+    done: [],
+    finished: false,
+  };
+  return {
+    ...journal,
+    run: { ...run, order: { claim, vocabulary, attempt }, failure: progressLost },
+  };
 }

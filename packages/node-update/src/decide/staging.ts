@@ -35,11 +35,24 @@ export interface StagingDecision extends Pick<StagingReport, 'state' | 'detail'>
 }
 
 /** Decides what the Node reports about staging, and what the agent fetches next. Images come first. */
-export function decideStaging({ node, checksum, image, os, missed, shortage, setback, seenAt, now }: StagingFacts): StagingDecision {
+export function decideStaging({
+  node,
+  checksum,
+  image,
+  os,
+  missed,
+  shortage,
+  setback,
+  seenAt,
+  now,
+}: StagingFacts): StagingDecision {
   const next = image !== undefined ? 'image' : os === 'wanted' || os === 'begun' ? 'os' : undefined;
-  if (next === undefined && missed !== undefined) return { state: 'skipped', detail: `cannot pull the sandbox image: ${missed}` };
+  if (next === undefined && missed !== undefined)
+    return { state: 'skipped', detail: `cannot pull the sandbox image: ${missed}` };
   if (next === undefined)
-    return os === 'no-command' ? { state: 'skipped', detail: 'the agent has no osStageCommand for the OS' } : { state: 'staged' };
+    return os === 'no-command'
+      ? { state: 'skipped', detail: 'the agent has no osStageCommand for the OS' }
+      : { state: 'staged' };
   const mode = node.metadata?.annotations?.[marks.stagingMode];
   if (mode === 'never') return { state: 'skipped', detail: `${marks.stagingMode} is never` };
   if (shortage !== undefined) return { state: 'skipped', detail: shortage };
@@ -52,11 +65,18 @@ export function decideStaging({ node, checksum, image, os, missed, shortage, set
     if (next === 'image' || os === 'begun') return { state, detail, do: next };
   }
   const { candidate, selected } = readMarks(node);
-  const isTurn = (candidate && selected) || stagingOf(node).request?.checksum === checksum || os === 'begun';
-  if (!isTurn && next === 'os' && mode !== 'always') return { state: 'waiting', detail: 'the OS is staged when the rollout asks for it' };
+  const isTurn =
+    (candidate && selected) || stagingOf(node).request?.checksum === checksum || os === 'begun';
+  if (!isTurn && next === 'os' && mode !== 'always')
+    return { state: 'waiting', detail: 'the OS is staged when the rollout asks for it' };
   const wait = isTurn ? 0 : seenAt + stagingDelay(node) - now;
-  if (wait > 0) return { state: 'waiting', detail: 'downloads are spread over time', requeueAfter: wait };
-  return { state: 'staging', detail: next === 'os' ? 'running osStageCommand' : `fetching ${image}`, do: next };
+  if (wait > 0)
+    return { state: 'waiting', detail: 'downloads are spread over time', requeueAfter: wait };
+  return {
+    state: 'staging',
+    detail: next === 'os' ? 'running osStageCommand' : `fetching ${image}`,
+    do: next,
+  };
 }
 
 /** Gardener spreads the changes of a pool over the same time by default. */
@@ -74,6 +94,11 @@ export function stagingDelay({ metadata }: Node): number {
 export const stagingBackoff = (failures: number): number => 15_000 * 2 ** Math.min(failures - 1, 5);
 
 /** By default the kubelet evicts pods once less than 15 % of the image file system is free. Staging must not cause that. */
-export function diskShortage(path: string, { free, total }: { readonly free: number; readonly total: number }): string | undefined {
-  return total > 0 && free < 0.15 * total + 2 ** 30 ? `the disk of ${path} is too full: staging needs 15 % and 1 GiB free` : undefined;
+export function diskShortage(
+  path: string,
+  { free, total }: { readonly free: number; readonly total: number },
+): string | undefined {
+  return total > 0 && free < 0.15 * total + 2 ** 30
+    ? `the disk of ${path} is too full: staging needs 15 % and 1 GiB free`
+    : undefined;
 }

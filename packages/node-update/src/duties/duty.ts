@@ -12,7 +12,12 @@ export interface DutyContext {
 export type Duty = () => Promise<void | 'skipped'>;
 
 /** Runs a duty now and after each pause, until the signal aborts. A failure is logged once, and reported until a round succeeds. */
-export async function repeat(name: string, duty: Duty, pause: number, { ports, signal }: DutyContext): Promise<void> {
+export async function repeat(
+  name: string,
+  duty: Duty,
+  pause: number,
+  { ports, signal }: DutyContext,
+): Promise<void> {
   let logged: string | undefined;
   while (!signal.aborted) {
     try {
@@ -23,7 +28,8 @@ export async function repeat(name: string, duty: Duty, pause: number, { ports, s
       }
     } catch (error) {
       if (signal.aborted) return;
-      if (messageOf(error) !== logged) ports.logger.error({ check: name, detail: messageOf(error) }, 'found a problem');
+      if (messageOf(error) !== logged)
+        ports.logger.error({ check: name, detail: messageOf(error) }, 'found a problem');
       logged = messageOf(error);
       ports.problems?.report(name, error);
     }
@@ -32,9 +38,12 @@ export async function repeat(name: string, duty: Duty, pause: number, { ports, s
 }
 
 export function throwAll(errors: readonly unknown[]): void {
-  const messages = errors.map((error) => (error instanceof ProblemError ? `${error.problem.place}: ${error.message}` : messageOf(error)));
+  const messages = errors.map((error) =>
+    error instanceof ProblemError ? `${error.problem.place}: ${error.message}` : messageOf(error),
+  );
   if (errors.length > 0) throw new AggregateError(errors, messages.join('; '));
 }
 
 /** Costs no request while the watch works. */
-export const currentNode = async ({ api }: Pick<Ports, 'api'>): Promise<Node | undefined> => api.watchedNode?.() ?? api.getNode();
+export const currentNode = async ({ api }: Pick<Ports, 'api'>): Promise<Node | undefined> =>
+  api.watchedNode?.() ?? api.getNode();

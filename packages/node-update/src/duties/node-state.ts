@@ -40,7 +40,9 @@ export function createNodeState(files: FileSystem): NodeState {
 }
 
 export function expectedUnitsOf(config: OperatingSystemConfig): ExpectedUnits {
-  const units = new Map<string, boolean>(config.spec?.criConfig?.name === 'containerd' ? [['containerd.service', true]] : []);
+  const units = new Map<string, boolean>(
+    config.spec?.criConfig?.name === 'containerd' ? [['containerd.service', true]] : [],
+  );
   for (const { name, enable, command, content, dropIns } of mergeUnits(config)) {
     // A template has no state. A unit that is stopped but enabled runs again after a boot, so either state is right.
     if (name.includes('@.') || (command === 'stop' && enable !== false)) units.delete(name);

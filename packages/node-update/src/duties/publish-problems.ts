@@ -12,7 +12,11 @@ const gatherFor = 500;
  * Keeps the Node's annotation equal to the list. Unlike a condition, it needs no right that an agent could work without. The loop begins
  * with a pause, so that a restarted agent finds a lasting problem again before it would withdraw it.
  */
-export async function publishProblems(problems: ProblemList, changes: Notifier, { ports, signal }: DutyContext): Promise<void> {
+export async function publishProblems(
+  problems: ProblemList,
+  changes: Notifier,
+  { ports, signal }: DutyContext,
+): Promise<void> {
   let logged: string | undefined;
   let wasAbsent = false;
   while (!signal.aborted) {
@@ -21,15 +25,25 @@ export async function publishProblems(problems: ProblemList, changes: Notifier, 
       await ports.clock.sleep(gatherFor, signal);
       const node = await currentNode(ports);
       if (node === undefined && !wasAbsent)
-        ports.logger.info({ help: 'on a machine that has already joined, check nodeName or the host name' }, 'the Node does not exist');
+        ports.logger.info(
+          { help: 'on a machine that has already joined, check nodeName or the host name' },
+          'the Node does not exist',
+        );
       wasAbsent = node === undefined;
-      const wanted = problems.current().length === 0 ? undefined : JSON.stringify(problems.current());
+      const wanted =
+        problems.current().length === 0 ? undefined : JSON.stringify(problems.current());
       if (node !== undefined && node.metadata?.annotations?.[marks.agentProblems] !== wanted)
-        await ports.api.patchNode({ metadata: { annotations: { [marks.agentProblems]: wanted ?? null } } });
+        await ports.api.patchNode({
+          metadata: { annotations: { [marks.agentProblems]: wanted ?? null } },
+        });
       logged = undefined;
     } catch (error) {
       if (signal.aborted) return;
-      if (messageOf(error) !== logged) ports.logger.error({ detail: messageOf(error) }, "cannot update the Node's list of problems");
+      if (messageOf(error) !== logged)
+        ports.logger.error(
+          { detail: messageOf(error) },
+          "cannot update the Node's list of problems",
+        );
       logged = messageOf(error);
     }
   }

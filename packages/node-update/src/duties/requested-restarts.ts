@@ -17,13 +17,24 @@ const serviceName = /^[\w:.@-]{1,247}\.service$/u;
  * @source gardener-node-agent, node controller
  */
 export const requestedRestarts =
-  (state: NodeState, own: { readonly unit: string; readonly restart: () => void }, { ports, signal }: DutyContext): Duty =>
+  (
+    state: NodeState,
+    own: { readonly unit: string; readonly restart: () => void },
+    { ports, signal }: DutyContext,
+  ): Duty =>
   async () => {
     const { annotations, resourceVersion } = (await currentNode(ports))?.metadata ?? {};
     const request = annotations?.[annotation];
     if (request === undefined || (await state.isUpdating())) return;
-    if ((await ports.api.patchNode({ metadata: { resourceVersion, annotations: { [annotation]: null } } })) === undefined) return;
-    const units = new Set(request.split(',').map((name) => `${name.trim().replace(/\.service$/u, '')}.service`));
+    if (
+      (await ports.api.patchNode({
+        metadata: { resourceVersion, annotations: { [annotation]: null } },
+      })) === undefined
+    )
+      return;
+    const units = new Set(
+      request.split(',').map((name) => `${name.trim().replace(/\.service$/u, '')}.service`),
+    );
     const isOwnListed = units.delete(own.unit);
     for (const unit of units) {
       try {
@@ -32,8 +43,13 @@ export const requestedRestarts =
         ports.logger.info({ unit }, 'restarted a unit on request');
       } catch (error) {
         signal.throwIfAborted();
-        if (error instanceof UnitBusy) ports.logger.info({ unit }, 'a unit that was restarted on request is still starting');
-        else ports.logger.error({ unit, detail: messageOf(error) }, 'cannot restart a unit on request');
+        if (error instanceof UnitBusy)
+          ports.logger.info({ unit }, 'a unit that was restarted on request is still starting');
+        else
+          ports.logger.error(
+            { unit, detail: messageOf(error) },
+            'cannot restart a unit on request',
+          );
       }
     }
     if (isOwnListed) own.restart();

@@ -31,19 +31,34 @@ interface DutyOptions extends Partial<Pick<Settings, 'secretName' | 'ownUnit' | 
   /** The host's name in lower case, if the Node is found by it. */
   readonly hostName: string | undefined;
   /** As in the agent's config file, with times in milliseconds. */
-  readonly health: { readonly units: boolean; readonly supervision: boolean; readonly interval: number; readonly restartAfter: number };
+  readonly health: {
+    readonly units: boolean;
+    readonly supervision: boolean;
+    readonly interval: number;
+    readonly restartAfter: number;
+  };
   readonly signal: AbortSignal;
 }
 
 /** Runs the duties on the host until the signal aborts. Each has a loop of its own, so that one that hangs does not hold up the others. */
 export async function runDuties(options: DutyOptions): Promise<void> {
-  const { ports, secretName, hostName, ownUnit = defaultSettings.ownUnit, unmanagedUnits = [] } = options;
+  const {
+    ports,
+    secretName,
+    hostName,
+    ownUnit = defaultSettings.ownUnit,
+    unmanagedUnits = [],
+  } = options;
   const { units, supervision, interval, restartAfter } = options.health;
   const unmanaged = [ownUnit, defaultSettings.ownUnit, ...unmanagedUnits];
   const state = createNodeState(ports.files);
   const supervised = (unit: string, probe: KubeletProbe | undefined): Duty | false => {
     const isWanted = supervision && !unmanaged.includes(unit);
-    return isWanted && probe !== undefined && supervise({ unit, probe, restartAfter }, ports.services, state, options);
+    return (
+      isWanted &&
+      probe !== undefined &&
+      supervise({ unit, probe, restartAfter }, ports.services, state, options)
+    );
   };
   // A new machine may get its name from DHCP after the agent has started.
   const followHostName: Duty = async () => {
@@ -59,7 +74,12 @@ export async function runDuties(options: DutyOptions): Promise<void> {
     kubelet: supervised(kubeletUnit, ports.probes.kubelet),
     containerd: supervised('containerd.service', ports.probes.containerd),
     hostname: hostName !== undefined && followHostName,
-    restarts: supervision && requestedRestarts(state, { unit: ownUnit, restart: ports.restart }, options),
+    restarts:
+      supervision && requestedRestarts(state, { unit: ownUnit, restart: ports.restart }, options),
   };
-  await Promise.all(Object.entries(duties).flatMap(([name, duty]) => (duty ? [repeat(name, duty, interval, options)] : [])));
+  await Promise.all(
+    Object.entries(duties).flatMap(([name, duty]) =>
+      duty ? [repeat(name, duty, interval, options)] : [],
+    ),
+  );
 }

@@ -32,11 +32,22 @@ export function createTokenKeeper(
   const write = (isForced: boolean) =>
     inTurn(async () => {
       const unreadable: unknown[] = [];
-      const gardeners = await readGardeners().catch((error: unknown) => void unreadable.push(error));
-      const tokens = [...own, ...(gardeners?.tokens ?? []).filter(({ path }) => !own.some((token) => token.path === path))];
-      const period = Math.min(gardeners?.tokenPeriod ?? defaultPeriod, own.length > 0 ? ownPeriod : Infinity);
+      const gardeners = await readGardeners().catch(
+        (error: unknown) => void unreadable.push(error),
+      );
+      const tokens = [
+        ...own,
+        ...(gardeners?.tokens ?? []).filter(
+          ({ path }) => !own.some((token) => token.path === path),
+        ),
+      ];
+      const period = Math.min(
+        gardeners?.tokenPeriod ?? defaultPeriod,
+        own.length > 0 ? ownPeriod : Infinity,
+      );
       const list = JSON.stringify(tokens);
-      if (!isForced && last?.list === list && monotonic(clock) - last.at < period) return { unreadable, failures: [] };
+      if (!isForced && last?.list === list && monotonic(clock) - last.at < period)
+        return { unreadable, failures: [] };
       const failures = await writeTokens(tokens, api, files);
       last = failures.length === 0 ? { list, at: monotonic(clock) } : undefined;
       return { unreadable, failures };
@@ -50,7 +61,8 @@ export function createTokenKeeper(
     // A key rotation does not wait for a Secret that is forbidden, or that Gardener names and has not filled. `keep` reports those.
     sync: async () => {
       for (const { token, error } of (await write(true)).failures)
-        if (!isForbidden(error) && (own.includes(token) || !(error instanceof ProblemError))) throw error;
+        if (!isForbidden(error) && (own.includes(token) || !(error instanceof ProblemError)))
+          throw error;
     },
   };
 }

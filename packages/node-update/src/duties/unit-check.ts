@@ -32,28 +32,41 @@ export function judgeUnit(state: UnitState, shouldRun: boolean, now: number): Fi
   const { unit, activeState } = state;
   const finding = (is: Finding['is'], detail: string): Finding => ({ unit, is, detail });
   if (state.subState.startsWith('auto-restart'))
-    return state.result === 'success' ? undefined : finding('crashing', `failed (${state.result}) and waits for its restart`);
+    return state.result === 'success'
+      ? undefined
+      : finding('crashing', `failed (${state.result}) and waits for its restart`);
   if (activeState === 'activating' || activeState === 'deactivating')
     return now - (state.changed ?? now) < stuckAfter
       ? finding('progressing', activeState)
       : finding('unhealthy', `${activeState} for more than ${stuckAfter / 60_000} minutes`);
   if (state.hasJob === true) return finding('progressing', 'waiting for another unit');
-  if (!shouldRun) return activeState === 'active' ? finding('unhealthy', 'running although it is disabled') : undefined;
+  if (!shouldRun)
+    return activeState === 'active'
+      ? finding('unhealthy', 'running although it is disabled')
+      : undefined;
   if (activeState === 'failed') return finding('unhealthy', 'failed');
   if (activeState !== 'inactive') return undefined;
   if (state.loadState !== 'loaded') return finding('unhealthy', state.loadState);
   return state.runsOnDemand ? undefined : finding('unhealthy', 'not running');
 }
 
-export function conditionOf(findings: readonly Finding[]): Required<Pick<Condition, 'status' | 'reason' | 'message'>> {
+export function conditionOf(
+  findings: readonly Finding[],
+): Required<Pick<Condition, 'status' | 'reason' | 'message'>> {
   const list = (...kinds: readonly Finding['is'][]): string =>
     findings
       .flatMap(({ unit, is, detail }) => (kinds.includes(is) ? [`${unit}: ${detail}`] : []))
       .join('; ')
       .slice(0, 4096);
-  if (list('unhealthy') !== '') return { status: 'False', reason: 'UnhealthyUnits', message: list('unhealthy') };
-  if (findings.length > 0) return { status: 'True', reason: 'ProgressingUnits', message: list('progressing', 'crashing') };
-  return { status: 'True', reason: 'AllUnitsHealthy', message: 'Every unit of the applied config is in its expected state.' };
+  if (list('unhealthy') !== '')
+    return { status: 'False', reason: 'UnhealthyUnits', message: list('unhealthy') };
+  if (findings.length > 0)
+    return { status: 'True', reason: 'ProgressingUnits', message: list('progressing', 'crashing') };
+  return {
+    status: 'True',
+    reason: 'AllUnitsHealthy',
+    message: 'Every unit of the applied config is in its expected state.',
+  };
 }
 
 /** Keeps the Node's condition SystemdUnitsReady, and reports the units that fail. */
@@ -69,27 +82,45 @@ export function unitCheck(
     const expected = await state.expectedUnits();
     // In the middle of an update the units belong to neither config.
     if (expected === undefined || (await state.isUpdating())) return 'skipped';
-    const states = await services.states?.([...expected.keys()].filter((unit) => !ignored.includes(unit)).toSorted());
-    const seen = (states ?? []).flatMap((each) => judgeUnit(each, expected.get(each.unit) === true, monotonic(clock)) ?? []);
+    const states = await services.states?.(
+      [...expected.keys()].filter((unit) => !ignored.includes(unit)).toSorted(),
+    );
+    const seen = (states ?? []).flatMap(
+      (each) => judgeUnit(each, expected.get(each.unit) === true, monotonic(clock)) ?? [],
+    );
     // After a boot, and while a config is applied, units are briefly missing or down. So it takes two checks in a row.
     const findings = seen.filter(({ unit }) => suspects.has(unit));
     suspects = new Set(seen.map(({ unit }) => unit));
     if (seen.length > 0 && findings.length === 0) return 'skipped';
-    const isSlow = (unit: string): boolean => states?.some((each) => each.unit === unit && isBusy(each)) === true;
+    const isSlow = (unit: string): boolean =>
+      states?.some((each) => each.unit === unit && isBusy(each)) === true;
     const errors: unknown[] = findings
       .filter(({ is }) => is !== 'progressing')
-      .map(({ unit, detail }) => unitProblem(isSlow(unit) ? 'UNIT_STARTING' : 'UNIT_FAILED', unit, detail));
-    if (states !== undefined) await writeCondition(setCondition, findings, context).catch((error: unknown) => errors.push(error));
+      .map(({ unit, detail }) =>
+        unitProblem(isSlow(unit) ? 'UNIT_STARTING' : 'UNIT_FAILED', unit, detail),
+      );
+    if (states !== undefined)
+      await writeCondition(setCondition, findings, context).catch((error: unknown) =>
+        errors.push(error),
+      );
     return throwAll(errors);
   };
 }
 
-async function writeCondition(setCondition: SetCondition, findings: readonly Finding[], { ports }: DutyContext): Promise<void> {
+async function writeCondition(
+  setCondition: SetCondition,
+  findings: readonly Finding[],
+  { ports }: DutyContext,
+): Promise<void> {
   const node = await currentNode(ports);
   const name = node?.metadata?.name;
   const before = findCondition(node, type);
   const { status, reason, message } = conditionOf(findings);
-  if (name === undefined || (before?.status === status && before.reason === reason && before.message === message)) return;
+  if (
+    name === undefined ||
+    (before?.status === status && before.reason === reason && before.message === message)
+  )
+    return;
   const now = new Date(ports.clock.now()).toISOString().replace(/\.\d+/u, '');
   const condition = {
     type,

@@ -33,7 +33,10 @@ export const damagedState = (path: string): ProblemError =>
   new ProblemError({
     code: 'JOURNAL_UNREADABLE',
     place: path,
-    detail: path === paths.journal ? 'the file is not a journal of format 1' : 'the config of the current run is missing or damaged',
+    detail:
+      path === paths.journal
+        ? 'the file is not a journal of format 1'
+        : 'the config of the current run is missing or damaged',
     help: 'check the disk; after a minute the agent rebuilds its journal from the last applied config',
   });
 
@@ -74,7 +77,10 @@ const plan = object(
 const jobs = list(object({ unit: string, command: string, phase: string }));
 const run = object(
   { id: string, checksum: string, plan, done: strings, finished: { type: 'boolean' } },
-  { order: { ...object({ claim: string, attempt: object({}) }), nullable: true }, jobs: { ...jobs, nullable: true } },
+  {
+    order: { ...object({ claim: string, attempt: object({}) }), nullable: true },
+    jobs: { ...jobs, nullable: true },
+  },
 );
 
 const journalFormat = defineConfig<Journal>({

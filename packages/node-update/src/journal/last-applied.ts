@@ -1,4 +1,10 @@
-import { inPlaceSpecOf, type OperatingSystemConfig, osUpdateOf, writeInPlaceSpec, writeOsUpdate } from '@gardener-inplace/api';
+import {
+  inPlaceSpecOf,
+  type OperatingSystemConfig,
+  osUpdateOf,
+  writeInPlaceSpec,
+  writeOsUpdate,
+} from '@gardener-inplace/api';
 import { stringifyYaml } from '@gardener-inplace/kube-runtime/yaml';
 import { paths } from '../paths.js';
 import { type BadConfig, isBadConfig, readConfig } from '../plan/read-config.js';
@@ -11,22 +17,40 @@ import type { FileSystem } from '../ports.js';
 export const sharedHeader = '# Written by gardener-inplace-node-agent.\n';
 
 /** The last applied config. The agent's own copy comes first, because Garden Linux deletes the shared file when it resets /etc. */
-export async function readApplied(files: FileSystem): Promise<OperatingSystemConfig | BadConfig | undefined> {
+export async function readApplied(
+  files: FileSystem,
+): Promise<OperatingSystemConfig | BadConfig | undefined> {
   const own = await readConfigFile(files, paths.lastApplied);
   return usable(own) ?? (await readConfigFile(files, paths.foreignLastApplied)) ?? own;
 }
 
-export async function readConfigFile(files: FileSystem, path: string): Promise<OperatingSystemConfig | BadConfig | undefined> {
+export async function readConfigFile(
+  files: FileSystem,
+  path: string,
+): Promise<OperatingSystemConfig | BadConfig | undefined> {
   const bytes = await files.read(path);
   return bytes && readConfig(bytes);
 }
 
-export const usable = (config: OperatingSystemConfig | BadConfig | undefined): OperatingSystemConfig | undefined =>
+export const usable = (
+  config: OperatingSystemConfig | BadConfig | undefined,
+): OperatingSystemConfig | undefined =>
   config === undefined || isBadConfig(config) ? undefined : config;
 
 /** Writes the config as gardener-node-agent reads it: YAML 1.1, with its kind and the shipped field names. */
-export async function shareApplied(files: FileSystem, config: OperatingSystemConfig): Promise<void> {
-  const shipped = writeOsUpdate(writeInPlaceSpec(config, inPlaceSpecOf(config).value, 'shipped'), osUpdateOf(config).value, 'shipped');
-  const text = stringifyYaml({ ...shipped, apiVersion: 'extensions.gardener.cloud/v1alpha1', kind: 'OperatingSystemConfig' });
+export async function shareApplied(
+  files: FileSystem,
+  config: OperatingSystemConfig,
+): Promise<void> {
+  const shipped = writeOsUpdate(
+    writeInPlaceSpec(config, inPlaceSpecOf(config).value, 'shipped'),
+    osUpdateOf(config).value,
+    'shipped',
+  );
+  const text = stringifyYaml({
+    ...shipped,
+    apiVersion: 'extensions.gardener.cloud/v1alpha1',
+    kind: 'OperatingSystemConfig',
+  });
   await files.write(paths.foreignLastApplied, sharedHeader + text, 0o600);
 }

@@ -10,11 +10,16 @@ interface Cluster {
 
 /** The part of an API server that an agent sees, in memory. A patch with a stale resourceVersion is refused. */
 export function createMemoryApi(initial: Cluster, effect: (effect: string) => void) {
-  const pods = new Map((initial.pods ?? []).map((pod) => [pod.metadata?.name ?? '', toPlain<Pod>(pod)]));
-  const secrets = new Map((initial.secrets ?? []).map((secret) => [secret.metadata?.name ?? '', secret]));
+  const pods = new Map(
+    (initial.pods ?? []).map((pod) => [pod.metadata?.name ?? '', toPlain<Pod>(pod)]),
+  );
+  const secrets = new Map(
+    (initial.secrets ?? []).map((secret) => [secret.metadata?.name ?? '', secret]),
+  );
   const listeners = new Set<() => void>();
   let version = 1;
-  let node = initial.node === undefined ? undefined : versioned(toPlain<Node>(initial.node), version);
+  let node =
+    initial.node === undefined ? undefined : versioned(toPlain<Node>(initial.node), version);
 
   const changed = (): void => {
     for (const listener of listeners) listener();
@@ -34,14 +39,18 @@ export function createMemoryApi(initial: Cluster, effect: (effect: string) => vo
     getNode: async () => node,
     patchNode: async (body) => {
       if (node === undefined) throw new Error('the node is not there');
-      const { resourceVersion } = (body as { readonly metadata: { readonly resourceVersion?: string } }).metadata;
-      if (resourceVersion !== undefined && resourceVersion !== node.metadata?.resourceVersion) return undefined;
+      const { resourceVersion } = (
+        body as { readonly metadata: { readonly resourceVersion?: string } }
+      ).metadata;
+      if (resourceVersion !== undefined && resourceVersion !== node.metadata?.resourceVersion)
+        return undefined;
       effect('patch node');
       setNode((before) => mergePatch(before, body) as Node);
       return node;
     },
     getSecret: async (name) => secrets.get(name),
-    listPods: async () => [...pods.values()].filter(({ spec }) => spec?.nodeName === node?.metadata?.name),
+    listPods: async () =>
+      [...pods.values()].filter(({ spec }) => spec?.nodeName === node?.metadata?.name),
     deletePod: async ({ name, uid }) => {
       effect(`delete pod ${name}`);
       if ((pods.get(name)?.metadata?.uid ?? '') === uid) pods.delete(name);
@@ -56,4 +65,7 @@ export function createMemoryApi(initial: Cluster, effect: (effect: string) => vo
   return { port, pods: pods as ReadonlyMap<string, Pod>, node: () => node, setNode, setSecret };
 }
 
-const versioned = (node: Node, version: number): Node => ({ ...node, metadata: { ...node.metadata, resourceVersion: String(version) } });
+const versioned = (node: Node, version: number): Node => ({
+  ...node,
+  metadata: { ...node.metadata, resourceVersion: String(version) },
+});

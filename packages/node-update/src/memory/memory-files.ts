@@ -7,8 +7,13 @@ export interface MemoryFile {
 }
 
 /** A file system in memory. Contents are text, or binary text where they aren't UTF-8. */
-export function createMemoryFiles(initial: Readonly<Record<string, string>>, effect: (effect: string) => void) {
-  const files = new Map<string, MemoryFile>(Object.entries(initial).map(([path, content]) => [path, { content, mode: 0o600 }]));
+export function createMemoryFiles(
+  initial: Readonly<Record<string, string>>,
+  effect: (effect: string) => void,
+) {
+  const files = new Map<string, MemoryFile>(
+    Object.entries(initial).map(([path, content]) => [path, { content, mode: 0o600 }]),
+  );
   const port: FileSystem = {
     read: async (path) => {
       const file = files.get(path);
@@ -21,7 +26,10 @@ export function createMemoryFiles(initial: Readonly<Record<string, string>>, eff
         .filter((name) => !name.includes('/')),
     write: async (path, content, mode) => {
       effect(`write ${path}`);
-      files.set(path, { content: typeof content === 'string' ? content : new TextDecoder().decode(content), mode });
+      files.set(path, {
+        content: typeof content === 'string' ? content : new TextDecoder().decode(content),
+        mode,
+      });
     },
     remove: async (path) => {
       effect(`remove ${path}`);
@@ -29,11 +37,13 @@ export function createMemoryFiles(initial: Readonly<Record<string, string>>, eff
     },
     removeTree: async (path) => {
       effect(`remove ${path}`);
-      for (const name of [...files.keys()]) if (name === path || name.startsWith(`${path}/`)) files.delete(name);
+      for (const name of [...files.keys()])
+        if (name === path || name.startsWith(`${path}/`)) files.delete(name);
     },
     removeEmptyDirectory: async () => undefined,
   };
   /** What others than the agent write. */
-  const put = (path: string, content: string): void => void files.set(path, { content, mode: 0o600 });
+  const put = (path: string, content: string): void =>
+    void files.set(path, { content, mode: 0o600 });
   return { files: files as ReadonlyMap<string, MemoryFile>, port, put };
 }

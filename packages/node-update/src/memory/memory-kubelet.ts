@@ -12,7 +12,9 @@ export async function startMemoryKubelet(
   const certificate = paths.kubeletClientCertificate;
   const kubeconfig = {
     clusters: [{ name: 'cluster', cluster: (await targetOf(bootstrap.content))?.cluster ?? {} }],
-    users: [{ name: 'kubelet', user: { 'client-certificate': certificate, 'client-key': certificate } }],
+    users: [
+      { name: 'kubelet', user: { 'client-certificate': certificate, 'client-key': certificate } },
+    ],
     contexts: [{ name: 'context', context: { cluster: 'cluster', user: 'kubelet' } }],
     'current-context': 'context',
   };

@@ -22,7 +22,10 @@ export interface MemoryNodeOptions {
   /** ID of the current boot. Default: `boot-1`. */
   readonly bootID?: string;
   /** Simulates the OS update command. Default: it succeeds without changing anything. */
-  readonly command?: (request: CommandRequest, node: MemoryNode) => CommandResult | Promise<CommandResult>;
+  readonly command?: (
+    request: CommandRequest,
+    node: MemoryNode,
+  ) => CommandResult | Promise<CommandResult>;
   /** Simulates the kubelet's health check. Default: healthy. */
   readonly kubelet?: () => { readonly healthy: boolean; readonly detail: string };
   /** Simulates the process of kubelet.service. Default: one stable process with a restart delay of 5 seconds. */
@@ -76,7 +79,9 @@ type NewMemoryNode = MemoryNode & {
  *
  * @example const { ports } = createMemoryNode({ node, secrets: [nodeAgentSecretOf(config)] });
  */
-export function createMemoryNode(options: InputOptions<MemoryNodeOptions, 'node' | 'pods'> = {}): NewMemoryNode {
+export function createMemoryNode(
+  options: InputOptions<MemoryNodeOptions, 'node' | 'pods'> = {},
+): NewMemoryNode {
   const effect = options.beforeEffect ?? (() => undefined);
   const { files, port, put } = createMemoryFiles(options.files ?? {}, effect);
   const api = createMemoryApi(options, effect);
@@ -93,12 +98,16 @@ export function createMemoryNode(options: InputOptions<MemoryNodeOptions, 'node'
     const text = unit === undefined ? verb : `${verb} ${unit}`;
     effect(text);
     jobs.push(text);
-    if (verb === 'restart' && unit !== undefined && options.failingUnits?.includes(unit)) throw new Error(`the job "${text}" failed`);
-    if (text === `restart ${kubeletUnit}` && options.signsKubelet !== false) await startMemoryKubelet(files, put);
+    if (verb === 'restart' && unit !== undefined && options.failingUnits?.includes(unit))
+      throw new Error(`the job "${text}" failed`);
+    if (text === `restart ${kubeletUnit}` && options.signsKubelet !== false)
+      await startMemoryKubelet(files, put);
   };
 
   const note = (fields: object, message: string): void =>
-    void log.push(Object.keys(fields).length === 0 ? message : `${message} ${JSON.stringify(fields)}`);
+    void log.push(
+      Object.keys(fields).length === 0 ? message : `${message} ${JSON.stringify(fields)}`,
+    );
 
   const ports: Ports = {
     files: port,
@@ -109,7 +118,10 @@ export function createMemoryNode(options: InputOptions<MemoryNodeOptions, 'node'
       disable: (unit) => job('disable', unit),
       stop: (unit) => job('stop', unit),
       restart: (unit) => job('restart', unit),
-      process: async () => (options.kubeletProcess === undefined ? { mainPID: 1, restartMilliseconds: 5000 } : options.kubeletProcess()),
+      process: async () =>
+        options.kubeletProcess === undefined
+          ? { mainPID: 1, restartMilliseconds: 5000 }
+          : options.kubeletProcess(),
     },
     commands: {
       run: async (request) => {
@@ -135,16 +147,28 @@ export function createMemoryNode(options: InputOptions<MemoryNodeOptions, 'node'
         signal.throwIfAborted();
       },
     },
-    host: { osRelease: async () => osRelease, hostname: async () => options.hostName ?? 'node-1', bootID: async () => bootID },
+    host: {
+      osRelease: async () => osRelease,
+      hostname: async () => options.hostName ?? 'node-1',
+      bootID: async () => bootID,
+    },
     kubelet: { check: async () => options.kubelet?.() ?? { healthy: true, detail: 'ok' } },
-    certificates: { request: async ({ commonName }) => ({ certificate: `certificate of ${commonName}`, key: 'key' }) },
+    certificates: {
+      request: async ({ commonName }) => ({
+        certificate: `certificate of ${commonName}`,
+        key: 'key',
+      }),
+    },
     tokens: {
       sync: async () => {
         effect('sync tokens');
         tokenSyncs += 1;
       },
     },
-    images: { extract: ({ image, filePathInImage, destination, mode }) => port.write(destination, `${image}:${filePathInImage}`, mode) },
+    images: {
+      extract: ({ image, filePathInImage, destination, mode }) =>
+        port.write(destination, `${image}:${filePathInImage}`, mode),
+    },
     logger: { info: note, error: note },
   };
   const memory: NewMemoryNode = {

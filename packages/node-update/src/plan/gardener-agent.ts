@@ -16,49 +16,75 @@ export interface Unmanaged {
   readonly unmanagedFiles?: readonly string[] | undefined;
 }
 
-const unitContent = (config: OperatingSystemConfig): string | undefined => mergeUnits(config).find(({ name }) => name === unit)?.content;
+const unitContent = (config: OperatingSystemConfig): string | undefined =>
+  mergeUnits(config).find(({ name }) => name === unit)?.content;
 
 const startsGardenerAgent = (config: OperatingSystemConfig): boolean =>
   /bin\/gardener-node-agent(?![\w.-])/.test(unitContent(config) ?? '');
 
 /** A config whose unit of that name starts another program deploys this agent, so by default the unit is applied. */
-export function unmanagedUnitsOf(config: OperatingSystemConfig, { ownUnit, unmanagedUnits }: Unmanaged): readonly string[] {
-  const deploysThisAgent = ownUnit === unit && unitContent(config) !== undefined && !startsGardenerAgent(config);
+export function unmanagedUnitsOf(
+  config: OperatingSystemConfig,
+  { ownUnit, unmanagedUnits }: Unmanaged,
+): readonly string[] {
+  const deploysThisAgent =
+    ownUnit === unit && unitContent(config) !== undefined && !startsGardenerAgent(config);
   return [...(unmanagedUnits ?? []), ...(deploysThisAgent ? [] : [unit])];
 }
 
-export function withoutUnmanaged(plan: Plan, config: OperatingSystemConfig, settings: Unmanaged): Plan {
+export function withoutUnmanaged(
+  plan: Plan,
+  config: OperatingSystemConfig,
+  settings: Unmanaged,
+): Plan {
   const names = unmanagedUnitsOf(config, settings);
-  const isManaged = (path: string): boolean => path !== binary && !settings.unmanagedFiles?.includes(path);
+  const isManaged = (path: string): boolean =>
+    path !== binary && !settings.unmanagedFiles?.includes(path);
   const { files, units, containerd } = plan;
   return {
     ...plan,
-    ...(containerd && { containerd: { registries: containerd.registries.filter((upstream) => isManaged(hostsPath(upstream))) } }),
+    ...(containerd && {
+      containerd: {
+        registries: containerd.registries.filter((upstream) => isManaged(hostsPath(upstream))),
+      },
+    }),
     files: { changed: files.changed.filter(isManaged), removed: files.removed.filter(isManaged) },
     units: {
       changed: units.changed.filter(({ name }) => !names.includes(name)),
-      removed: units.removed.filter(({ name }) => !names.includes(name) && name !== settings.ownUnit),
+      removed: units.removed.filter(
+        ({ name }) => !names.includes(name) && name !== settings.ownUnit,
+      ),
       removedDropIns: units.removedDropIns.filter((dropIn) => !names.includes(dropIn.unit)),
-      commands: units.commands.filter((command) => !names.includes(command.unit) && command.unit !== settings.ownUnit),
+      commands: units.commands.filter(
+        (command) => !names.includes(command.unit) && command.unit !== settings.ownUnit,
+      ),
     },
   };
 }
 
 /** The text of the last inline file with a matching path; empty if there is none. */
-export function inlineText(config: OperatingSystemConfig, matches: (path: string) => boolean): string {
-  const { data = '', encoding } = collectFiles(config).findLast(({ path }) => matches(path))?.content.inline ?? {};
+export function inlineText(
+  config: OperatingSystemConfig,
+  matches: (path: string) => boolean,
+): string {
+  const { data = '', encoding } =
+    collectFiles(config).findLast(({ path }) => matches(path))?.content.inline ?? {};
   return encoding === 'b64' ? Buffer.from(data, 'base64').toString() : data;
 }
 
-export const gardenerSettingsText = (config: OperatingSystemConfig): string => inlineText(config, (path) => settingsFile.test(path));
+export const gardenerSettingsText = (config: OperatingSystemConfig): string =>
+  inlineText(config, (path) => settingsFile.test(path));
 
 /** Pools that are rolled have no in-place section. Their version is only in gardener-node-agent's settings. */
 export const kubernetesVersionOf = (config: OperatingSystemConfig): string | undefined =>
-  inPlaceSpecOf(config).value?.kubelet || /\bkubernetesVersion"?: *["']?v?(\d[\w.-]{0,61}\w)/.exec(gardenerSettingsText(config))?.[1];
+  inPlaceSpecOf(config).value?.kubelet ||
+  /\bkubernetesVersion"?: *["']?v?(\d[\w.-]{0,61}\w)/.exec(gardenerSettingsText(config))?.[1];
 
 /** Only on Gardener's nodes: elsewhere the agent may use the kubelet's identity, which is not allowed to set a role. */
 export function roleLabelsOf(config: OperatingSystemConfig): Readonly<Record<string, string>> {
   if (!startsGardenerAgent(config)) return {};
-  const hasApiServer = config.spec.files?.some(({ path }) => path === '/etc/kubernetes/manifests/kube-apiserver.yaml');
+  const hasApiServer = config.spec.files?.some(
+    ({ path }) => path === '/etc/kubernetes/manifests/kube-apiserver.yaml',
+  );
   return { [`node-role.kubernetes.io/${hasApiServer ? 'control-plane' : 'worker'}`]: '' };
 }

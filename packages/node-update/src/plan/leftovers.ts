@@ -13,7 +13,11 @@ export interface Wanted {
  * removed.
  */
 export function withLeftovers(plan: Plan, leftovers: Plan, wanted: Wanted): Plan {
-  const files = split([...leftovers.files.changed, ...leftovers.files.removed], (path) => path, wanted.files);
+  const files = split(
+    [...leftovers.files.changed, ...leftovers.files.removed],
+    (path) => path,
+    wanted.files,
+  );
   const touched = byName([...leftovers.units.removed, ...leftovers.units.changed]);
   const units = split(
     touched,
@@ -21,19 +25,30 @@ export function withLeftovers(plan: Plan, leftovers: Plan, wanted: Wanted): Plan
     wanted.units.map(({ name }) => name),
   );
   // A restart may be due without a change of the unit, as for containerd's config.toml.
-  const due = new Set([...units.wanted.map(({ name }) => name), ...leftovers.units.commands.map(({ unit }) => unit)]);
+  const due = new Set([
+    ...units.wanted.map(({ name }) => name),
+    ...leftovers.units.commands.map(({ unit }) => unit),
+  ]);
   const rewritten = wanted.units.filter(({ name }) => due.has(name));
   const commanded = new Set(plan.units.commands.map(({ unit }) => unit));
   return {
     flags: eitherOf(plan.flags, leftovers.flags),
-    files: { changed: union(plan.files.changed, files.wanted), removed: union(plan.files.removed, files.unwanted) },
+    files: {
+      changed: union(plan.files.changed, files.wanted),
+      removed: union(plan.files.removed, files.unwanted),
+    },
     units: {
       changed: byName([...plan.units.changed, ...units.wanted]),
       removed: byName([...plan.units.removed, ...units.unwanted]),
-      removedDropIns: [...plan.units.removedDropIns, ...rewritten.flatMap((unit) => unwantedDropIns(unit, touched))],
+      removedDropIns: [
+        ...plan.units.removedDropIns,
+        ...rewritten.flatMap((unit) => unwantedDropIns(unit, touched)),
+      ],
       commands: [
         ...plan.units.commands,
-        ...diffUnits([], rewritten, []).commands.flatMap(({ name, command }) => (commanded.has(name) ? [] : [{ unit: name, command }])),
+        ...diffUnits([], rewritten, []).commands.flatMap(({ name, command }) =>
+          commanded.has(name) ? [] : [{ unit: name, command }],
+        ),
       ],
     },
     ...containerdOf(plan, leftovers),
@@ -47,7 +62,10 @@ export const mergeLeftovers = (older: Plan | undefined, newer: Plan): Plan =>
     ? newer
     : {
         flags: eitherOf(older.flags, newer.flags),
-        files: { changed: union(older.files.changed, newer.files.changed), removed: union(older.files.removed, newer.files.removed) },
+        files: {
+          changed: union(older.files.changed, newer.files.changed),
+          removed: union(older.files.removed, newer.files.removed),
+        },
         units: {
           changed: byName([...older.units.changed, ...newer.units.changed]),
           removed: byName([...older.units.removed, ...newer.units.removed]),
@@ -58,8 +76,13 @@ export const mergeLeftovers = (older: Plan | undefined, newer: Plan): Plan =>
         restartsAgent: older.restartsAgent || newer.restartsAgent,
       };
 
-const containerdOf = ({ containerd: one }: Plan, { containerd: other }: Plan): Pick<Plan, 'containerd'> =>
-  (one ?? other) ? { containerd: { registries: union(one?.registries ?? [], other?.registries ?? []) } } : {};
+const containerdOf = (
+  { containerd: one }: Plan,
+  { containerd: other }: Plan,
+): Pick<Plan, 'containerd'> =>
+  (one ?? other)
+    ? { containerd: { registries: union(one?.registries ?? [], other?.registries ?? []) } }
+    : {};
 
 /** What is gone from the disk and need not be remembered. */
 export interface Obsolete {
@@ -70,30 +93,46 @@ export interface Obsolete {
   readonly registries: readonly string[];
 }
 
-export function withoutObsolete({ files, units, containerd, ...plan }: Plan, obsolete: Obsolete): Plan {
-  const hasDropIn = (unit: string, dropIn: string): boolean => !obsolete.dropIns.includes(`${unit}.d/${dropIn}`);
+export function withoutObsolete(
+  { files, units, containerd, ...plan }: Plan,
+  obsolete: Obsolete,
+): Plan {
+  const hasDropIn = (unit: string, dropIn: string): boolean =>
+    !obsolete.dropIns.includes(`${unit}.d/${dropIn}`);
   const remaining = (touched: readonly TouchedUnit[]): readonly TouchedUnit[] =>
     touched
       .filter(({ name }) => !obsolete.units.includes(name))
-      .map((unit) => ({ ...unit, dropIns: unit.dropIns.filter((dropIn) => hasDropIn(unit.name, dropIn)) }));
+      .map((unit) => ({
+        ...unit,
+        dropIns: unit.dropIns.filter((dropIn) => hasDropIn(unit.name, dropIn)),
+      }));
   return {
     ...plan,
-    files: { changed: without(files.changed, obsolete.files), removed: without(files.removed, obsolete.files) },
+    files: {
+      changed: without(files.changed, obsolete.files),
+      removed: without(files.removed, obsolete.files),
+    },
     units: {
       changed: remaining(units.changed),
       removed: remaining(units.removed),
       removedDropIns: units.removedDropIns.filter(({ unit, dropIn }) => hasDropIn(unit, dropIn)),
       commands: units.commands.filter(({ unit }) => !obsolete.units.includes(unit)),
     },
-    ...(containerd && { containerd: { registries: without(containerd.registries, obsolete.registries) } }),
+    ...(containerd && {
+      containerd: { registries: without(containerd.registries, obsolete.registries) },
+    }),
   };
 }
 
-const without = (names: readonly string[], others: readonly string[]): readonly string[] => names.filter((name) => !others.includes(name));
+const without = (names: readonly string[], others: readonly string[]): readonly string[] =>
+  names.filter((name) => !others.includes(name));
 
 function split<T>(entries: readonly T[], nameOf: (entry: T) => string, wanted: readonly string[]) {
   const names = new Set(wanted);
-  return { wanted: entries.filter((entry) => names.has(nameOf(entry))), unwanted: entries.filter((entry) => !names.has(nameOf(entry))) };
+  return {
+    wanted: entries.filter((entry) => names.has(nameOf(entry))),
+    unwanted: entries.filter((entry) => !names.has(nameOf(entry))),
+  };
 }
 
 const unwantedDropIns = ({ name, dropIns = [] }: Unit, touched: readonly TouchedUnit[]) =>
@@ -103,10 +142,14 @@ const unwantedDropIns = ({ name, dropIns = [] }: Unit, touched: readonly Touched
     .filter((dropIn) => !dropIns.some((wanted) => wanted.name === dropIn))
     .map((dropIn) => ({ unit: name, dropIn }));
 
-const union = (first: readonly string[], second: readonly string[]): readonly string[] => [...new Set([...first, ...second])];
+const union = (first: readonly string[], second: readonly string[]): readonly string[] => [
+  ...new Set([...first, ...second]),
+];
 
 /** Every abandoned run adds its own: the journal must not grow with their number. */
-const distinct = <T>(entries: readonly T[]): readonly T[] => [...new Map(entries.map((entry) => [JSON.stringify(entry), entry])).values()];
+const distinct = <T>(entries: readonly T[]): readonly T[] => [
+  ...new Map(entries.map((entry) => [JSON.stringify(entry), entry])).values(),
+];
 
 /** A unit that was touched twice: ours if it ever was, with every drop-in it had. */
 function byName(units: readonly TouchedUnit[]): readonly TouchedUnit[] {
@@ -115,7 +158,13 @@ function byName(units: readonly TouchedUnit[]): readonly TouchedUnit[] {
     const known = merged.get(unit.name);
     merged.set(
       unit.name,
-      known === undefined ? unit : { ...unit, isOurs: known.isOurs || unit.isOurs, dropIns: union(known.dropIns, unit.dropIns) },
+      known === undefined
+        ? unit
+        : {
+            ...unit,
+            isOurs: known.isOurs || unit.isOurs,
+            dropIns: union(known.dropIns, unit.dropIns),
+          },
     );
   }
   return [...merged.values()];
@@ -130,8 +179,12 @@ const eitherOf = (plan: InPlaceFlags, leftovers: InPlaceFlags): InPlaceFlags => 
     cpuManagerPolicy: plan.kubelet.cpuManagerPolicy || leftovers.kubelet.cpuManagerPolicy,
   },
   certificateAuthoritiesRotation: {
-    kubelet: plan.certificateAuthoritiesRotation.kubelet || leftovers.certificateAuthoritiesRotation.kubelet,
-    nodeAgent: plan.certificateAuthoritiesRotation.nodeAgent || leftovers.certificateAuthoritiesRotation.nodeAgent,
+    kubelet:
+      plan.certificateAuthoritiesRotation.kubelet ||
+      leftovers.certificateAuthoritiesRotation.kubelet,
+    nodeAgent:
+      plan.certificateAuthoritiesRotation.nodeAgent ||
+      leftovers.certificateAuthoritiesRotation.nodeAgent,
   },
   serviceAccountKeyRotation: plan.serviceAccountKeyRotation || leftovers.serviceAccountKeyRotation,
 });

@@ -21,12 +21,18 @@ export async function withLost(
   const hostName = await host.hostname();
   const whole = withEverything(plan, config, hostName, settings);
   const kept = await fetchedAndPresent(config, hostName, files);
-  const changed = whole.files.changed.filter((path) => !kept.has(path) || plan.files.changed.includes(path));
+  const changed = whole.files.changed.filter(
+    (path) => !kept.has(path) || plan.files.changed.includes(path),
+  );
   return { ...whole, files: { ...whole.files, changed } };
 }
 
 /** Paths whose content isn't in the config itself, and that exist. */
-export async function fetchedAndPresent(config: OperatingSystemConfig, hostName: string, files: FileSystem): Promise<ReadonlySet<string>> {
+export async function fetchedAndPresent(
+  config: OperatingSystemConfig,
+  hostName: string,
+  files: FileSystem,
+): Promise<ReadonlySet<string>> {
   const present = new Set<string>();
   for (const { path, content } of collectFiles(config, hostName)) {
     if (content.inline === undefined && (await exists(files, path))) present.add(path);
@@ -42,7 +48,8 @@ export async function hasLostUnits(
   settings: Settings,
 ): Promise<boolean> {
   const shared = new Set(unitPaths(other ?? config, settings));
-  for (const path of unitPaths(config, settings)) if (shared.has(path) && !(await exists(files, path))) return true;
+  for (const path of unitPaths(config, settings))
+    if (shared.has(path) && !(await exists(files, path))) return true;
   return false;
 }
 

@@ -22,21 +22,31 @@ export const osVersionOf = (config: OperatingSystemConfig | undefined): string =
   (config && inPlaceSpecOf(config).value?.operatingSystemVersion) ?? '';
 
 /** The running version, and whether `PRETTY_NAME` or `VERSION_ID` gives the wanted one. A name that only shortens the ID does not count. */
-export function runningOs(wanted: string, { osRelease, osVersionField: field, previous = '' }: OsFacts): RunningOs | PlanProblem {
-  if (osRelease === undefined) return { code: 'OS_RELEASE_MISSING', detail: '/etc/os-release does not exist' };
-  const read = (name: string) => (field === undefined || field === name ? versionIn(osRelease, name) : undefined);
+export function runningOs(
+  wanted: string,
+  { osRelease, osVersionField: field, previous = '' }: OsFacts,
+): RunningOs | PlanProblem {
+  if (osRelease === undefined)
+    return { code: 'OS_RELEASE_MISSING', detail: '/etc/os-release does not exist' };
+  const read = (name: string) =>
+    field === undefined || field === name ? versionIn(osRelease, name) : undefined;
   const named = read('PRETTY_NAME');
   const id = field === 'PRETTY_NAME' ? undefined : read(field ?? 'VERSION_ID');
   const version = named === undefined || (id !== undefined && refines(id, named)) ? id : named;
   if (version === undefined)
-    return { code: 'OS_VERSION_NOT_FOUND', detail: `/etc/os-release has no version in ${field ?? 'PRETTY_NAME or VERSION_ID'}` };
+    return {
+      code: 'OS_VERSION_NOT_FOUND',
+      detail: `/etc/os-release has no version in ${field ?? 'PRETTY_NAME or VERSION_ID'}`,
+    };
   // Gardener ignores the suffix of a version that it compares with PRETTY_NAME.
-  if (version === named ? isInLine(version, wanted) : isExactlyInLine(version, wanted)) return { version, isWanted: true };
+  if (version === named ? isInLine(version, wanted) : isExactlyInLine(version, wanted))
+    return { version, isWanted: true };
   const other = { version, isWanted: false };
   if (id === undefined || named === undefined) return other;
   // Parts that a field lacks count as 0, so 15.6 can show 15.6.0.
   const parts = numbersOf(wanted).findLastIndex((part) => part !== 0n) + 1;
-  if (!isExactlyInLine(id, wanted)) return [named, id].every((each) => numbersOf(each).length < parts) ? { ...other, hint } : other;
+  if (!isExactlyInLine(id, wanted))
+    return [named, id].every((each) => numbersOf(each).length < parts) ? { ...other, hint } : other;
   if (previous === '' || previous === wanted) return { version: id, isWanted: true };
   // The old system may have had this VERSION_ID too, as in an update from 24.04.2 to 24.04.0.
   if (isInLine(version, previous) || isInLine(previous, id)) return other;
@@ -45,7 +55,8 @@ export function runningOs(wanted: string, { osRelease, osVersionField: field, pr
   return isCounted ? { version: id, isWanted: true } : { ...other, hint };
 }
 
-const hint = "; if PRETTY_NAME does not show this system's full version, set osVersionField in the agent's config";
+const hint =
+  "; if PRETTY_NAME does not show this system's full version, set osVersionField in the agent's config";
 
 /** A field's version with its suffix. A field without a number, such as a hash, counts as it is, unless it is `PRETTY_NAME`. */
 export function versionIn(osRelease: string, field: string): string | undefined {
@@ -72,13 +83,17 @@ export function isInLine(version: string, wanted: string): boolean {
   return numbers.length > 0 && line?.every((part, at) => part === (numbers[at] ?? 0n)) === true;
 }
 
-export const isSameLine = (one: string, other: string): boolean => isInLine(one, other) && isInLine(other, one);
+export const isSameLine = (one: string, other: string): boolean =>
+  isInLine(one, other) && isInLine(other, one);
 
 /** Builds may differ only in their suffix, so it must match too, unless the wanted version is a shorter line. */
 function isExactlyInLine(version: string, wanted: string): boolean {
   if (version === wanted) return true;
   const isWholeLine = (lineOf(wanted)?.length ?? 0) < numbersOf(version).length;
-  return isInLine(version, wanted) && (suffixOf(version) === suffixOf(wanted) || (isWholeLine && !/[-+~]/u.test(wanted)));
+  return (
+    isInLine(version, wanted) &&
+    (suffixOf(version) === suffixOf(wanted) || (isWholeLine && !/[-+~]/u.test(wanted)))
+  );
 }
 
 function refines(version: string, shorter: string): boolean {
@@ -86,12 +101,15 @@ function refines(version: string, shorter: string): boolean {
   return numbers.length > fewer.length && fewer.every((part, at) => part === numbers[at]);
 }
 
-const numbersOf = (version: string): readonly bigint[] => /^v?(\d+(?:\.\d+)*)/u.exec(version)?.[1]?.split('.').map(BigInt) ?? [];
+const numbersOf = (version: string): readonly bigint[] =>
+  /^v?(\d+(?:\.\d+)*)/u.exec(version)?.[1]?.split('.').map(BigInt) ?? [];
 
 const suffixOf = (version: string): string => version.replace(/^v?\d+(?:\.\d+)*(?:\.[xX*])*/u, '');
 
 /** The numbers before the first wildcard. */
 function lineOf(wanted: string): readonly bigint[] | undefined {
   const text = normalizeVersion(wanted).trim();
-  return text.split('.').every((part) => /^(?:\d+|[xX*])$/u.test(part)) ? numbersOf(text) : undefined;
+  return text.split('.').every((part) => /^(?:\d+|[xX*])$/u.test(part))
+    ? numbersOf(text)
+    : undefined;
 }

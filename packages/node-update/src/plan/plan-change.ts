@@ -1,5 +1,11 @@
 import { isDeepStrictEqual } from 'node:util';
-import { inPlaceSpecOf, osUpdateOf, type OperatingSystemConfig, type Unit, writeInPlaceSpec } from '@gardener-inplace/api';
+import {
+  inPlaceSpecOf,
+  osUpdateOf,
+  type OperatingSystemConfig,
+  type Unit,
+  writeInPlaceSpec,
+} from '@gardener-inplace/api';
 import {
   collectFiles,
   diffOperatingSystemConfig,
@@ -37,19 +43,35 @@ export function planChange(
 ): Plan | PlanProblem {
   const namesNoVersion = inPlaceSpecOf(desired).value?.operatingSystemVersion === '';
   if (namesNoVersion && facts.leftovers?.flags.operatingSystem === true) {
-    return { code: 'OS_VERSION_MISSING', detail: 'an OS update is unfinished, but the config names no version of the operating system' };
+    return {
+      code: 'OS_VERSION_MISSING',
+      detail: 'an OS update is unfinished, but the config names no version of the operating system',
+    };
   }
   const operatingSystem = needsOsUpdate(applied, desired, facts);
   if (typeof operatingSystem !== 'boolean') return operatingSystem;
-  const changes = diffOperatingSystemConfig(applied, withAnyOs(desired), { hostName: facts.hostName, parse: facts.parse });
+  const changes = diffOperatingSystemConfig(applied, withAnyOs(desired), {
+    hostName: facts.hostName,
+    parse: facts.parse,
+  });
   if (!changes.ok) return changes.error;
   const flags = { ...changes.value.flags, operatingSystem };
   const plan = withContainerd(planOf({ ...changes.value, flags }, facts.ownUnit), applied, desired);
   if (plan.flags.operatingSystem && !osUpdateOf(desired).value?.command) {
-    return { code: 'OS_COMMAND_MISSING', detail: 'the config asks for another operating system but names no update command' };
+    return {
+      code: 'OS_COMMAND_MISSING',
+      detail: 'the config asks for another operating system but names no update command',
+    };
   }
-  const wanted = { files: collectFiles(desired, facts.hostName).map(({ path }) => path), units: mergeUnits(desired) };
-  return withoutUnmanaged(facts.leftovers === undefined ? plan : withLeftovers(plan, facts.leftovers, wanted), desired, facts);
+  const wanted = {
+    files: collectFiles(desired, facts.hostName).map(({ path }) => path),
+    units: mergeUnits(desired),
+  };
+  return withoutUnmanaged(
+    facts.leftovers === undefined ? plan : withLeftovers(plan, facts.leftovers, wanted),
+    desired,
+    facts,
+  );
 }
 
 /** Only a change of the wanted version is an update. No drain would come for a first config, or for a system that merely drifted. */
@@ -62,9 +84,13 @@ function needsOsUpdate(
   if (wanted === '') return false;
   const running = runningOs(wanted, { ...facts, previous });
   if ('code' in running) return running;
-  if (running.isWanted || applied === undefined || inPlaceSpecOf(applied).value === undefined) return false;
+  if (running.isWanted || applied === undefined || inPlaceSpecOf(applied).value === undefined)
+    return false;
   if (facts.osVersionField === undefined && !isComparable(wanted))
-    return { code: 'OS_VERSION_INCOMPARABLE', detail: `the OS version ${wanted} cannot be compared with the running ${running.version}` };
+    return {
+      code: 'OS_VERSION_INCOMPARABLE',
+      detail: `the OS version ${wanted} cannot be compared with the running ${running.version}`,
+    };
   // Outside PRETTY_NAME, a new suffix is a new version.
   return previous !== wanted && (!isInLine(previous, wanted) || isInLine(running.version, wanted));
 }
@@ -72,13 +98,22 @@ function needsOsUpdate(
 /** The diff compares OS versions as Gardener does, which knows three parts at most. */
 function withAnyOs(config: OperatingSystemConfig): OperatingSystemConfig {
   const section = inPlaceSpecOf(config).value;
-  return section === undefined ? config : writeInPlaceSpec(config, { ...section, operatingSystemVersion: '' }, 'shipped');
+  return section === undefined
+    ? config
+    : writeInPlaceSpec(config, { ...section, operatingSystemVersion: '' }, 'shipped');
 }
 
-function withContainerd(plan: Plan, applied: OperatingSystemConfig | undefined, desired: OperatingSystemConfig): Plan {
+function withContainerd(
+  plan: Plan,
+  applied: OperatingSystemConfig | undefined,
+  desired: OperatingSystemConfig,
+): Plan {
   const upstreams = [applied, desired].flatMap(registriesOf).map(({ upstream }) => upstream);
-  const containerd = { registries: [...new Set([...(plan.containerd?.registries ?? []), ...upstreams])] };
-  if (containerdSettingsOf(desired) === undefined) return upstreams.length === 0 ? plan : { ...plan, containerd };
+  const containerd = {
+    registries: [...new Set([...(plan.containerd?.registries ?? []), ...upstreams])],
+  };
+  if (containerdSettingsOf(desired) === undefined)
+    return upstreams.length === 0 ? plan : { ...plan, containerd };
   // config.toml cannot tell: gardener-node-agent writes it before a drain, and restarts containerd afterwards.
   const isSame = isDeepStrictEqual(readAtStart(applied), readAtStart(desired));
   return { ...(isSame ? plan : withContainerdRestart(plan, desired)), containerd };
@@ -94,15 +129,23 @@ function readAtStart(config: OperatingSystemConfig | undefined): unknown {
 export function withContainerdRestart(plan: Plan, config: OperatingSystemConfig): Plan {
   const { commands } = plan.units;
   if (commands.some(({ unit }) => unit === containerdUnit)) return plan;
-  const unit = mergeUnits(config).find(({ name }) => name === containerdUnit) ?? { name: containerdUnit };
-  const added = diffUnits([], [unit], []).commands.map(({ name, command }) => ({ unit: name, command }));
+  const unit = mergeUnits(config).find(({ name }) => name === containerdUnit) ?? {
+    name: containerdUnit,
+  };
+  const added = diffUnits([], [unit], []).commands.map(({ name, command }) => ({
+    unit: name,
+    command,
+  }));
   return { ...plan, units: { ...plan.units, commands: [...commands, ...added] } };
 }
 
 function planOf({ flags, files, units }: OperatingSystemConfigChanges, ownUnit: string): Plan {
   return {
     flags,
-    files: { changed: files.changed.map(({ path }) => path), removed: files.deleted.map(({ path }) => path) },
+    files: {
+      changed: files.changed.map(({ path }) => path),
+      removed: files.deleted.map(({ path }) => path),
+    },
     units: {
       changed: units.changed.map(touched),
       removed: units.deleted.map(touched),
@@ -116,7 +159,12 @@ function planOf({ flags, files, units }: OperatingSystemConfigChanges, ownUnit: 
 }
 
 /** All that a config names, to be written again where it may have been lost. What the plan removes stays removed. */
-export function withEverything(plan: Plan, config: OperatingSystemConfig, hostName: string, settings: Unmanaged): Plan {
+export function withEverything(
+  plan: Plan,
+  config: OperatingSystemConfig,
+  hostName: string,
+  settings: Unmanaged,
+): Plan {
   const units = diffUnits([], mergeUnits(config), []);
   const whole = {
     ...plan,

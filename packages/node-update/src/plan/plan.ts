@@ -55,7 +55,8 @@ export const disruptionsOf = ({
     'service account key': serviceAccountKeyRotation,
   }).flatMap(([name, isSet]) => (isSet ? [name] : []));
 
-export const touchesKubelet = ({ flags: { kubelet } }: Plan): boolean => kubelet.minorVersion || kubelet.config || kubelet.cpuManagerPolicy;
+export const touchesKubelet = ({ flags: { kubelet } }: Plan): boolean =>
+  kubelet.minorVersion || kubelet.config || kubelet.cpuManagerPolicy;
 
 /** Why a config cannot be carried out; nothing of it is applied. */
 export interface PlanProblem {

@@ -7,7 +7,8 @@ export interface BadConfig {
   readonly detail: string;
 }
 
-export const isBadConfig = (config: OperatingSystemConfig | BadConfig): config is BadConfig => !('spec' in config);
+export const isBadConfig = (config: OperatingSystemConfig | BadConfig): config is BadConfig =>
+  !('spec' in config);
 
 /** The fields of a config that are booleans or numbers. In any other, a word such as `no` stays as it is written. */
 const typedFields = ['enable', 'transmitUnencoded', 'permissions'];
@@ -25,16 +26,26 @@ export async function parseText(text: string): Promise<unknown> {
 export async function readConfig(bytes: Uint8Array): Promise<OperatingSystemConfig | BadConfig> {
   try {
     const value = await parseText(new TextDecoder().decode(bytes));
-    if (!isConfig(value)) return { code: 'PARSE', detail: 'the text is not an OperatingSystemConfig with a spec' };
+    if (!isConfig(value))
+      return { code: 'PARSE', detail: 'the text is not an OperatingSystemConfig with a spec' };
     const problem = checkConfig(value);
-    return problem === undefined ? withoutEmptyKeys(value) : { code: 'CONFIG_INVALID', detail: problem };
+    return problem === undefined
+      ? withoutEmptyKeys(value)
+      : { code: 'CONFIG_INVALID', detail: problem };
   } catch (error) {
-    return { code: 'PARSE', detail: `the text is not YAML: ${error instanceof Error ? error.message : String(error)}` };
+    return {
+      code: 'PARSE',
+      detail: `the text is not YAML: ${error instanceof Error ? error.message : String(error)}`,
+    };
   }
 }
 
 /** In YAML, a key without a value is null. */
-function withoutEmptyKeys({ spec, status, ...config }: OperatingSystemConfig): OperatingSystemConfig {
+function withoutEmptyKeys({
+  spec,
+  status,
+  ...config
+}: OperatingSystemConfig): OperatingSystemConfig {
   const cleaned = (unit: Unit): Unit => ({
     name: unit.name,
     ...Object.fromEntries(Object.entries(unit).filter(([, value]) => value !== null)),
@@ -42,9 +53,18 @@ function withoutEmptyKeys({ spec, status, ...config }: OperatingSystemConfig): O
   return {
     ...config,
     spec: { ...spec, ...(spec.units && { units: spec.units.map(cleaned) }) },
-    ...(status && { status: { ...status, ...(status.extensionUnits && { extensionUnits: status.extensionUnits.map(cleaned) }) } }),
+    ...(status && {
+      status: {
+        ...status,
+        ...(status.extensionUnits && { extensionUnits: status.extensionUnits.map(cleaned) }),
+      },
+    }),
   };
 }
 
 const isConfig = (value: unknown): value is OperatingSystemConfig =>
-  typeof value === 'object' && value !== null && 'spec' in value && typeof value.spec === 'object' && value.spec !== null;
+  typeof value === 'object' &&
+  value !== null &&
+  'spec' in value &&
+  typeof value.spec === 'object' &&
+  value.spec !== null;

@@ -30,7 +30,9 @@ export interface PoolFacts extends Moment {
   /** Read only while a success is waiting to be reported. */
   readonly kubelet?: KubeletSigns | undefined;
   /** This process's last request to reboot, why it failed, and when it made the first one. */
-  readonly rebootRequest?: { readonly since: number; readonly first: number; readonly error?: string } | undefined;
+  readonly rebootRequest?:
+    | { readonly since: number; readonly first: number; readonly error?: string }
+    | undefined;
   /** This process has asked whether it may reboot, and has followed the Node since. */
   readonly hasAsked?: boolean | undefined;
   /** When it did, on the monotonic clock. */
@@ -62,7 +64,9 @@ export interface KubeletSigns {
   readonly first: string | undefined;
   readonly latest: string | undefined;
   /** The health endpoint is asked only without a Lease. `since` is when it began to give this answer. */
-  readonly health: { readonly healthy: boolean; readonly detail: string; readonly since: number } | undefined;
+  readonly health:
+    | { readonly healthy: boolean; readonly detail: string; readonly since: number }
+    | undefined;
 }
 
 /** The next action of an agent that obeys InPlacePools. */
@@ -93,10 +97,16 @@ export const needsNode = ({ run, command }: PoolJournal, bootID: string): boolea
 
 /** Before `apply` and before a reboot, a run reads the Node if it can. */
 export const looksAtNode = ({ run, command }: PoolJournal, bootID: string): boolean =>
-  command === undefined && run?.bootID === bootID && ['apply', 'resume', 'reboot'].includes(run.step);
+  command === undefined &&
+  run?.bootID === bootID &&
+  ['apply', 'resume', 'reboot'].includes(run.step);
 
 /** The journal with a command that is about to start. */
-export function withCommand({ journal, bootID, since, now }: PoolFacts, name: 'prepare' | 'apply', work: Work): PoolJournal {
+export function withCommand(
+  { journal, bootID, since, now }: PoolFacts,
+  name: 'prepare' | 'apply',
+  work: Work,
+): PoolJournal {
   const id = [name, work.environment['NODE_NAME'], bootID, now, since].join('/');
   return { ...journal, command: { id, name, work, bootID, since } };
 }

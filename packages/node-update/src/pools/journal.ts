@@ -14,7 +14,13 @@ export interface PoolJournal {
   readonly staged?: Staged | undefined;
   readonly success?: Success | undefined;
   /** What a failed run has left undone. `upToDate` may not show that. Once its pool is gone, any other has to finish it. */
-  readonly unfinished?: { readonly step: 'apply' | 'reboot'; readonly bootID: string; readonly pool?: string | undefined } | undefined;
+  readonly unfinished?:
+    | {
+        readonly step: 'apply' | 'reboot';
+        readonly bootID: string;
+        readonly pool?: string | undefined;
+      }
+    | undefined;
   /** The same three for the node's other pools. */
   readonly others?: readonly Standing[] | undefined;
 }
@@ -22,15 +28,23 @@ export interface PoolJournal {
 type Standing = Pick<PoolJournal, 'staged' | 'success' | 'unfinished'>;
 
 /** The journal with the entries of one pool in front. Those of pools that the node no longer obeys are dropped. */
-export function journalFor({ others = [], ...journal }: PoolJournal, pool: string, obeyed: readonly string[]): PoolJournal {
+export function journalFor(
+  { others = [], ...journal }: PoolJournal,
+  pool: string,
+  obeyed: readonly string[],
+): PoolJournal {
   const all = [journal, ...others];
   const heirOf = (owner = ''): string | undefined => (obeyed.includes(owner) ? owner : pool);
   const standingOf = (name: string): Standing => ({
     staged: all.map(({ staged }) => staged).find((each) => each && poolOf(each) === name),
     success: all.map(({ success }) => success).find((each) => each && poolOf(each) === name),
-    unfinished: all.map(({ unfinished }) => unfinished).find((each) => each && heirOf(each.pool) === name),
+    unfinished: all
+      .map(({ unfinished }) => unfinished)
+      .find((each) => each && heirOf(each.pool) === name),
   });
-  const kept = obeyed.flatMap((name) => (name === pool ? [] : standingOf(name))).filter((each) => Object.values(each).some(Boolean));
+  const kept = obeyed
+    .flatMap((name) => (name === pool ? [] : standingOf(name)))
+    .filter((each) => Object.values(each).some(Boolean));
   return { ...journal, ...standingOf(pool), others: kept.length === 0 ? undefined : kept };
 }
 
@@ -41,7 +55,16 @@ export interface Moment {
 }
 
 /** `resume` follows the second boot that interrupted `apply`. */
-const steps = ['record', 'ask', 'prepare', 'apply', 'resume', 'reboot', 'verify', 'report'] as const;
+const steps = [
+  'record',
+  'ask',
+  'prepare',
+  'apply',
+  'resume',
+  'reboot',
+  'verify',
+  'report',
+] as const;
 
 /** One update of the drained node. Its moment is the start of the step. */
 export interface PoolRun extends Moment {
@@ -95,10 +118,21 @@ const [string, number] = [{ type: 'string' }, { type: 'number' }];
 const strings: ConfigSchema = { type: 'array', items: string };
 const moment = { bootID: string, since: number };
 const work = object(
-  { revision: string, environment: object({}), upToDate: strings, reboot: string, interval: number, timeout: number },
+  {
+    revision: string,
+    environment: object({}),
+    upToDate: strings,
+    reboot: string,
+    interval: number,
+    timeout: number,
+  },
   { prepare: strings, apply: strings },
 );
-const order = object({ claim: string, vocabulary: string, attempt: object({ bootID: string, started: string }) });
+const order = object({
+  claim: string,
+  vocabulary: string,
+  attempt: object({ bootID: string, started: string }),
+});
 const starts = object({ prepare: number, apply: number });
 const report = object({ revision: string, state: string, at: string });
 const standing = {
@@ -134,7 +168,8 @@ type WholeJournal = Journal & { readonly pool?: PoolJournal };
 
 /** Undefined if the file is damaged. Throws for the journal of a newer release. */
 export function parsePoolJournal(bytes: Uint8Array | undefined): WholeJournal | undefined {
-  const journal: WholeJournal | undefined = bytes === undefined ? emptyJournal : parseJournal(bytes);
+  const journal: WholeJournal | undefined =
+    bytes === undefined ? emptyJournal : parseJournal(bytes);
   return format.problems(journal?.pool ?? {}).length === 0 ? journal : undefined;
 }
 
@@ -144,7 +179,10 @@ export interface OpenJournal {
 }
 
 /** A damaged journal is set aside. If it had a run, the Node still shows the attempt, which then fails. */
-export async function openPoolJournal({ files, logger }: Pick<Ports, 'files' | 'logger'>): Promise<OpenJournal> {
+export async function openPoolJournal({
+  files,
+  logger,
+}: Pick<Ports, 'files' | 'logger'>): Promise<OpenJournal> {
   const bytes = await files.read(paths.journal);
   const found = parsePoolJournal(bytes);
   if (found === undefined) {

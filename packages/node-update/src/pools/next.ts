@@ -15,7 +15,13 @@ import { notesPatch } from '../notes.js';
 import { type Duty, type PoolAction, type PoolFacts, save, wait, withCommand } from './facts.js';
 import { journalFor, type PoolJournal, type PoolRun } from './journal.js';
 import { reportNotes } from './node-marks.js';
-import { continueRun, followCommand, isFirstTryOnRequest, isUnfinished, type PoolFailure } from './run.js';
+import {
+  continueRun,
+  followCommand,
+  isFirstTryOnRequest,
+  isUnfinished,
+  type PoolFailure,
+} from './run.js';
 import { hour, minute, poolOf, type Work } from './work.js';
 
 /** Decides the next action of an agent that obeys InPlacePools. The result depends only on the given facts. */
@@ -25,17 +31,25 @@ export function decidePoolAction(given: PoolFacts): PoolAction {
   if (journal.run !== undefined) return continueRun(given, journal.run);
   if (node === undefined) return wait(Infinity);
   const obeyed = duties.map(({ work }) => poolOf(work));
-  const factsFor = (work: Work): PoolFacts => ({ ...given, journal: journalFor(journal, poolOf(work), obeyed) });
+  const factsFor = (work: Work): PoolFacts => ({
+    ...given,
+    journal: journalFor(journal, poolOf(work), obeyed),
+  });
   const claimed = duties.find(({ isClaimed }) => isClaimed);
   const run = claimed && orderedRun(factsFor(claimed.work), node, claimed);
   if (run !== undefined) return begin(given, { ...factsFor(run.work).journal, run });
-  const unasked = duties.find(({ work }) => answers.get(poolOf(work))?.report.revision !== work.revision);
+  const unasked = duties.find(
+    ({ work }) => answers.get(poolOf(work))?.report.revision !== work.revision,
+  );
   if (unasked !== undefined) return { do: 'ask', work: unasked.work };
-  const pools = duties.map((duty) => stateOf(factsFor(duty.work), poolView(node, poolOf(duty.work), duties.length > 1).node, duty));
+  const pools = duties.map((duty) =>
+    stateOf(factsFor(duty.work), poolView(node, poolOf(duty.work), duties.length > 1).node, duty),
+  );
   const noted = pools.find((each) => each.noted !== undefined)?.noted;
   if (noted !== undefined) return save(noted);
   // The controller removes the report of a deleted pool, which the cached list may still have.
-  if (given.isConfirmed !== true && pools.some(({ isMissing }) => isMissing)) return { do: 'confirm' };
+  if (given.isConfirmed !== true && pools.some(({ isMissing }) => isMissing))
+    return { do: 'confirm' };
   const body = notesPatch(node, reportNotes(node, pools, true));
   if (body !== undefined) return { do: 'patch', body };
   // Questions come last, or slow ones of several pools would leave no time for anything else.
@@ -57,12 +71,19 @@ function stateOf(facts: PoolFacts, node: Node, { work, isPaused, isClaimed, requ
     ...{ pool: poolOf(work), work, report, staging, dueIn },
     noted: afterAnswer(facts, work, report),
     isMissing: hostReportOf(node) === undefined,
-    untilAsking: answer.since + (report.state === 'error' ? Math.min(work.interval, minute) : work.interval) - facts.since,
+    untilAsking:
+      answer.since +
+      (report.state === 'error' ? Math.min(work.interval, minute) : work.interval) -
+      facts.since,
   };
 }
 
 /** A host that is up to date still needs the update if a run has left something undone, or on request. */
-function shownReport(facts: PoolFacts, report: HostReport, request: string | undefined): HostReport {
+function shownReport(
+  facts: PoolFacts,
+  report: HostReport,
+  request: string | undefined,
+): HostReport {
   if (report.state !== 'up-to-date') return report;
   if (isUnfinished(facts)) return { ...report, state: 'outdated' };
   return request === undefined ? report : { ...report, state: 'outdated', onRequest: true };
@@ -78,9 +99,19 @@ function orderedRun(facts: PoolFacts, node: Node, duty: Duty): PoolRun | undefin
   const { work, isClaimedOnRequest: isOnRequest } = duty;
   const { ready, result, target, attempt } = readiness(node);
   if (!ready || result !== undefined || target === undefined) return undefined;
-  const run = { work, isOnRequest, order: orderOf(node, { now: new Date(now), bootID }), bootID, since, starts: { prepare: 0, apply: 0 } };
+  const run = {
+    work,
+    isOnRequest,
+    order: orderOf(node, { now: new Date(now), bootID }),
+    bootID,
+    since,
+    starts: { prepare: 0, apply: 0 },
+  };
   const claimedAt = Date.parse(readMarks(node).claim?.since ?? '') || 0;
-  const isLost = attempt?.target === target && attempt.ended === undefined && Date.parse(attempt.started) >= claimedAt;
+  const isLost =
+    attempt?.target === target &&
+    attempt.ended === undefined &&
+    Date.parse(attempt.started) >= claimedAt;
   if (isLost) return { ...run, order: { ...run.order, attempt }, step: 'report', failure: lostRun };
   if (!mayStart(node)) return undefined;
   const isFirstTry = isFirstTryOnRequest(node, run);
@@ -96,13 +127,19 @@ const looping: PoolFailure =
   'UPDATE_DOES_NOT_LAST: the host asked for the update again soon after each of two successful runs, so it was not run a third time; find out why upToDate exits with 1 again, then retry';
 
 /** What an answer changes in the journal; undefined if nothing. */
-function afterAnswer({ journal, now }: PoolFacts, { revision, interval }: Work, { state, onRequest }: HostReport): PoolJournal | undefined {
+function afterAnswer(
+  { journal, now }: PoolFacts,
+  { revision, interval }: Work,
+  { state, onRequest }: HostReport,
+): PoolJournal | undefined {
   const { staged, success } = journal;
   // The next round may need other downloads.
-  if (staged !== undefined && (state === 'up-to-date' || staged.revision !== revision)) return { ...journal, staged: undefined };
+  if (staged !== undefined && (state === 'up-to-date' || staged.revision !== revision))
+    return { ...journal, staged: undefined };
   const ofHost = onRequest === true ? 'up-to-date' : state;
   // Someone else has brought the host up to date since its relapse.
-  if (ofHost === 'up-to-date' && success !== undefined && success.at === undefined) return { ...journal, success: undefined };
+  if (ofHost === 'up-to-date' && success !== undefined && success.at === undefined)
+    return { ...journal, success: undefined };
   if (ofHost !== 'outdated' || success?.at === undefined) return undefined;
   const isSoon = success.revision === revision && now - success.at <= Math.max(hour, 2 * interval);
   return { ...journal, success: isSoon ? { revision, relapses: success.relapses + 1 } : undefined };
@@ -130,6 +167,10 @@ function stagingFor(
     const dueIn = now < staged.at ? 0 : staged.at + stagingBackoff(staged.failures) - now;
     return isWanted ? { staging, dueIn } : { staging };
   }
-  if (isWanted) return { staging: { state: 'staging', checksum, detail: 'running prepare', os: 'begun' }, dueIn: 0 };
+  if (isWanted)
+    return {
+      staging: { state: 'staging', checksum, detail: 'running prepare', os: 'begun' },
+      dueIn: 0,
+    };
   return { staging: { state: 'waiting', checksum, os: 'wanted' } };
 }

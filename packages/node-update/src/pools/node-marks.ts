@@ -1,5 +1,10 @@
 import { marks, type Node } from '@gardener-inplace/api';
-import { type HostReport, hostReportOf, poolView, type StagingReport } from '@gardener-inplace/node-state/agent';
+import {
+  type HostReport,
+  hostReportOf,
+  poolView,
+  type StagingReport,
+} from '@gardener-inplace/node-state/agent';
 import { claimId, readMarks } from '@gardener-inplace/node-state/marks';
 import { changedNotes, type Notes } from '../notes.js';
 import { agentLevel, hour, minute } from './work.js';
@@ -19,22 +24,35 @@ export interface Shown {
 export function reportNotes(node: Node, pools: readonly Shown[], areAll = false): Notes {
   const found = node.metadata?.annotations ?? {};
   const { claim, lastUpdate = '' } = readMarks(node);
-  const wanted = new Map<string, string | null>(areAll ? poolView(node, '').keys.map((key) => [key, null]) : []);
+  const wanted = new Map<string, string | null>(
+    areAll ? poolView(node, '').keys.map((key) => [key, null]) : [],
+  );
   for (const { pool, report, staging } of pools) {
     const { node: seen, keyOf } = poolView(node, pool, areAll ? pools.length > 1 : undefined);
     const own = seen.metadata?.annotations ?? {};
-    const full = report && { ...report, agentLevel, heard: claim === undefined ? lastUpdate : claimId(claim) };
-    const text = full && (isShown(full, hostReportOf(seen)) ? own[marks.hostReport] : JSON.stringify(full));
+    const full = report && {
+      ...report,
+      agentLevel,
+      heard: claim === undefined ? lastUpdate : claimId(claim),
+    };
+    const text =
+      full && (isShown(full, hostReportOf(seen)) ? own[marks.hostReport] : JSON.stringify(full));
     const shown = staging && { ...staging, applied: found[marks.appliedChecksum] };
     const notes = { ...own, ...changedNotes(seen, { [marks.hostReport]: text }, shown) };
-    for (const mark of [marks.hostReport, marks.staging, marks.stagingRequest]) wanted.set(keyOf(mark), notes[mark] ?? null);
+    for (const mark of [marks.hostReport, marks.staging, marks.stagingRequest])
+      wanted.set(keyOf(mark), notes[mark] ?? null);
   }
   return Object.fromEntries([...wanted].filter(([key, value]) => (found[key] ?? null) !== value));
 }
 
 /** The output of a failing command often differs every time, so a new detail alone is not written at once. */
 function isShown(report: HostReport, shown: HostReport | undefined): boolean {
-  if (shown?.revision !== report.revision || shown.state !== report.state || shown.agentLevel !== agentLevel) return false;
+  if (
+    shown?.revision !== report.revision ||
+    shown.state !== report.state ||
+    shown.agentLevel !== agentLevel
+  )
+    return false;
   if (shown.heard !== report.heard || shown.onRequest !== report.onRequest) return false;
   const age = Date.parse(report.at) - Date.parse(shown.at);
   return age >= 0 && age < (shown.detail === report.detail ? 6 * hour : 30 * minute);

@@ -56,11 +56,16 @@ export interface PoolMemory {
 }
 
 /** Reads only what the decision needs, so that a run does not depend on the API server. */
-export async function observe(journal: PoolJournal, memory: PoolMemory, agent: PoolAgent): Promise<PoolFacts> {
+export async function observe(
+  journal: PoolJournal,
+  memory: PoolMemory,
+  agent: PoolAgent,
+): Promise<PoolFacts> {
   const { ports, timeouts } = agent;
   const bootID = await ports.host.bootID();
   const read = needsNode(journal, bootID) ? await readCluster(journal, memory, agent) : undefined;
-  const tried = read === undefined && looksAtNode(journal, bootID) ? await tryNode(ports, memory) : undefined;
+  const tried =
+    read === undefined && looksAtNode(journal, bootID) ? await tryNode(ports, memory) : undefined;
   memory.unreadSince = tried?.unreadSince;
   return {
     ...(read ?? tried),
@@ -92,7 +97,9 @@ const isRebootRequired = async ({ files }: PoolPorts): Promise<boolean> =>
 /** `shutdown -k` only warns. The file goes when the shutdown begins, so it is read first. @source systemd, logind-dbus.c */
 async function isGoingDown({ files, isStopping }: PoolPorts): Promise<boolean> {
   const scheduled = await readText(files, '/run/systemd/shutdown/scheduled');
-  return (scheduled !== undefined && !/^MODE=dry-/m.test(scheduled)) || (await isStopping?.()) === true;
+  return (
+    (scheduled !== undefined && !/^MODE=dry-/m.test(scheduled)) || (await isStopping?.()) === true
+  );
 }
 
 /**
@@ -118,17 +125,27 @@ async function readCluster(
   const { read, kubelet } = memory;
   // After a failed read the wait starts again: an outage of the API server says nothing about the kubelet.
   memory.kubelet = undefined;
-  const node = await (read !== undefined || run !== undefined ? ports.api.getNode() : currentNode(ports));
+  const node = await (read !== undefined || run !== undefined
+    ? ports.api.getNode()
+    : currentNode(ports));
   memory.read = undefined;
   // An agreement that was given while the agent could not look may be old.
   if (monotonic(ports.clock) - (memory.readAt ?? 0) > minute) memory.hasAsked = false;
   memory.readAt = monotonic(ports.clock);
-  if (run?.step === 'report' && run.failure === undefined) memory.kubelet = await readKubelet(kubelet, ports, signal);
+  if (run?.step === 'report' && run.failure === undefined)
+    memory.kubelet = await readKubelet(kubelet, ports, signal);
   if (node === undefined || run !== undefined) return { node, kubelet: memory.kubelet };
   // A watch would send every status write of a pool to every node.
-  if (read === 'all' || memory.pools === undefined || monotonic(ports.clock) >= memory.pools.until) {
+  if (
+    read === 'all' ||
+    memory.pools === undefined ||
+    monotonic(ports.clock) >= memory.pools.until
+  ) {
     const list = await ports.listPools(read === 'all' ? 'consistent' : 'cache');
-    memory.pools = { ...list, until: monotonic(ports.clock) + Math.ceil((24 + 12 * Math.random()) * timeouts.poll) };
+    memory.pools = {
+      ...list,
+      until: monotonic(ports.clock) + Math.ceil((24 + 12 * Math.random()) * timeouts.poll),
+    };
   }
   const { obeyed = [], selectedBy, request } = assignmentOf(node, memory.pools.pools);
   const problem = problemWith(node, selectedBy, obeyed, memory.pools);
@@ -148,11 +165,18 @@ async function readCluster(
   return { node, duties, isConfirmed: read === 'all' };
 }
 
-async function readKubelet(before: KubeletSigns | undefined, ports: PoolPorts, signal: AbortSignal): Promise<KubeletSigns> {
+async function readKubelet(
+  before: KubeletSigns | undefined,
+  ports: PoolPorts,
+  signal: AbortSignal,
+): Promise<KubeletSigns> {
   const latest = await ports.api.getLeaseRenewal?.();
   const answer = latest === undefined ? await ports.kubelet?.check(signal) : undefined;
   const now = monotonic(ports.clock);
-  const health = answer && { ...answer, since: before?.health?.healthy === answer.healthy ? before.health.since : now };
+  const health = answer && {
+    ...answer,
+    since: before?.health?.healthy === answer.healthy ? before.health.since : now,
+  };
   return { since: before?.since ?? now, first: before?.first ?? latest, latest, health };
 }
 

@@ -51,7 +51,13 @@ export async function runPoolAgent(options: PoolAgent): Promise<void> {
 const questionId = ({ nodeName }: PoolAgent): string => `upToDate/${nodeName}`;
 
 /** Resolves to the pause before the next decision, in milliseconds. */
-async function carryOut(action: PoolAction, facts: PoolFacts, journal: OpenJournal, memory: PoolMemory, agent: PoolAgent): Promise<number> {
+async function carryOut(
+  action: PoolAction,
+  facts: PoolFacts,
+  journal: OpenJournal,
+  memory: PoolMemory,
+  agent: PoolAgent,
+): Promise<number> {
   const { ports, timeouts } = agent;
   switch (action.do) {
     case 'wait': {
@@ -69,17 +75,30 @@ async function carryOut(action: PoolAction, facts: PoolFacts, journal: OpenJourn
       if (memory.hasAsked) memory.askedAt = facts.since;
       break;
     case 'ask': {
-      const result = await run(ports.questions, requestOf(action.work, 'upToDate', questionId(agent)), agent);
+      const result = await run(
+        ports.questions,
+        requestOf(action.work, 'upToDate', questionId(agent)),
+        agent,
+      );
       const report = reportOf(action.work, result, ports.clock.now());
-      if (report.state !== memory.answers.get(poolOf(action.work))?.report.state) ports.logger.info({ ...report }, 'asked the host');
-      memory.answers = new Map(memory.answers).set(poolOf(action.work), { report, output: quoted(result), since: monotonic(ports.clock) });
+      if (report.state !== memory.answers.get(poolOf(action.work))?.report.state)
+        ports.logger.info({ ...report }, 'asked the host');
+      memory.answers = new Map(memory.answers).set(poolOf(action.work), {
+        report,
+        output: quoted(result),
+        since: monotonic(ports.clock),
+      });
       break;
     }
     case 'stop': {
       const { id, work } = facts.journal.command!;
       await ports.commands.stop(id);
       const trace = await ports.commands.traceOf?.(id);
-      memory.ended = { exitCode: undefined, output: trace?.result?.output ?? '', problem: `stopped after ${work.timeout / 1000} s` };
+      memory.ended = {
+        exitCode: undefined,
+        output: trace?.result?.output ?? '',
+        problem: `stopped after ${work.timeout / 1000} s`,
+      };
       break;
     }
     case 'reboot': {
@@ -94,7 +113,8 @@ async function carryOut(action: PoolAction, facts: PoolFacts, journal: OpenJourn
       break;
     }
     case 'begin':
-      if (!(await ports.unlessInstalling(() => journal.save(action.journal)))) return 5 * timeouts.poll;
+      if (!(await ports.unlessInstalling(() => journal.save(action.journal))))
+        return 5 * timeouts.poll;
       await afterSave(facts.journal, action.journal, memory, agent);
       break;
     case 'save':
@@ -104,23 +124,38 @@ async function carryOut(action: PoolAction, facts: PoolFacts, journal: OpenJourn
   return 0;
 }
 
-function showRefusal({ rebootRequest }: PoolMemory, { problems, logger }: PoolAgent['ports']): void {
+function showRefusal(
+  { rebootRequest }: PoolMemory,
+  { problems, logger }: PoolAgent['ports'],
+): void {
   const detail = rebootRequest?.error;
   if (detail === undefined) return problems?.clear('reboot');
   logger.error({ detail }, 'the host refused to reboot; will retry');
   const help = 'end what blocks it; "systemd-inhibit --list" on the node names the inhibitors';
-  problems?.report('reboot', new ProblemError({ code: 'REBOOT_REFUSED', place: 'systemd', detail, help }));
+  problems?.report(
+    'reboot',
+    new ProblemError({ code: 'REBOOT_REFUSED', place: 'systemd', detail, help }),
+  );
 }
 
 function showSilence(facts: PoolFacts, { problems }: PoolAgent['ports']): void {
   if (!isUnanswered(facts)) return problems?.clear('reboot-request');
-  const detail = 'no controller has answered the request to reboot: it is not running, or is too old to check the control plane';
+  const detail =
+    'no controller has answered the request to reboot: it is not running, or is too old to check the control plane';
   const help = `start or upgrade the controller, or make sure that etcd can spare this node and remove its annotation ${marks.reboot}`;
-  problems?.report('reboot-request', new ProblemError({ code: 'REBOOT_UNANSWERED', place: 'controller', detail, help }));
+  problems?.report(
+    'reboot-request',
+    new ProblemError({ code: 'REBOOT_UNANSWERED', place: 'controller', detail, help }),
+  );
 }
 
 /** Forgets what the new journal has made stale, and runs the command that it announces. */
-async function afterSave(before: PoolJournal, { run: now, command }: PoolJournal, memory: PoolMemory, agent: PoolAgent): Promise<void> {
+async function afterSave(
+  before: PoolJournal,
+  { run: now, command }: PoolJournal,
+  memory: PoolMemory,
+  agent: PoolAgent,
+): Promise<void> {
   const { commands, logger } = agent.ports;
   memory.ended = undefined;
   if (now !== undefined && now.step !== before.run?.step) {
@@ -135,7 +170,11 @@ async function afterSave(before: PoolJournal, { run: now, command }: PoolJournal
 }
 
 /** A command that cannot be started, for example on a full disk, has failed. */
-const run = (runner: CommandRunner, request: CommandRequest, { signal }: PoolAgent): Promise<CommandResult> =>
+const run = (
+  runner: CommandRunner,
+  request: CommandRequest,
+  { signal }: PoolAgent,
+): Promise<CommandResult> =>
   runner.run(request, signal).catch((error: unknown) => {
     signal.throwIfAborted();
     return { exitCode: undefined, output: '', problem: messageOf(error) };

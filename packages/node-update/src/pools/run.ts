@@ -16,11 +16,25 @@ import { describeEnd, poolOf } from './work.js';
 const mostStarts = 3;
 
 /** In units of `timeouts.poll`, which is a second by default. */
-const polls = { askAgain: 5, settle: 30, settleAfterBoot: 120, rebootAgain: 30, shutdown: 30, network: 10, answer: 300 };
+const polls = {
+  askAgain: 5,
+  settle: 30,
+  settleAfterBoot: 120,
+  rebootAgain: 30,
+  shutdown: 30,
+  network: 10,
+  answer: 300,
+};
 
-const at = ({ bootID, since }: PoolFacts, run: PoolRun, step: PoolRun['step']): PoolRun => ({ ...run, step, bootID, since });
+const at = ({ bootID, since }: PoolFacts, run: PoolRun, step: PoolRun['step']): PoolRun => ({
+  ...run,
+  step,
+  bootID,
+  since,
+});
 
-const goTo = (facts: PoolFacts, run: PoolRun, step: PoolRun['step']): PoolAction => save({ ...facts.journal, run: at(facts, run, step) });
+const goTo = (facts: PoolFacts, run: PoolRun, step: PoolRun['step']): PoolAction =>
+  save({ ...facts.journal, run: at(facts, run, step) });
 
 export type PoolFailure = `${FailureCodeOf<'pool'>}: ${string}`;
 
@@ -41,7 +55,8 @@ export const isUnfinished = ({ journal: { unfinished }, bootID }: PoolFacts): bo
   unfinished?.step === 'apply' || unfinished?.bootID === bootID;
 
 /** Whether the run has done its work, and may yet succeed. */
-export const isJudged = ({ step, failure }: PoolRun): boolean => failure === undefined && ['resume', 'verify', 'report'].includes(step);
+export const isJudged = ({ step, failure }: PoolRun): boolean =>
+  failure === undefined && ['resume', 'verify', 'report'].includes(step);
 
 /** `upToDate` may not see what is half done, so `apply` runs again. If a boot ends that run too, `apply` probably reboots by itself. */
 const afterCut = (facts: PoolFacts, run: PoolRun): PoolAction =>
@@ -51,14 +66,25 @@ const afterCut = (facts: PoolFacts, run: PoolRun): PoolAction =>
 export function continueRun(facts: PoolFacts, run: PoolRun): PoolAction {
   const { node, bootID, timeouts } = facts;
   const { step } = run;
-  const isOpen = isJudged(run) && (step !== 'report' || (node !== undefined && orderView(node, run.order).due === 'result'));
+  const isOpen =
+    isJudged(run) &&
+    (step !== 'report' || (node !== undefined && orderView(node, run.order).due === 'result'));
   // The next boot may fall back to the old system.
   if (isOpen && step === 'report' && run.bootID !== bootID) return goTo(facts, run, 'verify');
-  if (isOpen && facts.isGoingDown === true && run.bootID === bootID) return awaitShutdown(facts, run);
+  if (isOpen && facts.isGoingDown === true && run.bootID === bootID)
+    return awaitShutdown(facts, run);
   if (step === 'record' || step === 'report')
-    return node === undefined ? wait(Infinity) : (step === 'record' ? record : deliver)(facts, run, node);
+    return node === undefined
+      ? wait(Infinity)
+      : (step === 'record' ? record : deliver)(facts, run, node);
   // Deadlines start again with a boot. A boot is also the only way out of the step `reboot`, so no run reboots twice.
-  if (run.bootID !== bootID && step === 'apply' && run.changedOn === run.bootID && run.starts.apply > 0) return afterCut(facts, run);
+  if (
+    run.bootID !== bootID &&
+    step === 'apply' &&
+    run.changedOn === run.bootID &&
+    run.starts.apply > 0
+  )
+    return afterCut(facts, run);
   if (run.bootID !== bootID) return goTo(facts, run, step === 'reboot' ? 'verify' : step);
   if (step === 'prepare' || step === 'apply') return start(facts, run, step);
   if (step !== 'reboot') return ask(facts, run);
@@ -66,20 +92,33 @@ export function continueRun(facts: PoolFacts, run: PoolRun): PoolAction {
   const began = run.asksToReboot === true ? (request?.first ?? since) : run.since;
   if (since - began >= timeouts.reboot) {
     const cause = request?.error ?? 'check what blocks its shutdown';
-    return fail(facts, run, `NOT_REBOOTED: the host did not reboot within ${durationText(timeouts.reboot)}: ${cause}`);
+    return fail(
+      facts,
+      run,
+      `NOT_REBOOTED: the host did not reboot within ${durationText(timeouts.reboot)}: ${cause}`,
+    );
   }
-  const isDue = request === undefined || (request.error !== undefined && since - request.since >= polls.rebootAgain * timeouts.poll);
+  const isDue =
+    request === undefined ||
+    (request.error !== undefined && since - request.since >= polls.rebootAgain * timeouts.poll);
   if (!isDue) return wait(timeouts.poll);
-  return run.asksToReboot === true ? askToReboot(facts, run) : (unlessDrained(facts, run, notRebooted) ?? { do: 'reboot' });
+  return run.asksToReboot === true
+    ? askToReboot(facts, run)
+    : (unlessDrained(facts, run, notRebooted) ?? { do: 'reboot' });
 }
 
 const notRebooted: PoolFailure = `NOT_REBOOTED: ${withdrawnCause} before its reboot; retry to finish the update`;
 const notApplied: PoolFailure = `APPLY_FAILED: apply was not started, because ${withdrawnCause}; retry to finish the update`;
 
 /** What to do instead of a step that needs a drained node. Undefined if the step may go ahead. */
-function unlessDrained(facts: PoolFacts, run: PoolRun, failure: PoolFailure): PoolAction | undefined {
+function unlessDrained(
+  facts: PoolFacts,
+  run: PoolRun,
+  failure: PoolFailure,
+): PoolAction | undefined {
   const { node, unreadSince, since, timeouts } = facts;
-  if (unreadSince !== undefined) return since - unreadSince < readPatience(timeouts) ? wait(timeouts.poll) : undefined;
+  if (unreadSince !== undefined)
+    return since - unreadSince < readPatience(timeouts) ? wait(timeouts.poll) : undefined;
   return isWithdrawn(node, run.order) ? fail(facts, run, failure) : undefined;
 }
 
@@ -98,16 +137,28 @@ function askToReboot(facts: PoolFacts, run: PoolRun): PoolAction {
   const answer = node.metadata?.annotations?.[marks.reboot];
   if (answer === undefined || (answer === 'agreed' && hasAsked === true)) return { do: 'reboot' };
   // The controller has given up on the update without seeing the request. Ending the run says why, and lets an installer replace the agent.
-  if (isUnanswered(facts) && readiness(node).result === 'failed') return fail(facts, run, unanswered);
+  if (isUnanswered(facts) && readiness(node).result === 'failed')
+    return fail(facts, run, unanswered);
   if (answer !== 'ask' && hasAsked === true) return wait(10_000);
-  return { do: 'patch', body: withNotes(precondition(node), { [marks.reboot]: 'asked' }), asksToReboot: true };
+  return {
+    do: 'patch',
+    body: withNotes(precondition(node), { [marks.reboot]: 'asked' }),
+    asksToReboot: true,
+  };
 }
 
 const unanswered: PoolFailure =
   'NOT_REBOOTED: no controller answered the request to reboot, and an older one cannot; make sure that the other control plane nodes are healthy and that etcd can spare this one, then retry';
 
 /** A controller that knows the request acknowledges it within seconds, even if it does not agree. */
-export const isUnanswered = ({ node, journal, hasAsked, askedAt = Infinity, since, timeouts }: PoolFacts): boolean =>
+export const isUnanswered = ({
+  node,
+  journal,
+  hasAsked,
+  askedAt = Infinity,
+  since,
+  timeouts,
+}: PoolFacts): boolean =>
   journal.run?.step === 'reboot' &&
   hasAsked === true &&
   node?.metadata?.annotations?.[marks.reboot] === 'asked' &&
@@ -123,13 +174,16 @@ function saysToAsk({ metadata }: Node): boolean {
  * Such a run begins only if the host is still up to date, or a new version would get past the canaries. Otherwise the agent reports that
  * answer, and the controller gives the node back.
  */
-export const isFirstTryOnRequest = (node: Node, { isOnRequest, order }: Pick<PoolRun, 'isOnRequest' | 'order'>): boolean =>
-  isOnRequest === true && readiness(node).attempt?.target !== order.attempt.target;
+export const isFirstTryOnRequest = (
+  node: Node,
+  { isOnRequest, order }: Pick<PoolRun, 'isOnRequest' | 'order'>,
+): boolean => isOnRequest === true && readiness(node).attempt?.target !== order.attempt.target;
 
 function record(facts: PoolFacts, run: PoolRun, node: Node): PoolAction {
   const asksToReboot = saysToAsk(node);
   const { isRecorded, recordPatch } = orderView(node, run.order);
-  if (isRecorded) return goTo(facts, { ...run, asksToReboot }, run.failure === undefined ? 'ask' : 'report');
+  if (isRecorded)
+    return goTo(facts, { ...run, asksToReboot }, run.failure === undefined ? 'ask' : 'report');
   if (isFirstTryOnRequest(node, run)) {
     const answer = facts.answers.get(poolOf(run.work));
     if (answer === undefined) return { do: 'ask', work: run.work };
@@ -149,30 +203,45 @@ function ask(facts: PoolFacts, run: PoolRun): PoolAction {
   const isDue = report.state === 'outdated' || (report.state === 'up-to-date' && isDueAnyway);
   if (isDue && run.step === 'ask') return goTo(facts, run, 'prepare');
   if (report.state === 'up-to-date') return goTo(facts, { ...run, report }, 'report');
-  const patience = (bootID === run.order.attempt.bootID ? polls.settle : polls.settleAfterBoot) * timeouts.poll;
+  const patience =
+    (bootID === run.order.attempt.bootID ? polls.settle : polls.settleAfterBoot) * timeouts.poll;
   if (answer.since - run.since < patience) {
     const pause = answer.since + polls.askAgain * timeouts.poll - since;
     return pause > 0 ? wait(pause) : { do: 'ask', work: run.work };
   }
   // A half-finished `apply` may also have broken what `upToDate` looks at.
-  return run.step === 'resume' ? start(facts, run, 'apply') : fail(facts, { ...run, report }, wrongAnswer(facts, run, answer));
+  return run.step === 'resume'
+    ? start(facts, run, 'apply')
+    : fail(facts, { ...run, report }, wrongAnswer(facts, run, answer));
 }
 
-function wrongAnswer({ bootID }: PoolFacts, { work, order }: PoolRun, { report: { state, detail }, output }: Answer): PoolFailure {
+function wrongAnswer(
+  { bootID }: PoolFacts,
+  { work, order }: PoolRun,
+  { report: { state, detail }, output }: Answer,
+): PoolFailure {
   if (state === 'error') return `HOST_STATE_UNKNOWN: ${detail}`;
-  const done = [...(work.apply ? ['apply'] : []), ...(bootID === order.attempt.bootID ? [] : ['a reboot'])].join(' and ');
-  const when = done === '' ? 'although the pool has no apply and no reboot was required' : `after ${done}`;
+  const done = [
+    ...(work.apply ? ['apply'] : []),
+    ...(bootID === order.attempt.bootID ? [] : ['a reboot']),
+  ].join(' and ');
+  const when =
+    done === '' ? 'although the pool has no apply and no reboot was required' : `after ${done}`;
   return `STILL_OUTDATED: upToDate still exits with 1 ${when}; correct the pool or the host, then retry${output}`;
 }
 
 function start(facts: PoolFacts, run: PoolRun, name: Command['name']): PoolAction {
   const { work, starts } = run;
   const { staged } = facts.journal;
-  if (name === 'prepare' && (work.prepare === undefined || (staged?.revision === work.revision && staged.failures === 0)))
+  if (
+    name === 'prepare' &&
+    (work.prepare === undefined || (staged?.revision === work.revision && staged.failures === 0))
+  )
     return goTo(facts, run, 'apply');
   if (work[name] === undefined) return goTo(facts, run, afterApply(facts, run));
   // A shutdown ends the command a little before it ends the agent, and after a boot the network takes a moment.
-  const delay = (run.changedOn === facts.bootID ? polls.shutdown : polls.network) * facts.timeouts.poll;
+  const delay =
+    (run.changedOn === facts.bootID ? polls.shutdown : polls.network) * facts.timeouts.poll;
   const pause = run.step === name && starts[name] > 0 ? run.since + delay - facts.since : 0;
   if (pause > 0) return wait(pause);
   if (starts[name] >= mostStarts)
@@ -183,13 +252,19 @@ function start(facts: PoolFacts, run: PoolRun, name: Command['name']): PoolActio
     );
   const instead = name === 'apply' ? unlessDrained(facts, run, notApplied) : undefined;
   if (instead !== undefined) return instead;
-  const started = { ...at(facts, run, name), changedOn: facts.bootID, starts: { ...starts, [name]: starts[name] + 1 } };
+  const started = {
+    ...at(facts, run, name),
+    changedOn: facts.bootID,
+    starts: { ...starts, [name]: starts[name] + 1 },
+  };
   return save({ ...withCommand(facts, name, work), run: started });
 }
 
 function afterApply({ isRebootRequired }: PoolFacts, { work, request }: PoolRun): PoolRun['step'] {
   const isRequired = isRebootRequired === true || request !== undefined;
-  return work.reboot === 'Always' || (work.reboot === 'IfRequired' && isRequired) ? 'reboot' : 'verify';
+  return work.reboot === 'Always' || (work.reboot === 'IfRequired' && isRequired)
+    ? 'reboot'
+    : 'verify';
 }
 
 /** A shell reports a child that SIGHUP, SIGKILL or SIGTERM ended by these exit codes. */
@@ -197,9 +272,13 @@ export const wasKilled = ({ exitCode = 0, problem = '' }: CommandResult): boolea
   problem.startsWith('ended by') || [129, 137, 143].includes(exitCode);
 
 /** Waits for the journal's command, whichever process started it, and records its end. */
-export function followCommand(facts: PoolFacts, { name, work, bootID, since }: Command): PoolAction {
+export function followCommand(
+  facts: PoolFacts,
+  { name, work, bootID, since }: Command,
+): PoolAction {
   const { command = 'lost', now } = facts;
-  if (command === 'running') return facts.since - since >= work.timeout ? { do: 'stop' } : wait(facts.timeouts.poll);
+  if (command === 'running')
+    return facts.since - since >= work.timeout ? { do: 'stop' } : wait(facts.timeouts.poll);
   const hasBooted = bootID !== facts.bootID;
   const end: CommandResult =
     command === 'lost' || (command.wasSignalled === true && hasBooted)
@@ -211,11 +290,23 @@ export function followCommand(facts: PoolFacts, { name, work, bootID, since }: C
   const { run, staged: before } = facts.journal;
   if (run === undefined) {
     const failures = detail === undefined ? 0 : (before?.failures ?? 0) + 1;
-    return save({ ...facts.journal, command: undefined, staged: { revision: work.revision, failures, detail, at: now } });
+    return save({
+      ...facts.journal,
+      command: undefined,
+      staged: { revision: work.revision, failures, detail, at: now },
+    });
   }
-  const staged = name === 'prepare' && detail === undefined ? { revision: work.revision, failures: 0, at: now } : before;
+  const staged =
+    name === 'prepare' && detail === undefined
+      ? { revision: work.revision, failures: 0, at: now }
+      : before;
   const ended = { ...facts, journal: { ...facts.journal, command: undefined, staged } };
-  if (detail === undefined) return goTo(ended, run, name === 'prepare' ? 'apply' : hasBooted ? 'verify' : afterApply(facts, run));
+  if (detail === undefined)
+    return goTo(
+      ended,
+      run,
+      name === 'prepare' ? 'apply' : hasBooted ? 'verify' : afterApply(facts, run),
+    );
   if (!wasKilled(end) && !hasBooted) return fail(ended, run, `${prefixes[name]}_FAILED: ${detail}`);
   return hasBooted && name === 'apply' ? afterCut(ended, run) : goTo(ended, run, name);
 }
@@ -224,7 +315,8 @@ export function followCommand(facts: PoolFacts, { name, work, bootID, since }: C
 function deliver(facts: PoolFacts, run: PoolRun, node: Node): PoolAction {
   const { order, report, failure } = run;
   const { due, endPatch } = orderView(node, order);
-  const silence = failure === undefined && due === 'result' ? silenceOf(facts, run, node) : undefined;
+  const silence =
+    failure === undefined && due === 'result' ? silenceOf(facts, run, node) : undefined;
   if (silence !== undefined) {
     const { kubeletHealth = defaultTimeouts.kubeletHealth, poll } = facts.timeouts;
     if (facts.since - facts.kubelet!.since < kubeletHealth) return wait(poll);
@@ -239,20 +331,32 @@ function deliver(facts: PoolFacts, run: PoolRun, node: Node): PoolAction {
   if (failure !== undefined) return { do: 'patch', body: end };
   const notes = due === 'result' ? reportNotes(node, [{ pool: poolOf(run.work), report }]) : {};
   // One patch ends the attempt and its request, so no crash can repeat a request or swallow the next one.
-  const isServed = run.request !== undefined && node.metadata?.annotations?.[marks.updateRequest] === run.request;
-  return { do: 'patch', body: withNotes(end, { ...notes, ...(isServed && { [marks.updateRequest]: null }) }) };
+  const isServed =
+    run.request !== undefined && node.metadata?.annotations?.[marks.updateRequest] === run.request;
+  return {
+    do: 'patch',
+    body: withNotes(end, { ...notes, ...(isServed && { [marks.updateRequest]: null }) }),
+  };
 }
 
 /** Why the kubelet does not count as alive; undefined if it does. Ready proves nothing: a silent node keeps it for 50 seconds. */
-function silenceOf({ kubelet, bootID, since, timeouts }: PoolFacts, run: PoolRun, node: Node): string | undefined {
+function silenceOf(
+  { kubelet, bootID, since, timeouts }: PoolFacts,
+  run: PoolRun,
+  node: Node,
+): string | undefined {
   const [other] = otherKubelet(node, run.work.environment['KUBERNETES_VERSION'] ?? '');
   if (other !== undefined) return `the Node still shows ${other}`;
   const { first, latest, health } = kubelet!;
-  const shownBoot = bootID === (run.changedOn ?? run.order.attempt.bootID) ? undefined : node.status?.nodeInfo?.bootID;
+  const shownBoot =
+    bootID === (run.changedOn ?? run.order.attempt.bootID)
+      ? undefined
+      : node.status?.nodeInfo?.bootID;
   if (shownBoot === bootID) return undefined;
   if (latest !== undefined) return latest === first ? 'its Lease was not renewed' : undefined;
   // A kubelet that cannot run answers too, for a moment after each start.
-  if (health !== undefined) return health.healthy && since - health.since >= 2 * timeouts.poll ? undefined : health.detail;
+  if (health !== undefined)
+    return health.healthy && since - health.since >= 2 * timeouts.poll ? undefined : health.detail;
   return shownBoot ? 'the Node still shows an earlier boot' : undefined;
 }
 
@@ -263,5 +367,8 @@ function finish(
 ): PoolAction {
   if (failure !== undefined) return save({ staged, unfinished, others });
   if (isOnRequest === true) return save({ others, success });
-  return save({ others, success: { revision, at: now, relapses: success?.revision === revision ? success.relapses : 0 } });
+  return save({
+    others,
+    success: { revision, at: now, relapses: success?.revision === revision ? success.relapses : 0 },
+  });
 }

@@ -1,5 +1,10 @@
 import type { InPlacePool } from '@gardener-inplace/api';
-import { readDuration, replaceVariables, scriptIndex, withOlderNames } from '@gardener-inplace/api/helpers';
+import {
+  readDuration,
+  replaceVariables,
+  scriptIndex,
+  withOlderNames,
+} from '@gardener-inplace/api/helpers';
 import type { HostReport } from '@gardener-inplace/node-state/agent';
 import { checkPolicy } from '@gardener-inplace/rollout';
 import { resolvePolicy } from '@gardener-inplace/rollout/policy';
@@ -24,21 +29,42 @@ export interface Work {
 /** Raise it when `workOf` starts to read another policy key, and give that key's row in rollout the new level. */
 export const agentLevel = 5;
 
-export const poolOf = ({ revision }: Pick<Work, 'revision'>): string => revision.split(':')[1] ?? '';
+export const poolOf = ({ revision }: Pick<Work, 'revision'>): string =>
+  revision.split(':')[1] ?? '';
 
 export const minute = 60_000;
 export const hour = 60 * minute;
 
 /** systemd gives a service no HOME, and a PATH that differs between distributions. */
-const basics = { PATH: '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:/opt/bin', HOME: '/root' };
+const basics = {
+  PATH: '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:/opt/bin',
+  HOME: '/root',
+};
 
 export function workOf({ metadata, spec }: InPlacePool, revision: string, nodeName: string): Work {
-  const { target = '', kubernetesVersion = '', upToDate, prepare, apply, reboot = 'Never', interval = '', policy = {} } = spec;
+  const {
+    target = '',
+    kubernetesVersion = '',
+    upToDate,
+    prepare,
+    apply,
+    reboot = 'Never',
+    interval = '',
+    policy = {},
+  } = spec;
   // The other keys may be newer than this agent. The controller judges them, and starts no node if the policy is invalid.
-  const checked = checkPolicy({ updateTimeout: policy['updateTimeout'], updateTimeoutMilliseconds: policy['updateTimeoutMilliseconds'] });
+  const checked = checkPolicy({
+    updateTimeout: policy['updateTimeout'],
+    updateTimeoutMilliseconds: policy['updateTimeoutMilliseconds'],
+  });
   return {
     revision,
-    environment: { TARGET: target, KUBERNETES_VERSION: kubernetesVersion, NODE_NAME: nodeName, POOL: metadata?.name ?? '' },
+    environment: {
+      TARGET: target,
+      KUBERNETES_VERSION: kubernetesVersion,
+      NODE_NAME: nodeName,
+      POOL: metadata?.name ?? '',
+    },
     upToDate,
     prepare,
     apply,
@@ -48,20 +74,31 @@ export function workOf({ metadata, spec }: InPlacePool, revision: string, nodeNa
   };
 }
 
-export function requestOf(work: Work, name: 'upToDate' | 'prepare' | 'apply', attempt: string): CommandRequest {
+export function requestOf(
+  work: Work,
+  name: 'upToDate' | 'prepare' | 'apply',
+  attempt: string,
+): CommandRequest {
   const [words = [], { environment }] = [work[name], work];
   const script = scriptIndex(words);
   const [command = '', ...args] = words.map((word, at) =>
     at === 0 || at === script ? word : replaceVariables(word, (key) => environment[key]),
   );
   const deadlineMilliseconds = name === 'upToDate' ? 2 * minute : work.timeout;
-  return { command, args, deadlineMilliseconds, attempt, environment: { ...basics, ...withOlderNames(environment) } };
+  return {
+    command,
+    args,
+    deadlineMilliseconds,
+    attempt,
+    environment: { ...basics, ...withOlderNames(environment) },
+  };
 }
 
 /** Only 0 and 1 are answers. A missing program must not look like a host that needs a reboot. */
 export function reportOf({ revision }: Work, result: CommandResult, now: number): HostReport {
   const at = new Date(now).toISOString();
-  if (result.exitCode === 0 || result.exitCode === 1) return { revision, state: result.exitCode === 0 ? 'up-to-date' : 'outdated', at };
+  if (result.exitCode === 0 || result.exitCode === 1)
+    return { revision, state: result.exitCode === 0 ? 'up-to-date' : 'outdated', at };
   return { revision, state: 'error', at, detail: describeEnd('upToDate', result) };
 }
 

@@ -6,16 +6,26 @@ const inPools = (meaning: string, fix: string) => ({ mode: 'pool', meaning, fix 
 export const failureCodes = {
   KUBELET_UNHEALTHY: {
     mode: 'both',
-    meaning: 'The kubelet keeps restarting, does not respond, or still reports the old versions after `timeouts.kubeletHealth`.',
+    meaning:
+      'The kubelet keeps restarting, does not respond, or still reports the old versions after `timeouts.kubeletHealth`.',
     fix: 'Repair the kubelet.',
   },
-  PREPARE_FAILED: inPools('The `prepare` command failed or timed out.', 'Correct the command or the host.'),
+  PREPARE_FAILED: inPools(
+    'The `prepare` command failed or timed out.',
+    'Correct the command or the host.',
+  ),
   APPLY_FAILED: inPools(
     'The `apply` command failed or timed out, or the node was returned to service before `apply` started.',
     'Correct the command or the host.',
   ),
-  PREPARE_INTERRUPTED: inPools('A signal or a reboot ended `prepare` three times.', 'Find out what stops the command.'),
-  APPLY_INTERRUPTED: inPools('A signal or a reboot ended `apply` three times.', 'Find out what stops the command.'),
+  PREPARE_INTERRUPTED: inPools(
+    'A signal or a reboot ended `prepare` three times.',
+    'Find out what stops the command.',
+  ),
+  APPLY_INTERRUPTED: inPools(
+    'A signal or a reboot ended `apply` three times.',
+    'Find out what stops the command.',
+  ),
   NOT_REBOOTED: inPools(
     'The reboot or scheduled shutdown did not happen in time, or the node was uncordoned first.',
     'Remove the cause that the message names.',
@@ -24,7 +34,10 @@ export const failureCodes = {
     '`upToDate` still exits with 1 after the update. The boot loader may have fallen back to the previous version.',
     'Correct the pool or the host.',
   ),
-  HOST_STATE_UNKNOWN: inPools('During the update, `upToDate` exited with neither 0 nor 1.', 'Correct the command or the host.'),
+  HOST_STATE_UNKNOWN: inPools(
+    'During the update, `upToDate` exited with neither 0 nor 1.',
+    'Correct the command or the host.',
+  ),
   UPDATE_DOES_NOT_LAST: inPools(
     "The host asked for the same update a third time in a row, each time within an hour or twice the pool's `interval`.",
     'Find out why `upToDate` keeps returning to exit code 1.',
@@ -49,7 +62,10 @@ export const failureCodes = {
     'The machine booted the previous OS version, possibly minutes after the update.',
     'Find out why the new version did not boot.',
   ),
-  KUBELET_WITHOUT_CERTIFICATE: inConfigs("The kubelet's CertificateSigningRequest was not signed in time.", 'Approve the request.'),
+  KUBELET_WITHOUT_CERTIFICATE: inConfigs(
+    "The kubelet's CertificateSigningRequest was not signed in time.",
+    'Approve the request.',
+  ),
   NO_BOOTSTRAP_KUBECONFIG: inConfigs(
     'The kubelet needs a bootstrap token to get a new certificate. The current certificate was not removed.',
     'Put a new token into the file that the message names.',
@@ -58,9 +74,14 @@ export const failureCodes = {
     'The new credentials do not work, so the previous credentials stay in use.',
     "Check `apiServer` and `clusterCA` in the agent's configuration.",
   ),
-  STEP_FAILED: inConfigs('Another step of the update did not succeed within `timeouts.step`.', 'Remove the cause that the message names.'),
+  STEP_FAILED: inConfigs(
+    'Another step of the update did not succeed within `timeouts.step`.',
+    'Remove the cause that the message names.',
+  ),
 } as const;
 
 type Codes = typeof failureCodes;
 
-export type FailureCodeOf<Mode> = { [Code in keyof Codes]: Codes[Code]['mode'] extends Mode | 'both' ? Code : never }[keyof Codes];
+export type FailureCodeOf<Mode> = {
+  [Code in keyof Codes]: Codes[Code]['mode'] extends Mode | 'both' ? Code : never;
+}[keyof Codes];

@@ -31,7 +31,10 @@ export function createProblemList(clock: Clock, changed: () => void): ProblemLis
     const problem = { code, place: shorten(place), detail: shorten(detail), help: shorten(help) };
     const known = entries().find((entry) => isSame(entry.problem, problem));
     if (known !== undefined && monotonic(clock) - known.described < keepDetailFor) return known;
-    return { problem: { ...problem, since: known?.problem.since ?? new Date(clock.now()).toISOString() }, described: monotonic(clock) };
+    return {
+      problem: { ...problem, since: known?.problem.since ?? new Date(clock.now()).toISOString() },
+      described: monotonic(clock),
+    };
   };
   return {
     report: (source, error) => {
@@ -54,10 +57,14 @@ export function createProblemList(clock: Clock, changed: () => void): ProblemLis
 
 /** Missing rights differ only in the server's message. */
 const isSame = (a: Problem, b: Problem): boolean =>
-  a.code === b.code && a.place === b.place && (a.code !== 'ACCESS_MISSING' || a.detail === b.detail);
+  a.code === b.code &&
+  a.place === b.place &&
+  (a.code !== 'ACCESS_MISSING' || a.detail === b.detail);
 
 /** Keeps both ends: the command comes first and its reason last. */
 function shorten(text: string): string {
   const line = errorDetail(text).replaceAll(/[\p{Cc}\s]+/gu, ' ');
-  return line.length <= maximumLength ? line : `${line.slice(0, maximumLength / 2 - 1)}…${line.slice(-maximumLength / 2)}`;
+  return line.length <= maximumLength
+    ? line
+    : `${line.slice(0, maximumLength / 2 - 1)}…${line.slice(-maximumLength / 2)}`;
 }

@@ -101,20 +101,36 @@ export class UnitBusy extends ProblemError {
   readonly state: UnitState;
 
   constructor(state: UnitState, verb = 'restart') {
-    super(unitProblem('UNIT_STARTING', state.unit, `${state.unit} is still ${verb === 'stop' ? 'stopping' : 'starting'}`).problem);
+    super(
+      unitProblem(
+        'UNIT_STARTING',
+        state.unit,
+        `${state.unit} is still ${verb === 'stop' ? 'stopping' : 'starting'}`,
+      ).problem,
+    );
     this.state = state;
   }
 }
 
 export const missingSecret = (name: string, detail: string): ProblemError =>
-  new ProblemError({ code: 'SECRET_MISSING', place: `Secret ${name}`, detail, help: 'create it in kube-system, or correct its name' });
+  new ProblemError({
+    code: 'SECRET_MISSING',
+    place: `Secret ${name}`,
+    detail,
+    help: 'create it in kube-system, or correct its name',
+  });
 
 /** Classifies an error by its innermost known cause. An API server that is unavailable is not a problem of the node. */
 export function problemOf(error: unknown, source: string): Problem | undefined {
   const causes = causesOf(error);
   const known = causes.map(knownProblem).findLast((problem) => problem !== undefined);
   if (known !== undefined || causes.some(isApiUnavailable)) return known;
-  return { code: 'AGENT_ERROR', place: source, detail: messageOf(error), help: "see the agent's log on the node" };
+  return {
+    code: 'AGENT_ERROR',
+    place: source,
+    detail: messageOf(error),
+    help: "see the agent's log on the node",
+  };
 }
 
 export const isApiUnavailable = (error: unknown): boolean =>
@@ -125,8 +141,10 @@ export const isForbidden = (error: unknown): boolean => isKubeError(error) && er
 export function diskProblem(error: unknown): Problem | undefined {
   const code = fieldOf(error, 'code');
   const facts = { place: fieldOf(error, 'path') ?? 'disk', detail: messageOf(error) };
-  if (code === 'ENOSPC' || code === 'EDQUOT') return { code: 'DISK_FULL', ...facts, help: 'free space or inodes on this file system' };
-  if (code === 'EROFS') return { code: 'DISK_READ_ONLY', ...facts, help: 'check the disk, then remount it read-write' };
+  if (code === 'ENOSPC' || code === 'EDQUOT')
+    return { code: 'DISK_FULL', ...facts, help: 'free space or inodes on this file system' };
+  if (code === 'EROFS')
+    return { code: 'DISK_READ_ONLY', ...facts, help: 'check the disk, then remount it read-write' };
   return undefined;
 }
 
@@ -143,6 +161,7 @@ function causesOf(error: unknown, depth = 5): readonly unknown[] {
 }
 
 function fieldOf(error: unknown, name: string): string | undefined {
-  const value: unknown = typeof error === 'object' && error !== null ? Reflect.get(error, name) : undefined;
+  const value: unknown =
+    typeof error === 'object' && error !== null ? Reflect.get(error, name) : undefined;
   return typeof value === 'string' ? value : undefined;
 }

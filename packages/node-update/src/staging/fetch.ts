@@ -2,7 +2,13 @@ import { describeCommandFailure } from '../decide/command-output.js';
 import type { Agent } from '../agent/agent.js';
 import { errorDetail } from '../problems/error-detail.js';
 import { ProblemError } from '../problems/problem.js';
-import { type FileInImage, type Staged, stagedPath, stopStageCommand, writeStaged } from './store.js';
+import {
+  type FileInImage,
+  type Staged,
+  stagedPath,
+  stopStageCommand,
+  writeStaged,
+} from './store.js';
 
 /** An image that was there before is not ours to remove, nor is one of which that is unknown. */
 async function withImage({ ports, signal }: Agent, staged: Staged, image: string): Promise<Staged> {
@@ -12,16 +18,27 @@ async function withImage({ ports, signal }: Agent, staged: Staged, image: string
 }
 
 /** Extracts the file as the update would, but into the agent's own directory. That also shows whether the image has it. */
-export async function fetchFile(agent: Agent, staged: Staged, { image, filePathInImage }: FileInImage): Promise<void> {
+export async function fetchFile(
+  agent: Agent,
+  staged: Staged,
+  { image, filePathInImage }: FileInImage,
+): Promise<void> {
   const { files, images } = agent.ports;
   if (images === undefined) throw new Error(`no image extractor is set up for ${image}`);
   const destination = stagedPath({ image, filePathInImage });
-  await writeStaged(files, { ...(await withImage(agent, staged, image)), files: [...new Set([...staged.files, destination])] });
+  await writeStaged(files, {
+    ...(await withImage(agent, staged, image)),
+    files: [...new Set([...staged.files, destination])],
+  });
   await images.extract({ image, filePathInImage, destination, mode: 0o600 }, agent.signal);
 }
 
 /** A failure does not keep the node from its drain, because containerd may have credentials for its sandbox image that the agent lacks. */
-export async function fetchSandboxImage(agent: Agent, before: Staged, image: string): Promise<void> {
+export async function fetchSandboxImage(
+  agent: Agent,
+  before: Staged,
+  image: string,
+): Promise<void> {
   const { ports, signal } = agent;
   const staged = await withImage(agent, before, image);
   await writeStaged(ports.files, staged);
@@ -35,18 +52,35 @@ export async function fetchSandboxImage(agent: Agent, before: Staged, image: str
 }
 
 /** Runs `osStageCommand` with the version as its last argument. A run whose end no agent saw is stopped and repeated. */
-export async function stageOs({ ports, settings, signal }: Agent, staged: Staged, version: string): Promise<void> {
+export async function stageOs(
+  { ports, settings, signal }: Agent,
+  staged: Staged,
+  version: string,
+): Promise<void> {
   const [command = '', ...args] = settings.osStageCommand ?? [];
   await stopStageCommand(ports, staged);
-  const os = { version, attempt: `${settings.nodeName}/staging/${ports.clock.now()}`, isDone: false };
+  const os = {
+    version,
+    attempt: `${settings.nodeName}/staging/${ports.clock.now()}`,
+    isDone: false,
+  };
   await writeStaged(ports.files, { ...staged, os });
-  const request = { command, args: [...args, version], deadlineMilliseconds: settings.timeouts.osCommand, attempt: os.attempt };
+  const request = {
+    command,
+    args: [...args, version],
+    deadlineMilliseconds: settings.timeouts.osCommand,
+    attempt: os.attempt,
+  };
   const result = await ports.commands.run(request, signal);
-  if (result.exitCode === 0) return writeStaged(ports.files, { ...staged, os: { ...os, isDone: true } });
+  if (result.exitCode === 0)
+    return writeStaged(ports.files, { ...staged, os: { ...os, isDone: true } });
   throw new ProblemError({
     code: 'OS_STAGING_FAILED',
     place: command,
-    detail: describeCommandFailure({ ...result, output: errorDetail(result.output).slice(-500) }, 'osStageCommand'),
+    detail: describeCommandFailure(
+      { ...result, output: errorDetail(result.output).slice(-500) },
+      'osStageCommand',
+    ),
     help: 'read os-update.log on the node',
   });
 }

@@ -19,11 +19,19 @@ export interface Needs {
 const sandboxImageOf = (config: OperatingSystemConfig | undefined): string | undefined =>
   containerdSettingsOf(config)?.sandboxImage || undefined;
 
-export function needsOf(plan: Plan, applied: OperatingSystemConfig | undefined, desired: OperatingSystemConfig, hostName: string): Needs {
+export function needsOf(
+  plan: Plan,
+  applied: OperatingSystemConfig | undefined,
+  desired: OperatingSystemConfig,
+  hostName: string,
+): Needs {
   const { changed, removed } = plan.files;
   return {
-    files: collectFiles(desired, hostName).flatMap(({ path, content }) => (changed.includes(path) ? (content.imageRef ?? []) : [])),
-    sandboxImage: sandboxImageOf(desired) === sandboxImageOf(applied) ? undefined : sandboxImageOf(desired),
+    files: collectFiles(desired, hostName).flatMap(({ path, content }) =>
+      changed.includes(path) ? (content.imageRef ?? []) : [],
+    ),
+    sandboxImage:
+      sandboxImageOf(desired) === sandboxImageOf(applied) ? undefined : sandboxImageOf(desired),
     osVersion: plan.flags.operatingSystem ? osVersionOf(desired) : undefined,
     changesRegistries:
       !isDeepStrictEqual(registriesOf(applied), registriesOf(desired)) ||
@@ -32,9 +40,13 @@ export function needsOf(plan: Plan, applied: OperatingSystemConfig | undefined, 
 }
 
 /** Every image that a config names. */
-export const imagesOf = (config: OperatingSystemConfig | undefined, hostName: string): readonly string[] =>
+export const imagesOf = (
+  config: OperatingSystemConfig | undefined,
+  hostName: string,
+): readonly string[] =>
   config === undefined
     ? []
-    : [...collectFiles(config, hostName).map(({ content }) => content.imageRef?.image), sandboxImageOf(config)].flatMap(
-        (each) => each ?? [],
-      );
+    : [
+        ...collectFiles(config, hostName).map(({ content }) => content.imageRef?.image),
+        sandboxImageOf(config),
+      ].flatMap((each) => each ?? []);

@@ -4,7 +4,13 @@ import { stagingOf, type StagingReport } from '@gardener-inplace/node-state/agen
 import type { Agent, StagingMemory } from '../agent/agent.js';
 import { type Observation, readDesired } from '../agent/observe.js';
 import type { Next } from '../decide/next.js';
-import { decideStaging, diskShortage, type Setback, stagingBackoff, type StagingFacts } from '../decide/staging.js';
+import {
+  decideStaging,
+  diskShortage,
+  type Setback,
+  stagingBackoff,
+  type StagingFacts,
+} from '../decide/staging.js';
 import { exists } from '../journal/files.js';
 import { readApplied, usable } from '../journal/last-applied.js';
 import { linkedSignal } from '../linked-signal.js';
@@ -28,7 +34,11 @@ export interface StagingStep {
 type Waiting = Extract<Next, { readonly do: 'wait' }>;
 
 /** Removes what no config needs any more, and says what an agent that is waiting has to stage next. */
-export async function nextStaging(next: Waiting, seen: Observation, agent: Agent): Promise<StagingStep> {
+export async function nextStaging(
+  next: Waiting,
+  seen: Observation,
+  agent: Agent,
+): Promise<StagingStep> {
   const { ports, settings, memory = {} } = agent;
   const { node, checksum } = seen;
   const desired = usable(seen.config);
@@ -36,7 +46,8 @@ export async function nextStaging(next: Waiting, seen: Observation, agent: Agent
   const applied = next.for === 'change' ? desired : usable(await readApplied(ports.files));
   // What was staged for the last update is in use now.
   const images = [...imagesOf(desired, hostName), ...imagesOf(applied, hostName)];
-  const isHeldBack = next.for === 'ready' && next.plan !== undefined && desired !== undefined && node !== undefined;
+  const isHeldBack =
+    next.for === 'ready' && next.plan !== undefined && desired !== undefined && node !== undefined;
   if (!isHeldBack || checksum !== memory.staging?.checksum) {
     memory.staging = undefined;
     ports.problems?.clear('staging');
@@ -46,17 +57,42 @@ export async function nextStaging(next: Waiting, seen: Observation, agent: Agent
     return {};
   }
   const needs = needsOf(next.plan, applied, desired, hostName);
-  const staged = await discardOthers(ports, { files: needs.files.map(stagedPath), images, osVersion: needs.osVersion });
+  const staged = await discardOthers(ports, {
+    files: needs.files.map(stagedPath),
+    images,
+    osVersion: needs.osVersion,
+  });
   const now = monotonic(ports.clock);
   const isFirstLook = memory.staging === undefined;
-  const remembered = (memory.staging ??= { checksum, seenAt: now, failures: 0, setback: earlierFailure(node, checksum, now) });
+  const remembered = (memory.staging ??= {
+    checksum,
+    seenAt: now,
+    failures: 0,
+    setback: earlierFailure(node, checksum, now),
+  });
   const file = await missingFile(needs, ports.files, remembered);
-  const sandboxImage = ports.images?.pull === undefined || staged.sandboxImage === needs.sandboxImage ? undefined : needs.sandboxImage;
+  const sandboxImage =
+    ports.images?.pull === undefined || staged.sandboxImage === needs.sandboxImage
+      ? undefined
+      : needs.sandboxImage;
   const os = osStateOf(needs, staged, settings.osStageCommand);
   const { seenAt, setback } = remembered;
-  const missed = needs.sandboxImage !== undefined && sandboxImage === undefined ? staged.sandboxFailure : undefined;
+  const missed =
+    needs.sandboxImage !== undefined && sandboxImage === undefined
+      ? staged.sandboxFailure
+      : undefined;
   const shortage = await shortageOf(ports.files);
-  const facts = { node, checksum, image: file?.image ?? sandboxImage, os, missed, shortage, setback, seenAt, now };
+  const facts = {
+    node,
+    checksum,
+    image: file?.image ?? sandboxImage,
+    os,
+    missed,
+    shortage,
+    setback,
+    seenAt,
+    now,
+  };
   const { do: kind, requeueAfter, ...said } = decideStaging(facts);
   if (said.state !== 'failed') ports.problems?.clear('staging');
   const fetch = async (own: Agent): Promise<void> => {
@@ -72,17 +108,26 @@ export async function nextStaging(next: Waiting, seen: Observation, agent: Agent
       ...said,
       checksum,
       applied: node.metadata?.annotations?.[marks.appliedChecksum],
-      os: os === undefined || os === 'no-command' ? undefined : os === 'wanted' && kind !== 'os' ? 'wanted' : 'begun',
+      os:
+        os === undefined || os === 'no-command'
+          ? undefined
+          : os === 'wanted' && kind !== 'os'
+            ? 'wanted'
+            : 'begun',
     },
     // After the first look the Secret is watched, so that a newer config can end the download.
-    ...(kind && { work: isFirstLook ? async () => undefined : () => attempt(fetch, mayFail, remembered, agent) }),
+    ...(kind && {
+      work: isFirstLook ? async () => undefined : () => attempt(fetch, mayFail, remembered, agent),
+    }),
     ...(requeueAfter !== undefined && { requeueAfter }),
   };
 }
 
 /** The retry of a failed update uses what is staged, unless the kubelet is the cause: its image may have been repaired. */
 const isOver = (next: Waiting, { journal }: Observation): boolean =>
-  next.for === 'retry' ? journal.run?.failure?.code === 'KUBELET_UNHEALTHY' : next.for === 'change' || next.for === 'corrected-config';
+  next.for === 'retry'
+    ? journal.run?.failure?.code === 'KUBELET_UNHEALTHY'
+    : next.for === 'change' || next.for === 'corrected-config';
 
 /** A restart of the agent must not open the way to a drain. */
 function earlierFailure(node: Node, checksum: string, now: number): Setback | undefined {
@@ -93,12 +138,21 @@ function earlierFailure(node: Node, checksum: string, now: number): Setback | un
 }
 
 /** An extractor may write where the file system port cannot see it, so a file is fetched once per process at most. */
-async function missingFile(needs: Needs, files: FileSystem, { fetched }: StagingMemory): Promise<FileInImage | undefined> {
-  for (const file of needs.files) if (!fetched?.has(stagedPath(file)) && !(await exists(files, stagedPath(file)))) return file;
+async function missingFile(
+  needs: Needs,
+  files: FileSystem,
+  { fetched }: StagingMemory,
+): Promise<FileInImage | undefined> {
+  for (const file of needs.files)
+    if (!fetched?.has(stagedPath(file)) && !(await exists(files, stagedPath(file)))) return file;
   return undefined;
 }
 
-function osStateOf({ osVersion }: Needs, { os }: Staged, command: readonly string[] | undefined): StagingFacts['os'] {
+function osStateOf(
+  { osVersion }: Needs,
+  { os }: Staged,
+  command: readonly string[] | undefined,
+): StagingFacts['os'] {
   if (osVersion === undefined) return undefined;
   if (command === undefined) return 'no-command';
   return os === undefined ? 'wanted' : os.isDone ? 'staged' : 'begun';
@@ -114,12 +168,18 @@ async function shortageOf(files: FileSystem): Promise<string | undefined> {
 }
 
 /** Runs one download, which a newer config ends at once. A failure is remembered for the next report. */
-async function attempt(fetch: (own: Agent) => Promise<void>, mayFail: boolean, remembered: StagingMemory, agent: Agent): Promise<void> {
+async function attempt(
+  fetch: (own: Agent) => Promise<void>,
+  mayFail: boolean,
+  remembered: StagingMemory,
+  agent: Agent,
+): Promise<void> {
   const { ports, settings } = agent;
   const { signal, end } = linkedSignal(agent.signal);
   remembered.onSecretChange = () =>
     void readDesired(ports, settings).then(
-      ({ checksum = remembered.checksum }) => (checksum === remembered.checksum ? undefined : end()),
+      ({ checksum = remembered.checksum }) =>
+        checksum === remembered.checksum ? undefined : end(),
       () => undefined,
     );
   try {
@@ -140,13 +200,26 @@ async function attempt(fetch: (own: Agent) => Promise<void>, mayFail: boolean, r
 
 const longestDetail = 800;
 
-function setbackOf(error: unknown, mayFail: boolean, { failures }: StagingMemory, now: number): Setback {
+function setbackOf(
+  error: unknown,
+  mayFail: boolean,
+  { failures }: StagingMemory,
+  now: number,
+): Setback {
   const said = errorDetail(error).replaceAll(/[\p{Cc}\s]+/gu, ' ');
-  const detail = said.length <= longestDetail ? said : `${said.slice(0, longestDetail / 2)}…${said.slice(-longestDetail / 2)}`;
+  const detail =
+    said.length <= longestDetail
+      ? said
+      : `${said.slice(0, longestDetail / 2)}…${said.slice(-longestDetail / 2)}`;
   const retryAt = now + stagingBackoff(failures);
   // A drain frees space, and the update brings the new registries. Without it the node would wait forever.
   if (problemOf(error, 'staging')?.code === 'DISK_FULL' || /no space left on device/iu.test(said))
     return { state: 'skipped', detail: `the disk is full: ${detail}`, retryAt };
-  if (mayFail) return { state: 'skipped', detail: `the image may need the config's new registries: ${detail}`, retryAt };
+  if (mayFail)
+    return {
+      state: 'skipped',
+      detail: `the image may need the config's new registries: ${detail}`,
+      retryAt,
+    };
   return { state: 'failed', detail, retryAt };
 }

@@ -19,7 +19,9 @@ export interface Staged {
   readonly sandboxImage?: string | undefined;
   /** Why that pull failed. */
   readonly sandboxFailure?: string | undefined;
-  readonly os?: { readonly version: string; readonly attempt: string; readonly isDone: boolean } | undefined;
+  readonly os?:
+    | { readonly version: string; readonly attempt: string; readonly isDone: boolean }
+    | undefined;
 }
 
 const stateDirectory = posix.dirname(paths.journal);
@@ -32,7 +34,8 @@ const nothingStaged: Staged = { files: [], images: [] };
 export const stagedPath = ({ image, filePathInImage }: FileInImage): string =>
   `${directory}/${createHash('sha256').update(`${image}\0${filePathInImage}`).digest('hex').slice(0, 16)}`;
 
-const strings = (value: unknown): readonly string[] => (Array.isArray(value) ? value.filter((each) => typeof each === 'string') : []);
+const strings = (value: unknown): readonly string[] =>
+  Array.isArray(value) ? value.filter((each) => typeof each === 'string') : [];
 
 /** Undefined if nothing is staged. What cannot be read is staged again. */
 export async function readStaged(files: FileSystem): Promise<Staged | undefined> {
@@ -46,11 +49,15 @@ export async function readStaged(files: FileSystem): Promise<Staged | undefined>
     images: strings(value['images']),
     sandboxImage: strings([value['sandboxImage']])[0],
     sandboxFailure: strings([value['sandboxFailure']])[0],
-    os: typeof version === 'string' && typeof attempt === 'string' ? { version, attempt, isDone: isDone === true } : undefined,
+    os:
+      typeof version === 'string' && typeof attempt === 'string'
+        ? { version, attempt, isDone: isDone === true }
+        : undefined,
   };
 }
 
-export const writeStaged = (files: FileSystem, staged: Staged): Promise<void> => files.write(recordPath, JSON.stringify(staged), 0o600);
+export const writeStaged = (files: FileSystem, staged: Staged): Promise<void> =>
+  files.write(recordPath, JSON.stringify(staged), 0o600);
 
 /** Puts a staged file in place. Returns false if it is not staged. */
 export async function installStaged(files: FileSystem, file: ImageFile): Promise<boolean> {
@@ -62,7 +69,10 @@ export async function installStaged(files: FileSystem, file: ImageFile): Promise
 }
 
 /** The command outlives a killed agent, and must never run beside another one. */
-export async function stopStageCommand({ commands }: Ports, staged: Staged | undefined): Promise<void> {
+export async function stopStageCommand(
+  { commands }: Ports,
+  staged: Staged | undefined,
+): Promise<void> {
   if (staged?.os?.isDone === false) await commands.stop(staged.os.attempt);
 }
 

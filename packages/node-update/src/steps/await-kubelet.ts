@@ -12,7 +12,8 @@ export const awaitKubelet: Step = {
 
 export const awaitKubeletAfterBoot: Step = {
   name: 'await-kubelet-after-boot',
-  isNeeded: ({ plan, order, writtenOn }) => plan.flags.operatingSystem || (order !== undefined && writtenOn !== undefined),
+  isNeeded: ({ plan, order, writtenOn }) =>
+    plan.flags.operatingSystem || (order !== undefined && writtenOn !== undefined),
   carryOut: (context) => untilHealthy(context),
 };
 
@@ -26,7 +27,11 @@ interface Streak {
  * Waits until one process of the kubelet has answered for longer than systemd pauses between two starts. A kubelet that can't run
  * answers too, for some 100 ms after each start, before it ends.
  */
-export async function untilHealthy({ ports, settings, signal }: Pick<StepContext, 'ports' | 'settings' | 'signal'>): Promise<StepOutcome> {
+export async function untilHealthy({
+  ports,
+  settings,
+  signal,
+}: Pick<StepContext, 'ports' | 'settings' | 'signal'>): Promise<StepOutcome> {
   const { kubeletHealth, poll } = settings.timeouts;
   const deadline = monotonic(ports.clock) + kubeletHealth;
   let streak: Streak | undefined;
@@ -43,7 +48,10 @@ export async function untilHealthy({ ports, settings, signal }: Pick<StepContext
     }
     // One that answered in time may go on to show that it stays.
     if (now >= deadline && (streak === undefined || streak.since >= deadline)) {
-      return failed('KUBELET_UNHEALTHY', `the kubelet was not healthy within ${kubeletHealth / 1000} s: ${detail}${crashLoop(needed)}`);
+      return failed(
+        'KUBELET_UNHEALTHY',
+        `the kubelet was not healthy within ${kubeletHealth / 1000} s: ${detail}${crashLoop(needed)}`,
+      );
     }
     await ports.clock.sleep(poll, signal);
   }
@@ -58,4 +66,7 @@ const crashLoop = (needed: number | undefined): string =>
 const usualRestart = 5000;
 
 const kubeletProcess = async (services: ServiceManager): Promise<UnitProcess> =>
-  (await services.process?.(kubeletUnit).catch(() => undefined)) ?? { mainPID: 0, restartMilliseconds: usualRestart };
+  (await services.process?.(kubeletUnit).catch(() => undefined)) ?? {
+    mainPID: 0,
+    restartMilliseconds: usualRestart,
+  };

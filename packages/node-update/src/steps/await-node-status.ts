@@ -12,17 +12,28 @@ export const awaitNodeStatus: Step = {
 };
 
 /** Waits until the Node shows the operating system and the kubelet that the config wants. */
-export async function untilNodeShows({ ports, settings, signal, config }: StepContext): Promise<StepOutcome> {
+export async function untilNodeShows({
+  ports,
+  settings,
+  signal,
+  config,
+}: StepContext): Promise<StepOutcome> {
   const { kubeletHealth, poll } = settings.timeouts;
   const deadline = monotonic(ports.clock) + kubeletHealth;
   for (;;) {
     const node = await ports.api.getNode();
     if (node === undefined) return { is: 'pending' };
     const { operatingSystemVersion = '', kubelet = '' } = inPlaceSpecOf(config).value ?? {};
-    const other = [...otherKubelet(node, kubelet), ...otherSystem(node, operatingSystemVersion, await ports.host.osRelease())];
+    const other = [
+      ...otherKubelet(node, kubelet),
+      ...otherSystem(node, operatingSystemVersion, await ports.host.osRelease()),
+    ];
     if (other.length === 0) return done;
     if (monotonic(ports.clock) >= deadline) {
-      return failed('KUBELET_UNHEALTHY', `after ${kubeletHealth / 1000} s the Node still shows ${other.join(' and ')}`);
+      return failed(
+        'KUBELET_UNHEALTHY',
+        `after ${kubeletHealth / 1000} s the Node still shows ${other.join(' and ')}`,
+      );
     }
     await ports.clock.sleep(poll, signal);
   }
@@ -39,5 +50,7 @@ export function otherKubelet({ status }: Node, wanted: string): readonly string[
 function otherSystem({ status }: Node, wanted: string, osRelease = ''): readonly string[] {
   const shown = versionIn(`PRETTY_NAME=${status?.nodeInfo?.osImage ?? ''}`, 'PRETTY_NAME');
   if (shown === undefined || wanted === '' || isInLine(shown, wanted)) return [];
-  return isSameLine(shown, versionIn(osRelease, 'PRETTY_NAME') ?? '') ? [] : [`operating system ${shown} instead of ${wanted}`];
+  return isSameLine(shown, versionIn(osRelease, 'PRETTY_NAME') ?? '')
+    ? []
+    : [`operating system ${shown} instead of ${wanted}`];
 }

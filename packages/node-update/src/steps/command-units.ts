@@ -25,10 +25,14 @@ export const commandUnits: Step = {
     const definitions = await definitionsOf(context);
     const requests = commandsOf(plan)
       .filter(({ unit }) => !skipped.includes(unit))
-      .map((command) => ({ ...command, key: `${definitions.get(command.unit)?.key ?? id}${round}` }));
+      .map((command) => ({
+        ...command,
+        key: `${definitions.get(command.unit)?.key ?? id}${round}`,
+      }));
     try {
       await runJobs(context, requests, async (due) => {
-        if (due.some(({ unit, command }) => unit === kubeletUnit && command === 'restart')) await prepareKubelet(context);
+        if (due.some(({ unit, command }) => unit === kubeletUnit && command === 'restart'))
+          await prepareKubelet(context);
       });
     } finally {
       await forgetRestartedUnits(context);
@@ -44,13 +48,19 @@ const commandsOf = (plan: Plan): readonly UnitCommand[] =>
     : plan.units.commands;
 
 /** The jobs of an earlier run that a new run takes over: those whose unit its config defines in the same way. */
-export async function unchangedJobs(jobs: readonly UnitJob[], context: ConfigContext): Promise<readonly UnitJob[]> {
+export async function unchangedJobs(
+  jobs: readonly UnitJob[],
+  context: ConfigContext,
+): Promise<readonly UnitJob[]> {
   const definitions = await definitionsOf(context);
   return jobs.filter(({ unit, key }) => definitions.get(unit)?.key === key);
 }
 
 /** The units that this boot is still starting, exactly as the config defines them. A restart would only cut them off. */
-export async function jobsOfBoot(context: StepContext, bootID: string): Promise<readonly UnitJob[]> {
+export async function jobsOfBoot(
+  context: StepContext,
+  bootID: string,
+): Promise<readonly UnitJob[]> {
   const { ports, run } = context;
   const { osUpdate, jobs = [] } = run();
   const definitions = await definitionsOf(context);
@@ -59,7 +69,10 @@ export async function jobsOfBoot(context: StepContext, bootID: string): Promise<
     // Its config.toml may still be that of the new system.
     if (name === containerdUnit) continue;
     // Before the OS update, only a job shows that a unit's files were written.
-    const state = osUpdate !== undefined || jobs.some(({ unit }) => unit === name) ? await stateOf(ports.services, name) : undefined;
+    const state =
+      osUpdate !== undefined || jobs.some(({ unit }) => unit === name)
+        ? await stateOf(ports.services, name)
+        : undefined;
     if (state !== undefined && isBusy(state) && (await isOnDisk(definition, ports.files)))
       started.push({
         unit: state.unit,

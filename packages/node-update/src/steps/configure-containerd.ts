@@ -32,9 +32,12 @@ export const configureContainerd: Step = {
     const settings = containerdSettingsOf(context.config);
     if (settings === undefined) return done;
     const { runtimes, imports, registries } = containerdPaths;
-    for (const folder of [runtimes, imports, registries]) await context.ports.files.makeDirectory?.(folder);
-    if (!context.settings.unmanagedFiles?.includes(containerdPaths.config)) await writeConfigToml(settings, context);
-    for (const registry of settings.registries ?? []) if (registry.readinessProbe !== true) await writeHosts(registry, context);
+    for (const folder of [runtimes, imports, registries])
+      await context.ports.files.makeDirectory?.(folder);
+    if (!context.settings.unmanagedFiles?.includes(containerdPaths.config))
+      await writeConfigToml(settings, context);
+    for (const registry of settings.registries ?? [])
+      if (registry.readinessProbe !== true) await writeHosts(registry, context);
     return done;
   },
 };
@@ -46,7 +49,8 @@ async function writeConfigToml(settings: ContainerdSettings, context: StepContex
   const { changed, removed } = run().plan.files;
   const all = collectFiles(config, await ports.host.hostname());
   const own = all.find((file) => file.path === path);
-  if (own?.content.imageRef !== undefined) throw invalidFile(path, "the pool's settings cannot be applied to a file from an image");
+  if (own?.content.imageRef !== undefined)
+    throw invalidFile(path, "the pool's settings cannot be applied to a file from an image");
   const known = [...all.map((file) => file.path), ...removed];
   const written = all.filter((file) => changed.includes(file.path));
   const coming = filesAfter(
@@ -58,18 +62,36 @@ async function writeConfigToml(settings: ContainerdSettings, context: StepContex
   const release = await ports.containerd?.version(signal);
   const text = await coming.read(path);
   // An interrupted write can leave an empty file.
-  const base = text?.trim() ? text : ((await ports.containerd?.defaultConfig(signal)) ?? minimalConfig);
+  const base = text?.trim()
+    ? text
+    : ((await ports.containerd?.defaultConfig(signal)) ?? minimalConfig);
   const wanted = inFile(path, () => patchConfigToml(base, settings, release));
   const fault = await findFault(withConfigToml(coming, wanted), settings, release);
   if (fault?.stopsPods === true) throw fault.error;
-  await forwardCniPlugins(cniFoldersOf(readToml(base)), ports.files, context.settings.unmanagedFiles);
+  await forwardCniPlugins(
+    cniFoldersOf(readToml(base)),
+    ports.files,
+    context.settings.unmanagedFiles,
+  );
 
   const present = await readText(ports.files, path);
-  if (wanted === present && (await findFault(filesAfter(ports, known), settings, release))?.error.message === fault?.error.message) return;
+  if (
+    wanted === present &&
+    (await findFault(filesAfter(ports, known), settings, release))?.error.message ===
+      fault?.error.message
+  )
+    return;
   // Recorded first: once the files are right, nothing else shows that containerd still has to read them.
-  await record({ plan: withoutUnmanaged(withContainerdRestart(run().plan, config), config, context.settings) });
+  await record({
+    plan: withoutUnmanaged(withContainerdRestart(run().plan, config), config, context.settings),
+  });
   // The file may hold registry passwords.
-  if (wanted !== present) await ports.files.write(path, wanted, (await ports.files.modeOf?.(path)) ?? (own ? 0o600 : mode));
+  if (wanted !== present)
+    await ports.files.write(
+      path,
+      wanted,
+      (await ports.files.modeOf?.(path)) ?? (own ? 0o600 : mode),
+    );
   // containerd would still import these, because other files are removed only after its restart.
   const remove = await removerFor([config], ports);
   for (const old of removed) if (old.startsWith(`${containerdPaths.imports}/`)) await remove(old);
@@ -84,7 +106,13 @@ export async function withContainerdSettings(
   const settings = containerdSettingsOf(config);
   if (path !== containerdPaths.config || settings === undefined) return content;
   const release = await ports.containerd?.version(signal);
-  return inFile(path, () => patchConfigToml(typeof content === 'string' ? content : new TextDecoder().decode(content), settings, release));
+  return inFile(path, () =>
+    patchConfigToml(
+      typeof content === 'string' ? content : new TextDecoder().decode(content),
+      settings,
+      release,
+    ),
+  );
 }
 
 /** Removes old mirrors and adds those that need a probe. It runs after the kubelet's start, since a mirror may be a pod on this node. */
@@ -95,7 +123,8 @@ export const configureMirrors: Step = {
     const { config, run, record, signal } = context;
     await removeUnusedRegistries(context);
     const problems: unknown[] = [];
-    for (const registry of registriesOf(config)) await writeHosts(registry, context).catch((error: unknown) => problems.push(error));
+    for (const registry of registriesOf(config))
+      await writeHosts(registry, context).catch((error: unknown) => problems.push(error));
     signal.throwIfAborted();
     const defersMirrors = problems.length > 0;
     if (defersMirrors !== (run().defersMirrors ?? false)) await record({ defersMirrors });
@@ -110,25 +139,31 @@ export const configureMirrors: Step = {
 async function removeUnusedRegistries({ ports, config, run }: StepContext): Promise<void> {
   const remove = await removerFor([config], ports);
   for (const upstream of run().plan.containerd?.registries ?? []) {
-    if (await remove(hostsPath(upstream))) await ports.files.removeEmptyDirectory(registryFolder(upstream));
+    if (await remove(hostsPath(upstream)))
+      await ports.files.removeEmptyDirectory(registryFolder(upstream));
   }
 }
 
 async function writeHosts(registry: RegistryConfig, context: StepContext): Promise<void> {
   const { files } = context.ports;
   const [path, wanted] = [hostsPath(registry.upstream), hostsToml(registry)];
-  if (context.settings.unmanagedFiles?.includes(path) || (await readText(files, path)) === wanted) return;
+  if (context.settings.unmanagedFiles?.includes(path) || (await readText(files, path)) === wanted)
+    return;
   if (registry.readinessProbe === true) await probeHosts(registry, context);
   await files.write(path, wanted, mode);
 }
 
-async function probeHosts({ upstream, hosts }: RegistryConfig, { ports, signal }: StepContext): Promise<void> {
+async function probeHosts(
+  { upstream, hosts }: RegistryConfig,
+  { ports, signal }: StepContext,
+): Promise<void> {
   for (const { url, caCerts } of hosts ?? []) {
     const authorities: Uint8Array[] = [];
     for (const name of caCerts ?? []) {
       const path = name.startsWith('/') ? name : `${registryFolder(upstream)}/${name}`;
       const authority = await ports.files.read(path);
-      if (authority === undefined) throw unreachable(upstream, url, `its CA file ${path} does not exist`);
+      if (authority === undefined)
+        throw unreachable(upstream, url, `its CA file ${path} does not exist`);
       authorities.push(authority);
     }
     const reason = await ports.registries?.probe(url, authorities, signal);

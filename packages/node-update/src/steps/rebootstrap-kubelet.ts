@@ -1,6 +1,10 @@
 import { destinationOf, tryKubeconfigs } from '../credentials/api-access.js';
 import { targetOf } from '../credentials/kubeconfig.js';
-import { kubeletKubeconfig, kubeletLacks, persistKubeletCredentials } from '../credentials/kubelet.js';
+import {
+  kubeletKubeconfig,
+  kubeletLacks,
+  persistKubeletCredentials,
+} from '../credentials/kubelet.js';
 import { monotonic } from '../monotonic.js';
 import { kubeletUnit, paths } from '../paths.js';
 import { untilHealthy } from './await-kubelet.js';
@@ -18,9 +22,19 @@ export const rebootstrapKubelet: Step = {
   isNeeded: ({ plan }) => plan.flags.certificateAuthoritiesRotation.kubelet,
   carryOut: async (context) => {
     const { files } = context.ports;
-    const restart = { unit: kubeletUnit, command: 'restart', key: `${context.run().id}/bootstrap` } as const;
+    const restart = {
+      unit: kubeletUnit,
+      command: 'restart',
+      key: `${context.run().id}/bootstrap`,
+    } as const;
     // A kubelet that was restarted for this may already have its new certificate.
-    if (!context.run().jobs?.some(({ key, phase }) => key === restart.key && phase !== 'sent' && phase !== 'failed')) {
+    if (
+      !context
+        .run()
+        .jobs?.some(
+          ({ key, phase }) => key === restart.key && phase !== 'sent' && phase !== 'failed',
+        )
+    ) {
       const problem = await writeBootstrapKubeconfig(context);
       if (problem !== undefined) return problem;
     }
@@ -56,7 +70,8 @@ async function writeBootstrapKubeconfig(context: StepContext): Promise<StepOutco
       `the kubelet keeps its certificate, because the API server refuses requests made with it: ${trial.refusal}`,
     );
   }
-  if (trial.accepted !== present) await files.write(paths.kubeletBootstrapKubeconfig, trial.accepted, 0o600);
+  if (trial.accepted !== present)
+    await files.write(paths.kubeletBootstrapKubeconfig, trial.accepted, 0o600);
   return undefined;
 }
 
@@ -69,7 +84,11 @@ async function fromPresentCertificate(context: StepContext): Promise<string | un
   if (cluster === undefined) return undefined;
   const server = settings.apiServer ?? cluster['server'];
   const data = (await ports.files.read(settings.clusterCA)) ?? (await ports.authorities?.());
-  return kubeletKubeconfig(context, { cluster: { ...cluster, server }, authorities: data && { data } }, { certificate, key: certificate });
+  return kubeletKubeconfig(
+    context,
+    { cluster: { ...cluster, server }, authorities: data && { data } },
+    { certificate, key: certificate },
+  );
 }
 
 /** Health comes second: a kubelet without a certificate may answer well, and ends every few minutes to ask again. */

@@ -7,7 +7,11 @@ export const recordApplied: Step = {
   name: 'record-applied',
   isNeeded: () => true,
   carryOut: async ({ ports: { files }, config }) => {
-    await files.write(paths.lastApplied, (await files.read(paths.inProgress)) ?? JSON.stringify(config), 0o600);
+    await files.write(
+      paths.lastApplied,
+      (await files.read(paths.inProgress)) ?? JSON.stringify(config),
+      0o600,
+    );
     await shareApplied(files, config);
     return done;
   },

@@ -12,6 +12,8 @@ export const recordAttempt: Step = {
     if (order === undefined || node === undefined) return { is: 'pending' };
     const body = orderView(node, order).recordPatch();
     if (body === undefined) return { is: 'withdrawn' };
-    return (await ports.api.patchNode(withoutHeldBack(body, node))) === undefined ? { is: 'pending' } : done;
+    return (await ports.api.patchNode(withoutHeldBack(body, node))) === undefined
+      ? { is: 'pending' }
+      : done;
   },
 };

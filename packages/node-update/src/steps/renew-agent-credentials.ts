@@ -13,7 +13,9 @@ export const renewAgentCredentials: Step = {
   carryOut: async (context) => {
     const { certificates, files } = context.ports;
     if (certificates === undefined) return done;
-    const kubeconfig = await newAgentKubeconfig(context, (subject) => certificates.request(subject, context.signal));
+    const kubeconfig = await newAgentKubeconfig(context, (subject) =>
+      certificates.request(subject, context.signal),
+    );
     if ('problem' in kubeconfig) return failed('BAD_KUBECONFIG', kubeconfig.problem);
     await files.write(context.settings.agentKubeconfig, kubeconfig.text, 0o600);
     return done;

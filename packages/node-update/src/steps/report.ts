@@ -21,11 +21,17 @@ export const report: Step = {
     const node = await ports.api.getNode();
     const { order, failure, checksum } = run();
     if (node === undefined || order === undefined) return { is: 'pending' };
-    const extend = (body: object): object => (failure === undefined ? withApplied(body, checksum, config) : failurePatch(body, context));
+    const extend = (body: object): object =>
+      failure === undefined ? withApplied(body, checksum, config) : failurePatch(body, context);
     const { due, endPatch } = orderView(node, order);
-    const end = endPatch(new Date(ports.clock.now()), failure && `${failure.code}: ${failure.detail}`);
+    const end = endPatch(
+      new Date(ports.clock.now()),
+      failure && `${failure.code}: ${failure.detail}`,
+    );
     const patch = end !== undefined && due === 'result' ? extend(end) : end;
-    return patch !== undefined && (await ports.api.patchNode(patch)) === undefined ? { is: 'pending' } : done;
+    return patch !== undefined && (await ports.api.patchNode(patch)) === undefined
+      ? { is: 'pending' }
+      : done;
   },
 };
 
@@ -44,4 +50,8 @@ async function lastLook(context: StepContext): Promise<StepOutcome> {
   return health.is === 'done' ? untilNodeShows(context) : health;
 }
 
-const awaited: readonly StepName[] = ['await-kubelet', 'await-kubelet-after-boot', 'rebootstrap-kubelet'];
+const awaited: readonly StepName[] = [
+  'await-kubelet',
+  'await-kubelet-after-boot',
+  'rebootstrap-kubelet',
+];

@@ -13,8 +13,16 @@ const mirrorAnnotation = 'kubernetes.io/config.mirror';
  */
 export const podsToRestart = (pods: readonly Input<Pod>[]): readonly PodReference[] =>
   pods
-    .filter(({ metadata }) => metadata?.annotations?.[mirrorAnnotation] === undefined && metadata?.deletionTimestamp === undefined)
-    .map(({ metadata }) => ({ namespace: metadata?.namespace ?? 'default', name: metadata?.name ?? '', uid: metadata?.uid ?? '' }));
+    .filter(
+      ({ metadata }) =>
+        metadata?.annotations?.[mirrorAnnotation] === undefined &&
+        metadata?.deletionTimestamp === undefined,
+    )
+    .map(({ metadata }) => ({
+      namespace: metadata?.namespace ?? 'default',
+      name: metadata?.name ?? '',
+      uid: metadata?.uid ?? '',
+    }));
 
 export const listPods: Step = {
   name: 'list-pods',
@@ -23,7 +31,11 @@ export const listPods: Step = {
     const pods = await ports.api.listPods();
     // The Node is read last. If it is no longer drained, applications may have pods on it, and no budget protects them from a deletion.
     const isInUse = isWithdrawn(await ports.api.getNode(), run().order!);
-    await record({ pods: podsToRestart(isInUse ? pods.filter((pod) => controllerOf(pod)?.kind === 'DaemonSet') : pods) });
+    await record({
+      pods: podsToRestart(
+        isInUse ? pods.filter((pod) => controllerOf(pod)?.kind === 'DaemonSet') : pods,
+      ),
+    });
     return done;
   },
 };
@@ -48,4 +60,5 @@ export const restartPods: Step = {
   },
 };
 
-const isSamePod = (a: PodReference, b: PodReference): boolean => a.uid === b.uid && a.namespace === b.namespace && a.name === b.name;
+const isSamePod = (a: PodReference, b: PodReference): boolean =>
+  a.uid === b.uid && a.namespace === b.namespace && a.name === b.name;

@@ -36,7 +36,12 @@ const reconfigureContainerd: Step = {
 const rewriteUnits: Step = { ...writeUnits, ...afterBoot, name: 'rewrite-units' };
 const restartUnits: Step = { ...commandUnits, ...afterBoot, name: 'restart-units' };
 
-export const rewriteSteps: readonly Step[] = [reconfigureContainerd, rewriteFiles, rewriteUnits, restartUnits];
+export const rewriteSteps: readonly Step[] = [
+  reconfigureContainerd,
+  rewriteFiles,
+  rewriteUnits,
+  restartUnits,
+];
 
 /** The same steps for a boot that comes before the OS update command. The steps in between need the kubelet's unit. */
 export const earlyRewriteSteps: readonly Step[] = rewriteSteps.map((step) => ({
@@ -45,7 +50,10 @@ export const earlyRewriteSteps: readonly Step[] = rewriteSteps.map((step) => ({
 }));
 
 /** What a boot into a fresh /etc makes due again. */
-export const rewriting: readonly StepName[] = [...rewriteSteps.map(({ name }) => name), 'configure-mirrors'];
+export const rewriting: readonly StepName[] = [
+  ...rewriteSteps.map(({ name }) => name),
+  'configure-mirrors',
+];
 
 /** After a boot during an update, the whole config is written again: always in an OS update, otherwise if /etc was reset. */
 export async function noteBoot(context: StepContext): Promise<void> {
@@ -54,7 +62,11 @@ export async function noteBoot(context: StepContext): Promise<void> {
   if (order === undefined || writtenOn === undefined) return;
   const bootID = await ports.host.bootID();
   if (bootID === writtenOn) return;
-  if (!plan.flags.operatingSystem && !(await hasLostUnits(config, usable(await readApplied(ports.files)), ports.files, settings))) return;
+  if (
+    !plan.flags.operatingSystem &&
+    !(await hasLostUnits(config, usable(await readApplied(ports.files)), ports.files, settings))
+  )
+    return;
   await record({
     plan: await withLost(plan, config, ports, settings),
     writtenOn: bootID,

@@ -43,12 +43,17 @@ export async function recordStartedUnits(context: StepContext): Promise<readonly
     if (state?.activeState === 'inactive' || state?.activeState === 'failed') continue;
     const known = before.find((started) => started.unit === unit);
     const invocation = state?.invocation;
-    const isNewStart = known?.invocation !== undefined && invocation !== undefined && invocation !== known.invocation;
-    const started = known === undefined || isNewStart ? { unit, bootID, invocation, hashes: {} } : known;
+    const isNewStart =
+      known?.invocation !== undefined &&
+      invocation !== undefined &&
+      invocation !== known.invocation;
+    const started =
+      known === undefined || isNewStart ? { unit, bootID, invocation, hashes: {} } : known;
     // This config may name files that the earlier one did not.
     after.push({ ...started, hashes: { ...(await hashFiles(unit, context)), ...started.hashes } });
   }
-  if (JSON.stringify(after) !== JSON.stringify(before)) await files.write(startedUnitsPath, JSON.stringify(after), 0o600);
+  if (JSON.stringify(after) !== JSON.stringify(before))
+    await files.write(startedUnitsPath, JSON.stringify(after), 0o600);
   return after;
 }
 
@@ -56,10 +61,13 @@ export async function recordStartedUnits(context: StepContext): Promise<readonly
 export async function forgetRestartedUnits(context: StepContext): Promise<void> {
   if (unitsToRestart(context).length === 0) return;
   const { ports, run } = context;
-  const restarted = (run().jobs ?? []).filter(({ phase }) => phase === 'done').map(({ unit }) => unit);
+  const restarted = (run().jobs ?? [])
+    .filter(({ phase }) => phase === 'done')
+    .map(({ unit }) => unit);
   const before = await readStartedUnits(context, await ports.host.bootID());
   const after = before.filter(({ unit }) => !restarted.includes(unit));
-  if (after.length < before.length) await ports.files.write(startedUnitsPath, JSON.stringify(after), 0o600);
+  if (after.length < before.length)
+    await ports.files.write(startedUnitsPath, JSON.stringify(after), 0o600);
 }
 
 /** Returns the units that the plan would restart, although they are active and were started from the files that are on the disk now. */
@@ -83,9 +91,14 @@ function unitsToRestart({ run }: StepContext): readonly string[] {
   return restarts.map(({ unit }) => unit).filter((unit) => !unit.endsWith('.service'));
 }
 
-async function readStartedUnits({ ports }: StepContext, bootID: string): Promise<readonly StartedUnit[]> {
+async function readStartedUnits(
+  { ports }: StepContext,
+  bootID: string,
+): Promise<readonly StartedUnit[]> {
   const stored = parseJson((await readText(ports.files, startedUnitsPath)) ?? '');
-  return Array.isArray(stored) ? stored.filter((started) => isRecord(started) && started['bootID'] === bootID) : [];
+  return Array.isArray(stored)
+    ? stored.filter((started) => isRecord(started) && started['bootID'] === bootID)
+    : [];
 }
 
 /** Hashes the unit file, its wanted and obsolete drop-ins, and the config's files that the unit names. */
@@ -95,13 +108,25 @@ async function hashFiles(name: string, context: StepContext): Promise<FileHashes
   const configFiles = collectFiles(config, await ports.host.hostname());
   const unitPath = `${paths.units}/${name}`;
   const dropInFolder = `${unitPath}.d/`;
-  const wantedDropIns = (definition?.unit.dropIns ?? []).map((dropIn) => dropInFolder + dropIn.name);
-  const obsoleteDropIns = run().plan.units.removedDropIns.flatMap(({ unit, dropIn }) => (unit === name ? [dropInFolder + dropIn] : []));
-  const dropInsAmongFiles = configFiles.map(({ path }) => path).filter((path) => path.startsWith(dropInFolder));
+  const wantedDropIns = (definition?.unit.dropIns ?? []).map(
+    (dropIn) => dropInFolder + dropIn.name,
+  );
+  const obsoleteDropIns = run().plan.units.removedDropIns.flatMap(({ unit, dropIn }) =>
+    unit === name ? [dropInFolder + dropIn] : [],
+  );
+  const dropInsAmongFiles = configFiles
+    .map(({ path }) => path)
+    .filter((path) => path.startsWith(dropInFolder));
   const namedFiles = (definition?.files ?? []).map(({ path }) => path);
 
   const hashes: Record<string, string> = {};
-  for (const path of [unitPath, ...wantedDropIns, ...obsoleteDropIns, ...dropInsAmongFiles, ...namedFiles]) {
+  for (const path of [
+    unitPath,
+    ...wantedDropIns,
+    ...obsoleteDropIns,
+    ...dropInsAmongFiles,
+    ...namedFiles,
+  ]) {
     hashes[path] = await hashFile(path, ports.files);
   }
   return hashes;

@@ -43,10 +43,16 @@ export interface Step {
 }
 
 /** From here on, nothing but the report of it is left to do. */
-export async function recordFailure(failure: Failure, { ports, record }: StepContext): Promise<void> {
+export async function recordFailure(
+  failure: Failure,
+  { ports, record }: StepContext,
+): Promise<void> {
   ports.logger.error({ ...failure }, 'the update failed');
   await record({ failure });
 }
 
 export const done: StepOutcome = { is: 'done' };
-export const failed = (code: Failure['code'], detail: string): StepOutcome => ({ is: 'failed', failure: { code, detail } });
+export const failed = (code: Failure['code'], detail: string): StepOutcome => ({
+  is: 'failed',
+  failure: { code, detail },
+});

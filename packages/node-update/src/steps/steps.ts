@@ -25,20 +25,27 @@ const reloadRenewedCredentials: Step = {
 };
 
 /** A boot extends the plan to the whole config. That is work for the rewrite steps, not for a step that had nothing to do before. */
-const beforeOsUpdate = (step: Step): Step => ({ ...step, isNeeded: (run) => run.osUpdate === undefined && step.isNeeded(run) });
+const beforeOsUpdate = (step: Step): Step => ({
+  ...step,
+  isNeeded: (run) => run.osUpdate === undefined && step.isNeeded(run),
+});
 
 /** The step records a plan before it changes containerd's config. A restart that an earlier run made does not cover that change. */
 const configureContainerdAnew: Step = {
   ...configureContainerd,
   carryOut: ({ record, ...context }) => {
     const jobs = context.run().jobs?.filter(({ unit }) => unit !== containerdUnit);
-    return configureContainerd.carryOut({ ...context, record: (change) => record({ ...change, jobs }) });
+    return configureContainerd.carryOut({
+      ...context,
+      record: (change) => record({ ...change, jobs }),
+    });
   },
 };
 
 const commandUnitsOnce: Step = {
   ...commandUnits,
-  isNeeded: (run) => (run.order === undefined || run.writtenOn === undefined) && commandUnits.isNeeded(run),
+  isNeeded: (run) =>
+    (run.order === undefined || run.writtenOn === undefined) && commandUnits.isNeeded(run),
 };
 
 /**

@@ -19,13 +19,17 @@ export const isPending = ({ phase }: UnitJob): boolean => phase !== 'done' && ph
 
 /** The jobs that a later step or run should follow instead of repeating them: those that are slow, or may be. */
 export function slowJobs(jobs: readonly UnitJob[] = []): readonly UnitJob[] | undefined {
-  const slow = jobs.filter((job) => isPending(job) || (job.phase === 'done' && job.isSlow === true));
+  const slow = jobs.filter(
+    (job) => isPending(job) || (job.phase === 'done' && job.isSlow === true),
+  );
   return slow.length === 0 ? undefined : slow;
 }
 
 /** `undefined` if the init system does not say. Units are asked for one by one, because one bad name fails the whole call. */
-export const stateOf = async (services: ServiceManager, unit: string): Promise<UnitState | undefined> =>
-  (await services.states?.([unit]).catch(() => undefined))?.[0];
+export const stateOf = async (
+  services: ServiceManager,
+  unit: string,
+): Promise<UnitState | undefined> => (await services.states?.([unit]).catch(() => undefined))?.[0];
 
 const isSame = (one: JobRequest, other: JobRequest): boolean =>
   one.unit === other.unit && one.command === other.command && one.key === other.key;
@@ -44,7 +48,8 @@ export async function runJobs(
   if (requests.length === 0) return;
   const { ports, signal, run } = context;
   const bootID = await ports.host.bootID();
-  const recorded = (request: JobRequest): UnitJob | undefined => run().jobs?.find((job) => isSame(job, request));
+  const recorded = (request: JobRequest): UnitJob | undefined =>
+    run().jobs?.find((job) => isSame(job, request));
   const save = jobRecorder(context);
   const due: JobRequest[] = [];
   const errors: unknown[] = [];
@@ -60,7 +65,9 @@ export async function runJobs(
 
   if (due.length > 0) await prepare?.(due);
   const sent = await Promise.all(
-    due.map(async (job) => newJob(job, bootID, await stateOf(ports.services, job.unit), recorded(job)?.failure)),
+    due.map(async (job) =>
+      newJob(job, bootID, await stateOf(ports.services, job.unit), recorded(job)?.failure),
+    ),
   );
   await save(...sent);
   const send = async (job: UnitJob): Promise<void> => {
@@ -77,7 +84,8 @@ export async function runJobs(
     }
     await save({ unit: job.unit, command: job.command, key: job.key, bootID, phase: 'done' });
   };
-  for (const result of await Promise.allSettled(sent.map(send))) if (result.status === 'rejected') throw result.reason;
+  for (const result of await Promise.allSettled(sent.map(send)))
+    if (result.status === 'rejected') throw result.reason;
 
   const pending = requests.flatMap((request) => recorded(request) ?? []).filter(isPending);
   if (pending.length === 0) ports.problems?.clear('jobs');
@@ -87,22 +95,40 @@ export async function runJobs(
 }
 
 /** `undefined` if the job has to be given, or given again. */
-async function currentJob(job: UnitJob, bootID: string, { ports }: StepContext): Promise<UnitJob | undefined> {
+async function currentJob(
+  job: UnitJob,
+  bootID: string,
+  { ports }: StepContext,
+): Promise<UnitJob | undefined> {
   if (job.phase === 'failed') return undefined;
-  if (job.phase === 'done' && job.command === 'stop') return job.bootID === bootID ? job : undefined;
+  if (job.phase === 'done' && job.command === 'stop')
+    return job.bootID === bootID ? job : undefined;
   // A slow job may be from an earlier run, and its unit may have failed since.
   if (job.phase === 'done')
-    return job.isSlow === true && (await stateOf(ports.services, job.unit))?.activeState === 'failed' ? undefined : job;
+    return job.isSlow === true &&
+      (await stateOf(ports.services, job.unit))?.activeState === 'failed'
+      ? undefined
+      : job;
   const unknown = (why = ''): never => {
     const detail = `systemd does not say whether the ${job.command} of ${job.unit} has ended${why}`;
     throw new JobUnknown(unitProblem('UNIT_FAILED', job.unit, detail).problem);
   };
-  const [state] = (await ports.services.states?.([job.unit]).catch((error: unknown) => unknown(`: ${errorDetail(error)}`))) ?? [];
+  const [state] =
+    (await ports.services
+      .states?.([job.unit])
+      .catch((error: unknown) => unknown(`: ${errorDetail(error)}`))) ?? [];
   if (state !== undefined) return followJob(job, state, bootID);
-  return job.phase === 'sent' || job.bootID !== bootID || ports.services.states === undefined ? undefined : unknown();
+  return job.phase === 'sent' || job.bootID !== bootID || ports.services.states === undefined
+    ? undefined
+    : unknown();
 }
 
-const newJob = (request: JobRequest, bootID: string, state: UnitState | undefined, failure: string | undefined): UnitJob => ({
+const newJob = (
+  request: JobRequest,
+  bootID: string,
+  state: UnitState | undefined,
+  failure: string | undefined,
+): UnitJob => ({
   ...request,
   bootID,
   phase: 'sent',
@@ -119,14 +145,17 @@ function jobRecorder({ run, record }: StepContext): (...jobs: readonly UnitJob[]
     for (const job of jobs) changed.set(job.unit, job);
     return inTurn(async () => {
       const before = run().jobs ?? [];
-      const after = [...new Map([...before.map((job) => [job.unit, job] as const), ...changed]).values()];
+      const after = [
+        ...new Map([...before.map((job) => [job.unit, job] as const), ...changed]).values(),
+      ];
       changed.clear();
       if (JSON.stringify(after) !== JSON.stringify(before)) await record({ jobs: after });
     });
   };
 }
 
-const describe = ({ unit, command }: UnitJob): string => `${unit} is still ${command === 'stop' ? 'stopping' : 'starting'}`;
+const describe = ({ unit, command }: UnitJob): string =>
+  `${unit} is still ${command === 'stop' ? 'stopping' : 'starting'}`;
 
 /** A failure stays on the Node while the next attempt runs. */
 const problemsOf = (job: UnitJob): readonly Error[] => [

@@ -1,6 +1,10 @@
 import { osUpdateOf } from '@gardener-inplace/api';
 import { readRunningOs } from '../agent/running-system.js';
-import { classifyCommand, describeCommandFailure, describeOutput } from '../decide/command-output.js';
+import {
+  classifyCommand,
+  describeCommandFailure,
+  describeOutput,
+} from '../decide/command-output.js';
 import { decideOsUpdate, type OsUpdateFacts } from '../decide/os-update.js';
 import { isWithdrawn, readPatience, withdrawnCause } from '../decide/withdrawn.js';
 import type { Failure, OsUpdateRecord } from '../journal/journal.js';
@@ -30,7 +34,10 @@ export const updateOs: Step = {
           return { is: 'failed', failure: decision.failure };
         case 'stop-command':
           await ports.commands.stop(attemptOf(context));
-          await note(context, facts.bootID, { state: 'interrupted', failure: await withOutput(decision.failure, context) });
+          await note(context, facts.bootID, {
+            state: 'interrupted',
+            failure: await withOutput(decision.failure, context),
+          });
           break;
         case 'wait':
           await ports.clock.sleep(settings.timeouts.poll, signal);
@@ -66,14 +73,18 @@ async function readFacts(context: StepContext): Promise<OsUpdateFacts> {
 }
 
 /** A command that ended while no agent watched is judged as if one had. */
-async function lookAtCommand(context: StepContext): Promise<Pick<OsUpdateFacts, 'isCommandAlive' | 'hasBegun'>> {
+async function lookAtCommand(
+  context: StepContext,
+): Promise<Pick<OsUpdateFacts, 'isCommandAlive' | 'hasBegun'>> {
   const { commands } = context.ports;
   const record = context.run().osUpdate;
   if (record?.state !== 'running') return { isCommandAlive: false };
   const isAlive = await commands.isRunning(attemptOf(context));
-  if (commands.traceOf === undefined || record.attempt === undefined) return { isCommandAlive: isAlive };
+  if (commands.traceOf === undefined || record.attempt === undefined)
+    return { isCommandAlive: isAlive };
   const trace = await commands.traceOf(record.attempt);
-  if (trace?.result === undefined) return { isCommandAlive: isAlive, hasBegun: isAlive || trace !== undefined };
+  if (trace?.result === undefined)
+    return { isCommandAlive: isAlive, hasBegun: isAlive || trace !== undefined };
   // What it left running may be the reboot.
   await note(context, record.bootID, endOf(trace.result));
   return { isCommandAlive: false };
@@ -82,17 +93,34 @@ async function lookAtCommand(context: StepContext): Promise<Pick<OsUpdateFacts, 
 const attemptOf = ({ run }: StepContext): string => run().osUpdate?.attempt ?? run().id;
 
 /** The journal says that the command runs before it does: killed at any point, the next process knows. */
-async function runCommand(context: StepContext, { bootID, version, wanted, hasBegun }: OsUpdateFacts): Promise<StepOutcome | undefined> {
+async function runCommand(
+  context: StepContext,
+  { bootID, version, wanted, hasBegun }: OsUpdateFacts,
+): Promise<StepOutcome | undefined> {
   const { ports, settings, signal, config } = context;
   const update = osUpdateOf(config).value;
-  if (update === undefined || update.command === '') return failed('OS_UPDATE_FAILED', 'the config names no OS update command');
-  if (await hasLostOrder(context)) return failed('OS_UPDATE_FAILED', `the OS update command was not started, because ${withdrawnCause}`);
+  if (update === undefined || update.command === '')
+    return failed('OS_UPDATE_FAILED', 'the config names no OS update command');
+  if (await hasLostOrder(context))
+    return failed(
+      'OS_UPDATE_FAILED',
+      `the OS update command was not started, because ${withdrawnCause}`,
+    );
   const before = context.run().osUpdate;
-  const knownRuns = (before?.knownRuns ?? 0) + Number(before?.state === 'retriable' || hasBegun === false);
+  const knownRuns =
+    (before?.knownRuns ?? 0) + Number(before?.state === 'retriable' || hasBegun === false);
   await note(context, bootID, { state: 'running', knownRuns });
-  ports.logger.info({ command: update.command, from: version, to: wanted }, 'running the OS update command');
+  ports.logger.info(
+    { command: update.command, from: version, to: wanted },
+    'running the OS update command',
+  );
   const result = await ports.commands.run(
-    { command: update.command, args: update.args ?? [], deadlineMilliseconds: settings.timeouts.osCommand, attempt: attemptOf(context) },
+    {
+      command: update.command,
+      args: update.args ?? [],
+      deadlineMilliseconds: settings.timeouts.osCommand,
+      attempt: attemptOf(context),
+    },
     signal,
   );
   ports.logger.info({ ...redacted(result) }, 'the OS update command ended');
@@ -102,7 +130,12 @@ async function runCommand(context: StepContext, { bootID, version, wanted, hasBe
 }
 
 /** The command reboots by itself, so this is the last chance to look. */
-async function hasLostOrder({ ports, settings: { timeouts }, signal, run }: StepContext): Promise<boolean> {
+async function hasLostOrder({
+  ports,
+  settings: { timeouts },
+  signal,
+  run,
+}: StepContext): Promise<boolean> {
   const { order } = run();
   if (order === undefined) return false;
   const end = monotonic(ports.clock) + readPatience(timeouts);
@@ -122,7 +155,10 @@ type Moment = Pick<OsUpdateRecord, 'state' | 'failure' | 'knownRuns'>;
 function endOf(result: CommandResult): Moment {
   const verdict = classifyCommand(result);
   if (verdict === 'installed') return { state: verdict };
-  const failure: Failure = { code: 'OS_UPDATE_FAILED', detail: describeCommandFailure(redacted(result)) };
+  const failure: Failure = {
+    code: 'OS_UPDATE_FAILED',
+    detail: describeCommandFailure(redacted(result)),
+  };
   return { state: verdict === 'retriable' ? 'retriable' : 'interrupted', failure };
 }
 
@@ -130,13 +166,23 @@ function endOf(result: CommandResult): Moment {
 async function withOutput(failure: Failure, context: StepContext): Promise<Failure> {
   const trace = await context.ports.commands.traceOf?.(attemptOf(context));
   if (trace?.result === undefined) return failure;
-  return { ...failure, detail: `${failure.detail}, ${describeOutput(redacted(trace.result).output)}` };
+  return {
+    ...failure,
+    detail: `${failure.detail}, ${describeOutput(redacted(trace.result).output)}`,
+  };
 }
 
 /** The command may download its image from a signed URL. Only os-update.log keeps the output as it was. */
-const redacted = (result: CommandResult): CommandResult => ({ ...result, output: errorDetail(result.output) });
+const redacted = (result: CommandResult): CommandResult => ({
+  ...result,
+  output: errorDetail(result.output),
+});
 
-async function note({ ports, run, record }: StepContext, bootID: string, moment: Moment): Promise<void> {
+async function note(
+  { ports, run, record }: StepContext,
+  bootID: string,
+  moment: Moment,
+): Promise<void> {
   const [now, ticks] = [ports.clock.now(), monotonic(ports.clock)];
   const { osUpdate, id } = run();
   const before = osUpdate?.bootID === bootID ? osUpdate : undefined;
@@ -159,7 +205,11 @@ async function note({ ports, run, record }: StepContext, bootID: string, moment:
 async function adoptClock({ ports, run, record }: StepContext): Promise<void> {
   const { osUpdate } = run();
   const ticks = monotonic(ports.clock);
-  if (osUpdate === undefined || (osUpdate.monotonic !== undefined && osUpdate.monotonic.since <= ticks)) return;
+  if (
+    osUpdate === undefined ||
+    (osUpdate.monotonic !== undefined && osUpdate.monotonic.since <= ticks)
+  )
+    return;
   if (osUpdate.bootID !== (await ports.host.bootID())) return;
   await record({ osUpdate: { ...osUpdate, monotonic: { firstRun: ticks, since: ticks } } });
 }

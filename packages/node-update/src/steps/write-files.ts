@@ -35,32 +35,47 @@ function warnAboutModes({ ports, config, run }: StepContext): void {
   if (warned.get(logger) === checksum) return;
   warned.set(logger, checksum);
   for (const warning of checkNodeConfig(config).warnings)
-    logger[logger.warn ? 'warn' : 'info']?.({ checksum, ...warning }, 'a file mode was probably meant as octal');
+    logger[logger.warn ? 'warn' : 'info']?.(
+      { checksum, ...warning },
+      'a file mode was probably meant as octal',
+    );
 }
 
 /**
  * Inline files come first, since a pull may be slow or fail. When lost files are restored, one failure must not block the units, so
  * transient errors are returned instead of thrown.
  */
-export async function writeChanged(context: StepContext, kept: ReadonlySet<string> = new Set()): Promise<readonly unknown[]> {
+export async function writeChanged(
+  context: StepContext,
+  kept: ReadonlySet<string> = new Set(),
+): Promise<readonly unknown[]> {
   const { ports, run, config, signal } = context;
   await recordStartedUnits(context);
   const changed = new Set(run().plan.files.changed.filter((path) => !kept.has(path)));
-  const files = collectFiles(config, await ports.host.hostname()).filter(({ path }) => changed.has(path));
+  const files = collectFiles(config, await ports.host.hostname()).filter(({ path }) =>
+    changed.has(path),
+  );
   for (const { path } of files) await makeRoom(path, context);
   const isFetched = ({ content }: File): boolean => content.inline === undefined;
   for (const file of files.filter((file) => !isFetched(file))) await writeFile(file, context);
   const problems: unknown[] = [];
   const fromSecretsFirst = files
     .filter(isFetched)
-    .sort((a, b) => Number(a.content.imageRef !== undefined) - Number(b.content.imageRef !== undefined));
+    .sort(
+      (a, b) => Number(a.content.imageRef !== undefined) - Number(b.content.imageRef !== undefined),
+    );
   for (const file of fromSecretsFirst) {
     try {
-      await (file.content.imageRef === undefined ? writeFile(file, context) : extractFile(file, context));
+      await (file.content.imageRef === undefined
+        ? writeFile(file, context)
+        : extractFile(file, context));
     } catch (error) {
       signal.throwIfAborted();
       if (run().restores !== true && run().failure === undefined) throw error;
-      ports.logger.error({ path: file.path, detail: errorDetail(error) }, 'cannot restore a missing file');
+      ports.logger.error(
+        { path: file.path, detail: errorDetail(error) },
+        'cannot restore a missing file',
+      );
       if (!isLasting(error)) problems.push(error);
     }
   }
@@ -70,9 +85,12 @@ export async function writeChanged(context: StepContext, kept: ReadonlySet<strin
 /** Old files are removed last, unless they are in the way: a file becomes a directory, or a directory becomes a file. */
 async function makeRoom(path: string, { ports: { files }, run }: StepContext): Promise<void> {
   const isBelow = (inner: string, outer: string): boolean => inner.startsWith(`${outer}/`);
-  for (const old of run().plan.files.removed.filter((other) => isBelow(path, other) || isBelow(other, path))) {
+  for (const old of run().plan.files.removed.filter(
+    (other) => isBelow(path, other) || isBelow(other, path),
+  )) {
     await files.remove(old);
-    for (let inner = old; isBelow(inner, path); inner = posix.dirname(inner)) await files.removeEmptyDirectory(posix.dirname(inner));
+    for (let inner = old; isBelow(inner, path); inner = posix.dirname(inner))
+      await files.removeEmptyDirectory(posix.dirname(inner));
   }
 }
 
@@ -93,15 +111,22 @@ export const removeFiles: Step = {
 class GoneError extends ProblemError {}
 
 /** No wait brings back a Secret that is gone, or that the agent may not read. */
-const isLasting = (error: unknown): boolean => error instanceof GoneError || (isKubeError(error) && error.code === 403);
+const isLasting = (error: unknown): boolean =>
+  error instanceof GoneError || (isKubeError(error) && error.code === 403);
 
 async function writeFile(file: File, context: StepContext): Promise<void> {
   const content = await withContainerdSettings(file.path, await contentOf(file, context), context);
   await context.ports.files.write(file.path, content, file.permissions ?? defaultMode);
 }
 
-async function contentOf({ path, content }: File, { ports }: StepContext): Promise<Uint8Array | string> {
-  if (content.inline !== undefined) return content.inline.encoding === 'b64' ? fromBase64(content.inline.data) : content.inline.data;
+async function contentOf(
+  { path, content }: File,
+  { ports }: StepContext,
+): Promise<Uint8Array | string> {
+  if (content.inline !== undefined)
+    return content.inline.encoding === 'b64'
+      ? fromBase64(content.inline.data)
+      : content.inline.data;
   if (content.secretRef === undefined) throw new Error(`${path} has no content`);
   const { name, dataKey } = content.secretRef;
   const value = (await ports.api.getSecret(name))?.data?.[dataKey];
@@ -115,11 +140,17 @@ async function contentOf({ path, content }: File, { ports }: StepContext): Promi
   return fromBase64(value);
 }
 
-async function extractFile({ path, permissions, content }: File, { ports, signal }: StepContext): Promise<void> {
+async function extractFile(
+  { path, permissions, content }: File,
+  { ports, signal }: StepContext,
+): Promise<void> {
   if (content.imageRef === undefined) return;
   const file = { ...content.imageRef, destination: path, mode: permissions ?? defaultMode };
   if (await installStaged(ports.files, file)) return;
-  if (ports.images === undefined) throw new Error(`${path} comes from image ${content.imageRef.image}, and no image extractor is set up`);
+  if (ports.images === undefined)
+    throw new Error(
+      `${path} comes from image ${content.imageRef.image}, and no image extractor is set up`,
+    );
   await ports.images.extract(file, signal);
 }
 

@@ -18,7 +18,12 @@ export const writeUnits: Step = {
   name: 'write-units',
   // A file may lie where units are looked for.
   isNeeded: ({ plan: { units, files } }) =>
-    units.changed.length + units.removed.length + units.removedDropIns.length + files.changed.length + files.removed.length > 0,
+    units.changed.length +
+      units.removed.length +
+      units.removedDropIns.length +
+      files.changed.length +
+      files.removed.length >
+    0,
   carryOut: async (context) => {
     const { ports, run, config, settings } = context;
     await recordStartedUnits(context);
@@ -26,15 +31,20 @@ export const writeUnits: Step = {
     const key = removalKey(context);
     await runJobs(
       context,
-      (run().jobs ?? []).filter((job) => job.key === key && isPending(job)).map(({ unit, command }) => ({ unit, command, key })),
+      (run().jobs ?? [])
+        .filter((job) => job.key === key && isPending(job))
+        .map(({ unit, command }) => ({ unit, command, key })),
     );
     const { units } = run().plan;
     const changed = new Set(units.changed.map(({ name }) => name));
-    for (const unit of mergeUnits(config).filter(({ name }) => changed.has(name))) await writeUnit(unit, ports, settings.ownUnit);
+    for (const unit of mergeUnits(config).filter(({ name }) => changed.has(name)))
+      await writeUnit(unit, ports, settings.ownUnit);
     const remove = await removerFor([config], ports);
-    for (const { unit, dropIn } of units.removedDropIns) await removeDropIn(unit, dropIn, remove, ports);
+    for (const { unit, dropIn } of units.removedDropIns)
+      await removeDropIn(unit, dropIn, remove, ports);
     const foreign = [];
-    for (const unit of units.removed) if (await removeUnit(unit, remove, context)) foreign.push(unit.name);
+    for (const unit of units.removed)
+      if (await removeUnit(unit, remove, context)) foreign.push(unit.name);
     await ports.services.daemonReload();
     // Only now does a unit run without its removed drop-ins.
     await runJobs(
@@ -47,17 +57,29 @@ export const writeUnits: Step = {
 
 async function writeUnit(unit: Unit, { files, services }: Ports, ownUnit: string): Promise<void> {
   if (unit.content !== undefined) await files.write(unitPath(unit.name), unit.content, unitMode);
-  for (const { name, content } of unit.dropIns ?? []) await files.write(`${dropInFolder(unit.name)}/${name}`, content, unitMode);
-  await (unit.enable === false && unit.name !== ownUnit ? services.disable(unit.name) : services.enable(unit.name));
+  for (const { name, content } of unit.dropIns ?? [])
+    await files.write(`${dropInFolder(unit.name)}/${name}`, content, unitMode);
+  await (unit.enable === false && unit.name !== ownUnit
+    ? services.disable(unit.name)
+    : services.enable(unit.name));
 }
 
-async function removeDropIn(unit: string, dropIn: string, remove: Remove, { files }: Ports): Promise<void> {
+async function removeDropIn(
+  unit: string,
+  dropIn: string,
+  remove: Remove,
+  { files }: Ports,
+): Promise<void> {
   await remove(`${dropInFolder(unit)}/${dropIn}`);
   await files.removeEmptyDirectory(dropInFolder(unit));
 }
 
 /** Answers whether the unit belongs to somebody else, lives on, and must be restarted. */
-async function removeUnit({ name, isOurs, dropIns }: TouchedUnit, remove: Remove, context: StepContext): Promise<boolean> {
+async function removeUnit(
+  { name, isOurs, dropIns }: TouchedUnit,
+  remove: Remove,
+  context: StepContext,
+): Promise<boolean> {
   const { ports } = context;
   const exists = (await ports.files.read(unitPath(name))) !== undefined;
   if (isOurs && exists) {

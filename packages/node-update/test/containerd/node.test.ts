@@ -1,6 +1,13 @@
 import { describe, expect, it } from '@jest/globals';
 import { marks } from '@gardener-inplace/api';
-import { annotationsOf, checksumOf, makeReady, secretOf, settledNode, textFile } from '../fixture.js';
+import {
+  annotationsOf,
+  checksumOf,
+  makeReady,
+  secretOf,
+  settledNode,
+  textFile,
+} from '../fixture.js';
 import {
   apply,
   bootWithFreshEtc,
@@ -17,21 +24,37 @@ import {
 const toml = '/etc/containerd/config.toml';
 const dropIn = '/etc/systemd/system/containerd.service.d/30-env_config.conf';
 const hosts = '/etc/containerd/certs.d/images.example/hosts.toml';
-const mirror = { upstream: 'images.example', server: 'https://images.example', hosts: [{ url: 'https://mirror.example' }] };
+const mirror = {
+  upstream: 'images.example',
+  server: 'https://images.example',
+  hosts: [{ url: 'https://mirror.example' }],
+};
 
 describe('containerd', () => {
   it('starts from its own defaults on a new node, with mirrors in place before the first pull', async () => {
     const effects: string[] = [];
-    const memory = newNode(withContainerd({ registries: [mirror] }), { beforeEffect: (effect) => effects.push(effect) });
+    const memory = newNode(withContainerd({ registries: [mirror] }), {
+      beforeEffect: (effect) => effects.push(effect),
+    });
     const containerd = { defaultConfig: async () => 'version = 3', version: async () => 'v2.2.0' };
     const host = { ...memory.ports.host, searchPath: () => '/bin' };
-    expect(await settle(withPorts(memory, { containerd, host }))).toEqual(['kubelet.service', 'containerd.service']);
-    expect(memory.files.get(toml)).toEqual({ mode: 0o644, content: expect.stringContaining('sandbox = "pause:1"') });
-    expect(textOf(memory, dropIn)).toBe('[Service]\nEnvironment="PATH=/var/bin/containerruntimes:/bin"\n');
+    expect(await settle(withPorts(memory, { containerd, host }))).toEqual([
+      'kubelet.service',
+      'containerd.service',
+    ]);
+    expect(memory.files.get(toml)).toEqual({
+      mode: 0o644,
+      content: expect.stringContaining('sandbox = "pause:1"'),
+    });
+    expect(textOf(memory, dropIn)).toBe(
+      '[Service]\nEnvironment="PATH=/var/bin/containerruntimes:/bin"\n',
+    );
     expect(textOf(memory, hosts)).toContain(
       'server = "https://images.example"\n\n[host."https://mirror.example"]\n  capabilities = ["pull","resolve"]\n',
     );
-    expect(effects.indexOf(`write ${hosts}`)).toBeLessThan(effects.indexOf('write /opt/bin/kubelet'));
+    expect(effects.indexOf(`write ${hosts}`)).toBeLessThan(
+      effects.indexOf('write /opt/bin/kubelet'),
+    );
   });
 
   it.each([
@@ -50,7 +73,9 @@ describe('containerd', () => {
     const memory = await settledNode(withContainerd(), { beforeEffect });
     await memory.ports.files.write(toml, 'version = 2', 0o644);
     arm('write /etc/x');
-    expect(await apply(memory, withContainerd({}, { files: [textFile('/etc/x', 'x')] }))).toEqual([]);
+    expect(await apply(memory, withContainerd({}, { files: [textFile('/etc/x', 'x')] }))).toEqual(
+      [],
+    );
     expect(await apply(memory, withContainerd())).toEqual(['containerd.service']);
   });
 
@@ -62,7 +87,9 @@ describe('containerd', () => {
   });
 
   it('treats an empty config.toml as missing', async () => {
-    expect(textOf(await settledNode(withContainerd(), { files: { [toml]: '' } }), toml)).toContain('version = 2');
+    expect(textOf(await settledNode(withContainerd(), { files: { [toml]: '' } }), toml)).toContain(
+      'version = 2',
+    );
   });
 
   it('and the kubelet are restarted once by the agent that starts after an OS update', async () => {
@@ -85,17 +112,22 @@ describe('containerd', () => {
     expect(annotationsOf(memory)[marks.appliedChecksum]).toBeUndefined();
   });
 
-  it.each(['an update', 'a boot by hand'])('is configured again after %s reset /etc', async (cause) => {
-    const memory = await settledNode(withContainerd({ registries: [mirror] }), { command: updateCommand });
-    const files = () => [toml, dropIn, hosts].map((path) => textOf(memory, path));
-    const before = files();
-    if (cause === 'an update') {
-      memory.setSecret(secretOf(withContainerd({ registries: [mirror] }, { os: '2.0.0' })));
-      makeReady(memory);
-    } else await bootWithFreshEtc(memory, '1.0.0');
-    expect(await settle(memory)).toContain('containerd.service');
-    expect(files()).toEqual(before);
-  });
+  it.each(['an update', 'a boot by hand'])(
+    'is configured again after %s reset /etc',
+    async (cause) => {
+      const memory = await settledNode(withContainerd({ registries: [mirror] }), {
+        command: updateCommand,
+      });
+      const files = () => [toml, dropIn, hosts].map((path) => textOf(memory, path));
+      const before = files();
+      if (cause === 'an update') {
+        memory.setSecret(secretOf(withContainerd({ registries: [mirror] }, { os: '2.0.0' })));
+        makeReady(memory);
+      } else await bootWithFreshEtc(memory, '1.0.0');
+      expect(await settle(memory)).toContain('containerd.service');
+      expect(files()).toEqual(before);
+    },
+  );
 });
 
 it.each([
@@ -107,11 +139,20 @@ it.each([
   await memory.ports.files.write(hosts, 'by hand', 0o600);
   const osc = withContainerd({ registries: after });
   await apply(memory, osc, { unmanagedFiles: [hosts] });
-  expect([textOf(memory, hosts), annotationsOf(memory)[marks.appliedChecksum]]).toEqual(['by hand', checksumOf(osc)]);
+  expect([textOf(memory, hosts), annotationsOf(memory)[marks.appliedChecksum]]).toEqual([
+    'by hand',
+    checksumOf(osc),
+  ]);
 });
 
 describe('a mirror with a readiness probe', () => {
-  const registries = [{ ...mirror, readinessProbe: true, hosts: [{ url: 'https://mirror.example', caCerts: ['ca.crt'] }] }];
+  const registries = [
+    {
+      ...mirror,
+      readinessProbe: true,
+      hosts: [{ url: 'https://mirror.example', caCerts: ['ca.crt'] }],
+    },
+  ];
   const files = [textFile('/etc/containerd/certs.d/images.example/ca.crt', 'CA')];
   const down = { registries: { probe: async () => 'connection refused' } };
 
@@ -136,7 +177,9 @@ describe('a mirror with a readiness probe', () => {
   it('does not let a new node update its kubelet without an order', async () => {
     const memory = withPorts(newNode(withContainerd({ registries }, { files })), down);
     await settle(memory);
-    expect(await apply(memory, withContainerd({ registries }, { files, kubelet: '1.40.0' }))).toEqual([]);
+    expect(
+      await apply(memory, withContainerd({ registries }, { files, kubelet: '1.40.0' })),
+    ).toEqual([]);
   });
 
   it('keeps a later config from counting as applied', async () => {
@@ -156,7 +199,9 @@ describe('a mirror with a readiness probe', () => {
   });
 
   it('does not hold up an update whose drain evicted it', async () => {
-    const memory = await settledNode(withContainerd({ registries }, { files }), { command: updateCommand });
+    const memory = await settledNode(withContainerd({ registries }, { files }), {
+      command: updateCommand,
+    });
     makeReady(memory);
     await apply(withPorts(memory, down), withContainerd({ registries }, { files, os: '2.0.0' }));
     expect([resultOf(memory), textOf(memory, hosts)]).toEqual(['successful', undefined]);

@@ -11,7 +11,11 @@ kind: Config
 
 it('the agent reads the first document of a kubeconfig, as the kubelet does', async () => {
   expect(await targetOf(text)).toEqual({
-    cluster: { server: 'https://api.test', 'proxy-url': 'socks5://proxy.test', 'insecure-skip-tls-verify': false },
+    cluster: {
+      server: 'https://api.test',
+      'proxy-url': 'socks5://proxy.test',
+      'insecure-skip-tls-verify': false,
+    },
     user: { tokenFile: '/token' },
   });
 });

@@ -2,18 +2,38 @@ import { describe, expect, it } from '@jest/globals';
 import { marks } from '@gardener-inplace/api';
 import { type MemoryNode, type MemoryNodeOptions, type Ports } from '../../src/index.js';
 import { annotationsOf, config, labelsOf, makeReady, secretOf } from '../fixture.js';
-import { accessOf, agentKubeconfig, base64, clusterCA, kubeconfigOf, kubelet, nodeWith, readKubeconfig, restarted } from './world.js';
+import {
+  accessOf,
+  agentKubeconfig,
+  base64,
+  clusterCA,
+  kubeconfigOf,
+  kubelet,
+  nodeWith,
+  readKubeconfig,
+  restarted,
+} from './world.js';
 
 const files = {
-  [agentKubeconfig]: kubeconfigOf({ token: 'old' }, { 'certificate-authority-data': base64('old authority'), 'tls-server-name': 'api' }),
+  [agentKubeconfig]: kubeconfigOf(
+    { token: 'old' },
+    { 'certificate-authority-data': base64('old authority'), 'tls-server-name': 'api' },
+  ),
   '/var/lib/gardener-node-agent/machine-name': 'machine-1\n',
   [clusterCA]: 'both authorities',
-  [kubelet.kubeconfig]: kubeconfigOf({ 'client-certificate': kubelet.certificate, 'client-key': kubelet.certificate }),
+  [kubelet.kubeconfig]: kubeconfigOf({
+    'client-certificate': kubelet.certificate,
+    'client-key': kubelet.certificate,
+  }),
   [kubelet.certificate]: 'old certificate',
 };
 const { [kubelet.certificate]: _, ...withoutCertificate } = files;
 
-const rotate = async (memory: MemoryNode, ports: Partial<Ports> = {}, since?: string): Promise<void> => {
+const rotate = async (
+  memory: MemoryNode,
+  ports: Partial<Ports> = {},
+  since?: string,
+): Promise<void> => {
   memory.setSecret(secretOf(config({ caRotation: '2026-01-01T00:00:00Z' })));
   makeReady(memory, since);
   await restarted(memory, ports);
@@ -23,7 +43,10 @@ const resultOf = (memory: MemoryNode): string | undefined =>
   annotationsOf(memory)[marks.updateFailedReason] ?? labelsOf(memory)[marks.updateResult];
 
 /** What a file held each time the kubelet was restarted. */
-function atRestarts(memory: MemoryNode, path: string): { readonly seen: (string | undefined)[]; readonly services: Ports['services'] } {
+function atRestarts(
+  memory: MemoryNode,
+  path: string,
+): { readonly seen: (string | undefined)[]; readonly services: Ports['services'] } {
   const seen: (string | undefined)[] = [];
   const services = {
     ...memory.ports.services,
@@ -58,14 +81,24 @@ describe('after a rotation of certificate authorities', () => {
     expect(JSON.parse(seen[0] ?? '')).toEqual({
       apiVersion: 'v1',
       kind: 'Config',
-      clusters: [{ name: 'default-cluster', cluster: { server: 'https://api', 'certificate-authority': clusterCA } }],
+      clusters: [
+        {
+          name: 'default-cluster',
+          cluster: { server: 'https://api', 'certificate-authority': clusterCA },
+        },
+      ],
       users: [
         {
           name: 'default-auth',
-          user: { 'client-certificate-data': base64('old certificate'), 'client-key-data': base64('old certificate') },
+          user: {
+            'client-certificate-data': base64('old certificate'),
+            'client-key-data': base64('old certificate'),
+          },
         },
       ],
-      contexts: [{ name: 'default-context', context: { cluster: 'default-cluster', user: 'default-auth' } }],
+      contexts: [
+        { name: 'default-context', context: { cluster: 'default-cluster', user: 'default-auth' } },
+      ],
       'current-context': 'default-context',
     });
     expect(memory.files.get(kubelet.certificate)?.content).toBe('certificate of the kubelet');
@@ -83,7 +116,8 @@ describe('after a rotation of certificate authorities', () => {
 
 describe('a kubelet whose certificate is signed late', () => {
   const unsigned: MemoryNodeOptions = { signsKubelet: false };
-  const start = (memory: MemoryNode): Promise<void> => memory.ports.files.write(kubelet.kubeconfig, files[kubelet.kubeconfig], 0o600);
+  const start = (memory: MemoryNode): Promise<void> =>
+    memory.ports.files.write(kubelet.kubeconfig, files[kubelet.kubeconfig], 0o600);
   /** As a real kubelet: its kubeconfig is there at once, the certificate when somebody signs it. */
   const signedAfter = (memory: MemoryNode, milliseconds: number): Partial<Ports> => {
     let started: number | undefined;
@@ -121,7 +155,9 @@ describe('a kubelet whose certificate is signed late', () => {
       'KUBELET_WITHOUT_CERTIFICATE: /var/lib/kubelet/pki/kubelet-client-current.pem is not there after 600 s: ' +
         "approve the kubelet's CertificateSigningRequest. It keeps retrying with /var/lib/kubelet/kubeconfig-bootstrap",
     );
-    expect(readKubeconfig(memory, kubelet.bootstrap)['client-certificate-data']).toBe('old certificate');
+    expect(readKubeconfig(memory, kubelet.bootstrap)['client-certificate-data']).toBe(
+      'old certificate',
+    );
     await rotate(memory, signedAfter(memory, 60_000), '2026-01-02T00:00:00Z');
     expect(resultOf(memory)).toBe('successful');
     expect(memory.files.has(kubelet.bootstrap)).toBe(false);
@@ -129,7 +165,8 @@ describe('a kubelet whose certificate is signed late', () => {
 });
 
 describe('a rotation that cannot succeed leaves what is there:', () => {
-  const isNew = (kubeconfig: string): boolean => kubeconfig.includes(base64('certificate of gardener.cloud'.slice(0, 27)));
+  const isNew = (kubeconfig: string): boolean =>
+    kubeconfig.includes(base64('certificate of gardener.cloud'.slice(0, 27)));
 
   it.each<[string, Readonly<Record<string, string>>, Partial<Ports>, string]>([
     [
@@ -157,7 +194,8 @@ describe('a rotation that cannot succeed leaves what is there:', () => {
     await rotate(memory, ports);
     expect(resultOf(memory)).toBe(problem);
     expect(memory.jobs.slice(jobs)).not.toContain('restart kubelet.service');
-    for (const path of [kubelet.kubeconfig, kubelet.certificate]) expect(memory.files.get(path)?.content).toBe(present[path]);
+    for (const path of [kubelet.kubeconfig, kubelet.certificate])
+      expect(memory.files.get(path)?.content).toBe(present[path]);
     const isKept = memory.files.get(agentKubeconfig)?.content === present[agentKubeconfig];
     expect(isKept).toBe(problem.includes('the new certificate'));
   });
@@ -172,7 +210,11 @@ describe('rotated service account keys', () => {
       certificateAuthorities: { lastInitiationTime: null },
       serviceAccountKey: { lastInitiationTime: '2026-01-01T00:00:00Z' },
     };
-    const inPlaceUpdates = { operatingSystemVersion: '1.0.0', kubelet: '1.31.1', credentialsRotation };
+    const inPlaceUpdates = {
+      operatingSystemVersion: '1.0.0',
+      kubelet: '1.31.1',
+      credentialsRotation,
+    };
     memory.setSecret(secretOf({ ...base, spec: { ...base.spec, inPlaceUpdates } }));
     makeReady(memory);
     await restarted(memory);

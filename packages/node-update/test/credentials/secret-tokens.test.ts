@@ -10,9 +10,15 @@ it('syncs of tokens that meet take turns, also after one that failed', async () 
     events.push(`begin ${read}`);
     await new Promise((resolve) => setImmediate(resolve));
     events.push(`end ${read}`);
-    return read === 1 ? undefined : { data: { token: Buffer.from(`token ${read}`).toString('base64') } };
+    return read === 1
+      ? undefined
+      : { data: { token: Buffer.from(`token ${read}`).toString('base64') } };
   };
-  const { sync } = createTokenSync([{ secretName: 'access', path: '/token' }], { ...ports.api, getSecret }, ports.files);
+  const { sync } = createTokenSync(
+    [{ secretName: 'access', path: '/token' }],
+    { ...ports.api, getSecret },
+    ports.files,
+  );
   const signal = new AbortController().signal;
   const results = await Promise.allSettled([sync(signal), sync(signal), sync(signal)]);
   expect(results.map(({ status }) => status)).toEqual(['rejected', 'fulfilled', 'fulfilled']);

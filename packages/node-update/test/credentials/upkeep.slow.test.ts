@@ -1,6 +1,13 @@
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { KubeError } from '@gardener-inplace/kube-runtime';
-import { createMemoryNode, type KubeconfigAccess, type MemoryNode, paths, type Ports, runNodeAgent } from '../../src/index.js';
+import {
+  createMemoryNode,
+  type KubeconfigAccess,
+  type MemoryNode,
+  paths,
+  type Ports,
+  runNodeAgent,
+} from '../../src/index.js';
 import { config, osRelease, plainNode, runUntilIdle, secretOf } from '../fixture.js';
 import {
   accessOf,
@@ -28,21 +35,34 @@ beforeAll(async () => {
 const ownKubelet = { [kubelet.kubeconfig]: kubeconfigOf({}), [kubelet.certificate]: 'certificate' };
 
 /** Runs the agent until it ends by itself, or until the day. */
-async function runUntil(memory: MemoryNode, lastDay: number, ports: Partial<Ports> = {}): Promise<string> {
+async function runUntil(
+  memory: MemoryNode,
+  lastDay: number,
+  ports: Partial<Ports> = {},
+): Promise<string> {
   const stop = new AbortController();
   const sleep: Ports['clock']['sleep'] = async (...pause) => {
     if (memory.now() > begin + lastDay * day) stop.abort();
     await memory.ports.clock.sleep(...pause);
   };
   const all = { ...memory.ports, ...ports, clock: { ...memory.ports.clock, sleep } };
-  return runNodeAgent({ nodeName: 'node-1', ports: all, signal: stop.signal, timeouts: { resync: day / 8 } });
+  return runNodeAgent({
+    nodeName: 'node-1',
+    ports: all,
+    signal: stop.signal,
+    timeouts: { resync: day / 8 },
+  });
 }
 
-const unauthorized = () => Promise.reject(new KubeError({ code: 401, reason: 'Unauthorized', message: 'Unauthorized' }));
+const unauthorized = () =>
+  Promise.reject(new KubeError({ code: 401, reason: 'Unauthorized', message: 'Unauthorized' }));
 
 describe("the agent's certificate", () => {
   it('is renewed at about 80 % of its life, and the agent begins anew with it', async () => {
-    const memory = await nodeWith({ [agentKubeconfig]: kubeconfigWith(month), [clusterCA]: 'authority' });
+    const memory = await nodeWith({
+      [agentKubeconfig]: kubeconfigWith(month),
+      [clusterCA]: 'authority',
+    });
     expect(await runUntil(memory, 30)).toBe('restart');
     const age = (memory.now() - begin) / day;
     expect([age >= 0.76 * 30, age <= 0.84 * 30 + 1]).toEqual([true, true]);
@@ -56,8 +76,12 @@ describe("the agent's certificate", () => {
 
   it("is renewed although Gardener's config file is invalid", async () => {
     const memory = await nodeWith({ [agentKubeconfig]: kubeconfigWith(month) });
-    expect(await runUntil(memory, 30, { authorities: () => Promise.reject(new Error('not YAML')) })).toBe('restart');
-    expect(readKubeconfig(memory, agentKubeconfig)['client-certificate-data']).toContain('machine:node-1');
+    expect(
+      await runUntil(memory, 30, { authorities: () => Promise.reject(new Error('not YAML')) }),
+    ).toBe('restart');
+    expect(readKubeconfig(memory, agentKubeconfig)['client-certificate-data']).toContain(
+      'machine:node-1',
+    );
   });
 
   it('is renewed at once by an agent that was off until shortly before its end', async () => {
@@ -72,20 +96,27 @@ describe("the agent's certificate", () => {
   });
 
   it.each<[string, Partial<Ports>]>([
-    ['nobody signs another one', { certificates: { request: () => Promise.reject(new Error('not signed')) } }],
+    [
+      'nobody signs another one',
+      { certificates: { request: () => Promise.reject(new Error('not signed')) } },
+    ],
     ['the API server refuses the new one', { access: accessOf(() => false) }],
   ])('stays while %s, and the log says what to do', async (_, ports) => {
     const memory = await nodeWith({ [agentKubeconfig]: kubeconfigWith(month) });
     expect(await runUntil(memory, 29, ports)).toBe('stopped');
     expect(readKubeconfig(memory, agentKubeconfig)['client-certificate-data']).toBe(month);
-    const [said] = memory.log.filter((line) => line.startsWith('the agent needs another certificate'));
+    const [said] = memory.log.filter((line) =>
+      line.startsWith('the agent needs another certificate'),
+    );
     expect(said).toContain('"code":"CERTIFICATE_NOT_RENEWED"');
     expect(said).toContain('approve its CertificateSigningRequest');
   });
 
   describe('that has expired while the node was off', () => {
     const asked: KubeconfigAccess['request'] = async (kubeconfig) => {
-      const { users } = JSON.parse(kubeconfig) as { readonly users: readonly { readonly user: object }[] };
+      const { users } = JSON.parse(kubeconfig) as {
+        readonly users: readonly { readonly user: object }[];
+      };
       return { certificate: `with ${Object.keys(users[0]?.user ?? {})[0]}`, key: 'key' };
     };
 
@@ -93,9 +124,15 @@ describe("the agent's certificate", () => {
       ['a bootstrap token', { [paths.bootstrapToken]: 'token\n' }, 'with token'],
       ["the kubelet's certificate", ownKubelet, 'with client-certificate-data'],
     ])('is replaced by means of %s', async (_, means, certificate) => {
-      const memory = createMemoryNode({ files: { [agentKubeconfig]: kubeconfigWith(expired), ...means } });
+      const memory = createMemoryNode({
+        files: { [agentKubeconfig]: kubeconfigWith(expired), ...means },
+      });
       const api = { ...memory.ports.api, getNode: unauthorized };
-      const ports = { api, certificates: { request: unauthorized }, access: accessOf(() => true, asked) };
+      const ports = {
+        api,
+        certificates: { request: unauthorized },
+        access: accessOf(() => true, asked),
+      };
       expect(await runUntil(memory, 1, ports)).toBe('restart');
       expect(readKubeconfig(memory, agentKubeconfig)['client-certificate-data']).toBe(certificate);
     });
@@ -103,9 +140,17 @@ describe("the agent's certificate", () => {
     it('is replaced as soon as a person brings a bootstrap token', async () => {
       const memory = createMemoryNode({ files: { [agentKubeconfig]: kubeconfigWith(expired) } });
       const bringToken = () => void memory.ports.files.write(paths.bootstrapToken, 'token', 0o600);
-      const logger = { ...memory.ports.logger, error: (fields: object) => 'help' in fields && bringToken() };
+      const logger = {
+        ...memory.ports.logger,
+        error: (fields: object) => 'help' in fields && bringToken(),
+      };
       const api = { ...memory.ports.api, getNode: unauthorized };
-      const ports = { api, logger, certificates: { request: unauthorized }, access: accessOf(() => true, asked) };
+      const ports = {
+        api,
+        logger,
+        certificates: { request: unauthorized },
+        access: accessOf(() => true, asked),
+      };
       expect(await runUntil(memory, 1, ports)).toBe('restart');
       expect(memory.now() - begin).toBeLessThan(60_000);
     });
@@ -123,9 +168,13 @@ describe("the agent's certificate", () => {
         },
       };
       const api = { ...memory.ports.api, getNode: unauthorized };
-      expect(await runUntil(memory, 1, { api, logger, certificates: { request: unauthorized } })).toBe('restart');
+      expect(
+        await runUntil(memory, 1, { api, logger, certificates: { request: unauthorized } }),
+      ).toBe('restart');
       expect(said).toContain('"code":"CERTIFICATE_EXPIRED"');
-      expect(said).toContain(`put a new bootstrap token into ${paths.bootstrapToken} or a new kubeconfig at ${agentKubeconfig}`);
+      expect(said).toContain(
+        `put a new bootstrap token into ${paths.bootstrapToken} or a new kubeconfig at ${agentKubeconfig}`,
+      );
       expect(readKubeconfig(memory, agentKubeconfig)['client-certificate-data']).toBe(month);
     });
   });
@@ -133,7 +182,10 @@ describe("the agent's certificate", () => {
 
 describe("the cluster's authorities", () => {
   const renewed = async (): Promise<MemoryNode> => {
-    const memory = await nodeWith({ [agentKubeconfig]: kubeconfigWith(month), [clusterCA]: 'old and new' });
+    const memory = await nodeWith({
+      [agentKubeconfig]: kubeconfigWith(month),
+      [clusterCA]: 'old and new',
+    });
     await runUntil(memory, 30);
     await restarted(memory);
     return memory;
@@ -141,7 +193,12 @@ describe("the cluster's authorities", () => {
 
   it.each<[string, Partial<Ports>, string, number]>([
     ['are followed when they change', {}, 'new', 1],
-    ['stay while the API server is not known to the new ones', { access: accessOf(() => false) }, 'old and new', 0],
+    [
+      'stay while the API server is not known to the new ones',
+      { access: accessOf(() => false) },
+      'old and new',
+      0,
+    ],
   ])('%s', async (_title, ports, authorities, restarts) => {
     const memory = await renewed();
     await memory.ports.files.write(clusterCA, 'new', 0o644);
@@ -160,29 +217,62 @@ describe('a kubeconfig that somebody replaces', () => {
   it.each<[string, string, Partial<Ports>, string]>([
     ['is used', kubeconfigOf({ token: 'new' }), {}, 'restart'],
     ['is not used where it is none', 'half of', {}, 'stopped'],
-    ['is not used while the API server refuses it', kubeconfigOf({ token: 'new' }), { access: accessOf(() => false) }, 'stopped'],
+    [
+      'is not used while the API server refuses it',
+      kubeconfigOf({ token: 'new' }),
+      { access: accessOf(() => false) },
+      'stopped',
+    ],
   ])('%s', async (_title, text, ports, end) => {
     const memory = await nodeWith({ [agentKubeconfig]: kubeconfigOf({ token: 'old' }) });
     const replaceIt = () => void memory.ports.files.write(agentKubeconfig, text, 0o600);
-    expect(await runUntil(memory, 1, { ...ports, logger: { ...memory.ports.logger, info: replaceIt } })).toBe(end);
+    expect(
+      await runUntil(memory, 1, { ...ports, logger: { ...memory.ports.logger, info: replaceIt } }),
+    ).toBe(end);
   });
 });
 
 describe('bootstrap credentials', () => {
-  const bootstrap = { [paths.bootstrapToken]: 'token', [kubelet.bootstrap]: kubeconfigOf({ token: 'token' }) };
+  const bootstrap = {
+    [paths.bootstrapToken]: 'token',
+    [kubelet.bootstrap]: kubeconfigOf({ token: 'token' }),
+  };
   const { [kubelet.certificate]: _, ...onlyKubeconfig } = ownKubelet;
 
   it.each<[string, () => Readonly<Record<string, string>>, Partial<Ports>, boolean]>([
     ['go once the kubelet has a certificate of its own', () => ownKubelet, {}, false],
-    ['go once the API server takes it', () => ownKubelet, { access: accessOf((text) => text.includes(base64('certificate'))) }, false],
+    [
+      'go once the API server takes it',
+      () => ownKubelet,
+      { access: accessOf((text) => text.includes(base64('certificate'))) },
+      false,
+    ],
     ['stay while there is only a kubeconfig', () => onlyKubeconfig, {}, true],
-    ['stay while the certificate has expired', () => ({ ...ownKubelet, [kubelet.certificate]: expired }), {}, true],
-    ['stay while the API server refuses the certificate', () => ownKubelet, { access: accessOf(() => false) }, true],
+    [
+      'stay while the certificate has expired',
+      () => ({ ...ownKubelet, [kubelet.certificate]: expired }),
+      {},
+      true,
+    ],
+    [
+      'stay while the API server refuses the certificate',
+      () => ownKubelet,
+      { access: accessOf(() => false) },
+      true,
+    ],
   ])('%s', async (_title, files, ports, isKept) => {
-    const node = { node: plainNode, secrets: [secretOf(config())], osRelease: osRelease('1.0.0'), signsKubelet: false };
+    const node = {
+      node: plainNode,
+      secrets: [secretOf(config())],
+      osRelease: osRelease('1.0.0'),
+      signsKubelet: false,
+    };
     const memory = createMemoryNode({ ...node, files: { ...bootstrap, ...files() } });
     await restarted(memory, ports);
-    expect([memory.files.has(paths.bootstrapToken), memory.files.has(kubelet.bootstrap)]).toEqual([isKept, isKept]);
+    expect([memory.files.has(paths.bootstrapToken), memory.files.has(kubelet.bootstrap)]).toEqual([
+      isKept,
+      isKept,
+    ]);
   });
 
   it('go also when the certificate comes long after the config was applied', async () => {
@@ -208,14 +298,22 @@ describe('bootstrap credentials', () => {
     let seen: object | undefined;
     const restart = async () => void (seen = readKubeconfig(memory, kubelet.bootstrap));
     await restarted(memory, { services: { ...memory.ports.services, restart } });
-    expect(seen).toEqual({ server: 'https://api', 'certificate-authority-data': 'authority', token: 'token' });
+    expect(seen).toEqual({
+      server: 'https://api',
+      'certificate-authority-data': 'authority',
+      token: 'token',
+    });
   });
 
   it.each<[string, string, string]>([
     ['replace a bootstrap kubeconfig that the API server refuses', 'stale', 'token'],
     ['leave one that it takes', 'good', 'good'],
   ])('%s', async (_title, present, expected) => {
-    const files = { ...bootstrap, [agentKubeconfig]: kubeconfigOf({}), [kubelet.bootstrap]: kubeconfigOf({ token: present }) };
+    const files = {
+      ...bootstrap,
+      [agentKubeconfig]: kubeconfigOf({}),
+      [kubelet.bootstrap]: kubeconfigOf({ token: present }),
+    };
     const memory = createMemoryNode({ files, signsKubelet: false });
     await restarted(memory, { access: accessOf((kubeconfig) => !kubeconfig.includes('stale')) });
     expect(readKubeconfig(memory, kubelet.bootstrap)['token']).toBe(expected);

@@ -1,6 +1,13 @@
 import 'reflect-metadata';
 import { X509CertificateGenerator } from '@peculiar/x509';
-import { createMemoryNode, type KubeconfigAccess, type MemoryNode, type MemoryNodeOptions, paths, type Ports } from '../../src/index.js';
+import {
+  createMemoryNode,
+  type KubeconfigAccess,
+  type MemoryNode,
+  type MemoryNodeOptions,
+  paths,
+  type Ports,
+} from '../../src/index.js';
 import { config, osRelease, plainNode, runUntilIdle, secretOf } from '../fixture.js';
 
 export const agentKubeconfig = '/var/lib/gardener-node-agent/credentials/kubeconfig';
@@ -33,7 +40,10 @@ export const kubeconfigOf = (user: object, cluster: object = {}): string =>
   });
 
 export const kubeconfigWith = (certificate: string): string =>
-  kubeconfigOf({ 'client-certificate-data': base64(certificate), 'client-key-data': base64('key') });
+  kubeconfigOf({
+    'client-certificate-data': base64(certificate),
+    'client-key-data': base64('key'),
+  });
 
 /** Cluster and user of a kubeconfig on the node, with their data readable. */
 export function readKubeconfig(memory: MemoryNode, path: string): Readonly<Record<string, string>> {
@@ -41,15 +51,29 @@ export function readKubeconfig(memory: MemoryNode, path: string): Readonly<Recor
     readonly clusters: readonly { readonly cluster: object }[];
     readonly users: readonly { readonly user: object }[];
   };
-  const fields = Object.entries({ ...clusters[0]?.cluster, ...users[0]?.user } as Readonly<Record<string, string>>);
+  const fields = Object.entries({ ...clusters[0]?.cluster, ...users[0]?.user } as Readonly<
+    Record<string, string>
+  >);
   return Object.fromEntries(
-    fields.map(([name, value]) => [name, name.endsWith('-data') ? Buffer.from(value, 'base64').toString('utf8') : value]),
+    fields.map(([name, value]) => [
+      name,
+      name.endsWith('-data') ? Buffer.from(value, 'base64').toString('utf8') : value,
+    ]),
   );
 }
 
 /** A node that has applied its config, with these files. */
-export async function nodeWith(files: Readonly<Record<string, string>>, options: MemoryNodeOptions = {}): Promise<MemoryNode> {
-  const memory = createMemoryNode({ node: plainNode, secrets: [secretOf(config())], osRelease: osRelease('1.0.0'), files, ...options });
+export async function nodeWith(
+  files: Readonly<Record<string, string>>,
+  options: MemoryNodeOptions = {},
+): Promise<MemoryNode> {
+  const memory = createMemoryNode({
+    node: plainNode,
+    secrets: [secretOf(config())],
+    osRelease: osRelease('1.0.0'),
+    files,
+    ...options,
+  });
   await restarted(memory);
   return memory;
 }
@@ -57,13 +81,17 @@ export async function nodeWith(files: Readonly<Record<string, string>>, options:
 /** Runs the agent, as its supervisor does, until it has nothing to do. */
 export async function restarted(memory: MemoryNode, ports: Partial<Ports> = {}): Promise<number> {
   for (let restarts = 0; restarts < 5; restarts += 1) {
-    if ((await runUntilIdle({ ...memory, ports: { ...memory.ports, ...ports } })) === 'idle') return restarts;
+    if ((await runUntilIdle({ ...memory, ports: { ...memory.ports, ...ports } })) === 'idle')
+      return restarts;
   }
   throw new Error('the agent restarts for ever');
 }
 
 /** An API server that takes only kubeconfigs of which this is true. */
-export const accessOf = (isGood: (kubeconfig: string) => boolean, request?: KubeconfigAccess['request']): KubeconfigAccess => ({
+export const accessOf = (
+  isGood: (kubeconfig: string) => boolean,
+  request?: KubeconfigAccess['request'],
+): KubeconfigAccess => ({
   refusalOf: async (kubeconfig) => (isGood(kubeconfig) ? undefined : '401 Unauthorized'),
   request: request ?? (() => Promise.reject(new Error('nobody signs'))),
 });

@@ -6,7 +6,12 @@ describe('the end of an OS update command', () => {
   it.each([
     ['a good exit, whatever was said', 0, 'network problems, but done', 'installed'],
     ['a network problem', 1, 'error: Network Problems while pulling', 'retriable'],
-    ['a network problem beside a fatal one', 1, 'system failure after network problems', 'retriable'],
+    [
+      'a network problem beside a fatal one',
+      1,
+      'system failure after network problems',
+      'retriable',
+    ],
     ['wrong arguments', 2, 'invalid arguments', 'final'],
     ['anything else', 3, 'disk full', 'final'],
     ['a program that was stopped', undefined, '', 'final'],
@@ -15,7 +20,11 @@ describe('the end of an OS update command', () => {
   });
 
   it.each([
-    ['status and output', { exitCode: 3, output: 'disk full\n' }, 'the OS update command failed: exit status 3, output: disk full'],
+    [
+      'status and output',
+      { exitCode: 3, output: 'disk full\n' },
+      'the OS update command failed: exit status 3, output: disk full',
+    ],
     [
       'a known class',
       { exitCode: 1, output: 'System Failure' },

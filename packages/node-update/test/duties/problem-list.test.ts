@@ -12,7 +12,10 @@ function listed(error: unknown) {
 
 it('the cause counts: an image that does not fit is a full disk', () => {
   const cause = Object.assign(new Error('no space'), { code: 'ENOSPC', path: '/opt/bin' });
-  const error = new ProblemError({ code: 'IMAGE_PULL_FAILED', place: 'image', detail: '', help: '' }, { cause });
+  const error = new ProblemError(
+    { code: 'IMAGE_PULL_FAILED', place: 'image', detail: '', help: '' },
+    { cause },
+  );
   expect(listed(error)).toMatchObject([{ code: 'DISK_FULL', place: '/opt/bin' }]);
 });
 
@@ -21,13 +24,19 @@ it.each([0, 401, 429, 503])('status %i of the API server is not a problem of the
 });
 
 it('a detail is one line, without the credentials of URLs', () => {
-  expect(listed(new Error('GET\n"https://me:secret@mirror.example/blob?signature=secret": 403'))).toMatchObject([
+  expect(
+    listed(new Error('GET\n"https://me:secret@mirror.example/blob?signature=secret": 403')),
+  ).toMatchObject([
     { code: 'AGENT_ERROR', place: 'source', detail: 'GET "https://mirror.example/blob": 403' },
   ]);
 });
 
 it('the list is bounded', () => {
-  const problems = listed(new AggregateError(Array.from({ length: 50 }, (_, at) => unitProblem('UNIT_FAILED', `${at}`, 'x'.repeat(9000)))));
+  const problems = listed(
+    new AggregateError(
+      Array.from({ length: 50 }, (_, at) => unitProblem('UNIT_FAILED', `${at}`, 'x'.repeat(9000))),
+    ),
+  );
   expect(problems.map(({ detail }) => detail.length)).toEqual(Array(10).fill(1000));
 });
 

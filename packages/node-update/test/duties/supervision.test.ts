@@ -15,16 +15,26 @@ const { signal } = new AbortController();
  * `a` systemd is starting it.
  */
 async function restartsIn(script: string, { ports, jobs }: MemoryNode): Promise<string> {
-  const states = async () => unitStatesFrom([unit], `ActiveState=${now === 'a' ? 'activating' : 'active'}`);
+  const states = async () =>
+    unitStatesFrom([unit], `ActiveState=${now === 'a' ? 'activating' : 'active'}`);
   const services = shareServices({ ...ports.services, states }, ports.clock);
   const journal = (run?: object) =>
-    ports.files.write(paths.journal, JSON.stringify({ format: 1, run: run && { ...unfinished, ...run } }), 0o600);
+    ports.files.write(
+      paths.journal,
+      JSON.stringify({ format: 1, run: run && { ...unfinished, ...run } }),
+      0o600,
+    );
   let now = '';
   const check = async () => {
     if (now === 'b') await journal({ order });
     return { healthy: now === '.', detail: 'no answer' };
   };
-  const duty = supervise({ unit, probe: { check }, restartAfter: 60_000 }, services, createNodeState(ports.files), { ports, signal });
+  const duty = supervise(
+    { unit, probe: { check }, restartAfter: 60_000 },
+    services,
+    createNodeState(ports.files),
+    { ports, signal },
+  );
   let restarts = '';
   for (now of script) {
     await journal({ u: { order }, p: {} }[now]);
@@ -39,7 +49,11 @@ async function restartsIn(script: string, { ports, jobs }: MemoryNode): Promise<
 }
 
 const unfinished = { id: 'run', checksum: 'new', plan: emptyPlan, done: [], finished: false };
-const order = { claim: '', vocabulary: 'gep', attempt: { checksum: 'new', bootID: 'boot-1', started: '2026-01-01T00:00:00Z' } };
+const order = {
+  claim: '',
+  vocabulary: 'gep',
+  attempt: { checksum: 'new', bootID: 'boot-1', started: '2026-01-01T00:00:00Z' },
+};
 
 describe('supervision', () => {
   it.each([

@@ -3,7 +3,16 @@ import { join } from 'node:path';
 import { describe, expect, it } from '@jest/globals';
 import { marks } from '@gardener-inplace/api';
 import { createMemoryNode, type Journal, paths } from '../../src/index.js';
-import { checksumOf, config, labelsOf, osRelease, readyNode, runUntilIdle, secretOf, textFile } from '../fixture.js';
+import {
+  checksumOf,
+  config,
+  labelsOf,
+  osRelease,
+  readyNode,
+  runUntilIdle,
+  secretOf,
+  textFile,
+} from '../fixture.js';
 
 interface Line {
   readonly title: string;
@@ -28,11 +37,17 @@ const after = config({
   caRotation: '2026-01-01T00:00:00Z',
   files: [textFile('/etc/new', 'new')],
   units: [
-    { name: 'extra.service', content: '[Service]', enable: true, dropIns: [{ name: '10.conf', content: 'x' }] },
+    {
+      name: 'extra.service',
+      content: '[Service]',
+      enable: true,
+      dropIns: [{ name: '10.conf', content: 'x' }],
+    },
     { name: 'gardener-node-agent.service', content: '[Service]', enable: true },
   ],
 });
-const textOf = (osc: typeof before): string => Buffer.from(secretOf(osc).data?.['osc.yaml'] ?? '', 'base64').toString();
+const textOf = (osc: typeof before): string =>
+  Buffer.from(secretOf(osc).data?.['osc.yaml'] ?? '', 'base64').toString();
 const kubeconfig = '{"clusters":[{"name":"c","cluster":{"server":"https://api"}}]}';
 
 describe('a journal of format 1', () => {
@@ -57,7 +72,8 @@ describe('a journal of format 1', () => {
       },
     });
     expect(journal.run?.checksum).toBe(checksumOf(after));
-    for (let starts = 0; (await runUntilIdle(memory)) === 'restart'; starts += 1) expect(starts).toBeLessThan(4);
+    for (let starts = 0; (await runUntilIdle(memory)) === 'restart'; starts += 1)
+      expect(starts).toBeLessThan(4);
     expect(labelsOf(memory)[marks.updateResult]).toBe(result);
     expect(memory.commands).toHaveLength(os === '1.0.0' && result === 'successful' ? 1 : 0);
   });

@@ -16,14 +16,20 @@ import {
 } from '../shoot/shoot-node.js';
 
 /** Runs the agent through its retries. Returns the codes that it reported, and those that it did not take back. */
-async function recover(memory: MemoryNode): Promise<{ readonly seen: readonly unknown[]; readonly left: readonly unknown[] }> {
+async function recover(
+  memory: MemoryNode,
+): Promise<{ readonly seen: readonly unknown[]; readonly left: readonly unknown[] }> {
   const seen = new Set<unknown>();
   const left = new Map<string, unknown>();
   const report = (source: string, error: unknown): void => {
     left.set(source, problemOf(error, source)?.code);
     seen.add(left.get(source));
   };
-  await settle(withPorts(memory, { problems: { report, clear: (source) => void left.delete(source) } }), {}, 40);
+  await settle(
+    withPorts(memory, { problems: { report, clear: (source) => void left.delete(source) } }),
+    {},
+    40,
+  );
   return { seen: [...seen], left: [...left.values()] };
 }
 
@@ -37,16 +43,20 @@ async function killedDuring(parts: Parameters<typeof config>[0]): Promise<Memory
 }
 
 describe('a damaged journal', () => {
-  it.each(['', '{"format":1,"ru', '\0\0\0', '[]', '{"format":1,"run":{}}', '{"format":1,"run":null}'])(
-    '%j is reported, saved and rebuilt without restarting anything',
-    async (text) => {
-      const memory = await settledNode();
-      const jobs = [...memory.jobs];
-      await memory.ports.files.write(paths.journal, text, 0o600);
-      expect(await recover(memory)).toEqual({ seen: ['JOURNAL_UNREADABLE'], left: [] });
-      expect([textOf(memory, paths.damagedJournal), memory.jobs]).toEqual([text, jobs]);
-    },
-  );
+  it.each([
+    '',
+    '{"format":1,"ru',
+    '\0\0\0',
+    '[]',
+    '{"format":1,"run":{}}',
+    '{"format":1,"run":null}',
+  ])('%j is reported, saved and rebuilt without restarting anything', async (text) => {
+    const memory = await settledNode();
+    const jobs = [...memory.jobs];
+    await memory.ports.files.write(paths.journal, text, 0o600);
+    expect(await recover(memory)).toEqual({ seen: ['JOURNAL_UNREADABLE'], left: [] });
+    expect([textOf(memory, paths.damagedJournal), memory.jobs]).toEqual([text, jobs]);
+  });
 
   it('is not confused with that of a newer release', async () => {
     const memory = await settledNode();
@@ -55,23 +65,32 @@ describe('a damaged journal', () => {
     expect(textOf(memory, paths.journal)).toBe('{"format":2}');
   });
 
-  it.each([paths.journal, paths.inProgress])('(%s) makes a kubelet update start over', async (path) => {
-    const memory = await killedDuring({});
-    await memory.ports.files.write(path, '{"', 0o600);
-    await recover(memory);
-    expect([resultOf(memory), memory.jobs.at(-1)]).toEqual(['successful', 'restart kubelet.service']);
-  });
+  it.each([paths.journal, paths.inProgress])(
+    '(%s) makes a kubelet update start over',
+    async (path) => {
+      const memory = await killedDuring({});
+      await memory.ports.files.write(path, '{"', 0o600);
+      await recover(memory);
+      expect([resultOf(memory), memory.jobs.at(-1)]).toEqual([
+        'successful',
+        'restart kubelet.service',
+      ]);
+    },
+  );
 
-  it.each([paths.journal, paths.inProgress])('(%s) fails an OS update, and a retry finishes it', async (path) => {
-    const memory = await killedDuring({ os: '2.0.0' });
-    await memory.ports.files.write(path, '{"', 0o600);
-    await recover(memory);
-    expect(annotationsOf(memory)[marks.updateFailedReason]).toContain('the journal was damaged');
-    expect(memory.commands).toEqual([]);
-    makeReady(memory, '2026-01-02T00:00:00Z');
-    await settle(memory);
-    expect([resultOf(memory), memory.commands.length]).toEqual(['successful', 1]);
-  });
+  it.each([paths.journal, paths.inProgress])(
+    '(%s) fails an OS update, and a retry finishes it',
+    async (path) => {
+      const memory = await killedDuring({ os: '2.0.0' });
+      await memory.ports.files.write(path, '{"', 0o600);
+      await recover(memory);
+      expect(annotationsOf(memory)[marks.updateFailedReason]).toContain('the journal was damaged');
+      expect(memory.commands).toEqual([]);
+      makeReady(memory, '2026-01-02T00:00:00Z');
+      await settle(memory);
+      expect([resultOf(memory), memory.commands.length]).toEqual(['successful', 1]);
+    },
+  );
 });
 
 describe('a step of an update', () => {
@@ -81,7 +100,8 @@ describe('a step of an update', () => {
   ])('reports %s while it is retried', async (code, expected) => {
     let failures = 2;
     const beforeEffect = (effect: string): void => {
-      if (effect === 'write /etc/x' && failures-- > 0) throw Object.assign(new Error(code), { code });
+      if (effect === 'write /etc/x' && failures-- > 0)
+        throw Object.assign(new Error(code), { code });
     };
     const memory = await settledNode(config(), { beforeEffect });
     memory.setSecret(secretOf(config({ kubelet: '1.32.0', files: [textFile('/etc/x', 'x')] })));
@@ -94,9 +114,14 @@ describe('a step of an update', () => {
     const memory = await settledNode();
     memory.setSecret(secretOf(config({ kubelet: '1.32.0' })));
     makeReady(memory);
-    const extract = () => Promise.reject(new Error('GET https://me:hunter2@images.example/blob?signature=hunter2 failed'));
+    const extract = () =>
+      Promise.reject(
+        new Error('GET https://me:hunter2@images.example/blob?signature=hunter2 failed'),
+      );
     await recover(withPorts(memory, { images: { extract } }));
-    expect(annotationsOf(memory)[marks.updateFailedReason]).toBe('STEP_FAILED: write-files: GET https://images.example/blob failed');
+    expect(annotationsOf(memory)[marks.updateFailedReason]).toBe(
+      'STEP_FAILED: write-files: GET https://images.example/blob failed',
+    );
     expect(memory.log.join()).not.toContain('hunter2');
   });
 
@@ -106,24 +131,39 @@ describe('a step of an update', () => {
     memory.setSecret(secretOf(config({ os: '2.0.0' })));
     makeReady(memory);
     await recover(memory);
-    expect(annotationsOf(memory)[marks.updateFailedReason]).toMatch(/output: GET https:\/\/os\.example\/image failed$/u);
+    expect(annotationsOf(memory)[marks.updateFailedReason]).toMatch(
+      /output: GET https:\/\/os\.example\/image failed$/u,
+    );
     expect(memory.log.join()).not.toContain('hunter2');
   });
 
   it('reports a missing Secret', async () => {
     const memory = await settledNode();
-    memory.setSecret(secretOf(config({ kubelet: '1.32.0', files: [{ path: '/x', content: { secretRef: { name: 'a', dataKey: 'b' } } }] })));
+    memory.setSecret(
+      secretOf(
+        config({
+          kubelet: '1.32.0',
+          files: [{ path: '/x', content: { secretRef: { name: 'a', dataKey: 'b' } } }],
+        }),
+      ),
+    );
     makeReady(memory);
     expect((await recover(memory)).seen).toEqual(['SECRET_MISSING']);
   });
 
-  it.each(['1.0.0', '2.0.0'])('to OS %s finds its units again after a power cut that reset /etc', async (os) => {
-    const memory = await killedDuring({ os });
-    await bootWithFreshEtc(memory, '1.0.0');
-    const check = async () => ({ healthy: memory.files.has(`${paths.units}/kubelet.service`), detail: '' });
-    await settle(withPorts(memory, { kubelet: { check } }));
-    expect(resultOf(memory)).toBe('successful');
-  });
+  it.each(['1.0.0', '2.0.0'])(
+    'to OS %s finds its units again after a power cut that reset /etc',
+    async (os) => {
+      const memory = await killedDuring({ os });
+      await bootWithFreshEtc(memory, '1.0.0');
+      const check = async () => ({
+        healthy: memory.files.has(`${paths.units}/kubelet.service`),
+        detail: '',
+      });
+      await settle(withPorts(memory, { kubelet: { check } }));
+      expect(resultOf(memory)).toBe('successful');
+    },
+  );
 });
 
 it('the journal and the disk do not grow with configs that do not get through', async () => {
@@ -135,7 +175,13 @@ it('the journal and the disk do not grow with configs that do not get through', 
       { name: `${name}.service`, content: '#' },
       { name: 'failing.service', content: '#', dropIns: [{ name: `${name}.conf`, content: '#' }] },
     ];
-    await apply(memory, withContainerd({ registries: [{ upstream: name }] }, { units, files: [textFile(`/etc/${name}`, name)] }));
+    await apply(
+      memory,
+      withContainerd(
+        { registries: [{ upstream: name }] },
+        { units, files: [textFile(`/etc/${name}`, name)] },
+      ),
+    );
     sizes.push([textOf(memory, paths.journal)?.length, memory.files.size]);
   }
   expect(sizes.at(-1)).toEqual(sizes[2]);

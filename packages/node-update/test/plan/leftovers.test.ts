@@ -5,7 +5,12 @@ import { mergeLeftovers, type Wanted, withLeftovers } from '../../src/plan/lefto
 import { emptyPlan } from '../../src/plan/plan.js';
 import type { Plan, TouchedUnit } from '../../src/index.js';
 
-const unit = (name: string, change: Partial<TouchedUnit> = {}): TouchedUnit => ({ name, isOurs: true, dropIns: [], ...change });
+const unit = (name: string, change: Partial<TouchedUnit> = {}): TouchedUnit => ({
+  name,
+  isOurs: true,
+  dropIns: [],
+  ...change,
+});
 
 const touched: Plan = {
   flags: { ...noFlags, operatingSystem: true, serviceAccountKeyRotation: true },
@@ -38,7 +43,11 @@ describe('what an abandoned run touched', () => {
 
   it('is written again where it is wanted, and removed where it is not', () => {
     expect(files).toEqual({ changed: ['/changed', '/removed'], removed: ['/added'] });
-    expect(units.changed.map(({ name }) => name)).toEqual(['removed.service', 'changed.service', 'disabled.service']);
+    expect(units.changed.map(({ name }) => name)).toEqual([
+      'removed.service',
+      'changed.service',
+      'disabled.service',
+    ]);
     expect(units.removedDropIns).toEqual([{ unit: 'changed.service', dropIn: 'added.conf' }]);
   });
 
@@ -70,20 +79,32 @@ describe('what several abandoned runs touched', () => {
   it('does not grow with their number', () => {
     const plan: Plan = {
       ...touched,
-      units: { ...touched.units, removedDropIns: [{ unit: 'a', dropIn: 'b' }], commands: [{ unit: 'a', command: 'restart' }] },
+      units: {
+        ...touched.units,
+        removedDropIns: [{ unit: 'a', dropIn: 'b' }],
+        commands: [{ unit: 'a', command: 'restart' }],
+      },
     };
     expect(mergeLeftovers(mergeLeftovers(plan, plan), plan)).toEqual(plan);
   });
 
   const paths = fc.uniqueArray(fc.constantFrom('/a', '/b', '/c', '/d'));
-  const plans = fc.record({ changed: paths, removed: paths }).map((files): Plan => ({ ...emptyPlan, files }));
+  const plans = fc
+    .record({ changed: paths, removed: paths })
+    .map((files): Plan => ({ ...emptyPlan, files }));
 
   it('is gone through as a whole: every touched path is either written or removed', () => {
     fc.assert(
       fc.property(plans, plans, paths, (older, newer, wanted) => {
-        const { files } = withLeftovers(emptyPlan, mergeLeftovers(older, newer), { files: wanted, units: [] });
+        const { files } = withLeftovers(emptyPlan, mergeLeftovers(older, newer), {
+          files: wanted,
+          units: [],
+        });
         const isWanted = (path: string): boolean => wanted.some((one) => one === path);
-        const touchedPaths = [older, newer].flatMap(({ files: { changed, removed } }) => [...changed, ...removed]);
+        const touchedPaths = [older, newer].flatMap(({ files: { changed, removed } }) => [
+          ...changed,
+          ...removed,
+        ]);
         expect(new Set([...files.changed, ...files.removed])).toEqual(new Set(touchedPaths));
         expect(files.changed.every(isWanted)).toBe(true);
         expect(files.removed.some(isWanted)).toBe(false);

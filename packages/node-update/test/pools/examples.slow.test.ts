@@ -1,7 +1,15 @@
 // The commands of examples/pools, in a real shell. The stand-ins answer as each tool's manual says; absolute paths lead into a folder.
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it } from '@jest/globals';
@@ -13,14 +21,19 @@ const scratch = mkdtempSync(join(tmpdir(), 'inplace-examples-'));
 afterAll(() => rmSync(scratch, { recursive: true }));
 
 const poolsIn = (name: string): readonly InPlacePool[] =>
-  parseYamlDocuments(readFileSync(join(import.meta.dirname, `../../../../examples/pools/${name}.yaml`), 'utf8')).flatMap(
-    ({ value }) => (value as { items?: InPlacePool[] }).items ?? (value as InPlacePool),
-  );
+  parseYamlDocuments(
+    readFileSync(join(import.meta.dirname, `../../../../examples/pools/${name}.yaml`), 'utf8'),
+  ).flatMap(({ value }) => (value as { items?: InPlacePool[] }).items ?? (value as InPlacePool));
 
 /** @param programs the script of each stand-in */
-function createHost(pool: InPlacePool, programs: Readonly<Record<string, string>>, files: Readonly<Record<string, string>> = {}) {
+function createHost(
+  pool: InPlacePool,
+  programs: Readonly<Record<string, string>>,
+  files: Readonly<Record<string, string>> = {},
+) {
   const root = mkdtempSync(join(scratch, 'host-'));
-  const below = (text: string): string => text.replaceAll(/(?<=[\s=>])\/(run|boot|etc|var)\//g, `${root}/$1/`);
+  const below = (text: string): string =>
+    text.replaceAll(/(?<=[\s=>])\/(run|boot|etc|var)\//g, `${root}/$1/`);
   const write = (path: string, text: string): void => {
     mkdirSync(dirname(join(root, path)), { recursive: true });
     writeFileSync(join(root, path), below(text), { mode: 0o755 });
@@ -28,13 +41,18 @@ function createHost(pool: InPlacePool, programs: Readonly<Record<string, string>
   for (const [path, text] of Object.entries({ 'var/lib/.keep': '', ...files })) write(path, text);
   for (const [name, script] of Object.entries({ uname: 'echo 6.1.0-9-amd64', ...programs }))
     write(`bin/${name}`, `#!/bin/sh\necho "${name} $*" >>${root}/calls\n${script}\n`);
-  const read = (path: string): string => (existsSync(join(root, path)) ? readFileSync(join(root, path), 'utf8') : '');
+  const read = (path: string): string =>
+    existsSync(join(root, path)) ? readFileSync(join(root, path), 'utf8') : '';
   return {
     root,
     read,
     run(name: 'upToDate' | 'prepare' | 'apply'): number | null {
       const [command = '', ...args] = pool.spec[name]!.map(below);
-      const env = { ...workOf(pool, '', 'node-1').environment, PATH: `${root}/bin:/usr/bin:/bin`, ROOT: root };
+      const env = {
+        ...workOf(pool, '', 'node-1').environment,
+        PATH: `${root}/bin:/usr/bin:/bin`,
+        ROOT: root,
+      };
       return spawnSync(command, args, { env, cwd: root }).status;
     },
   };
@@ -46,7 +64,11 @@ describe.each(['reboot', 'apt', 'dnf', 'zypper'])('%s.yaml, without pending pack
     ['6.12.117+deb13-cloud-amd64', '6.12.107+deb13-cloud-amd64 6.12.117+deb13-cloud-amd64', 0],
     ['6.8.0-9-generic', '6.8.0-9-generic 6.8.0-45-generic', 1],
     ['6.8.0-45-generic', '6.8.0-9-generic 6.8.0-45-generic 6.8.0-1015-aws', 0],
-    ['5.14.0-427.13.1.el9_4.x86_64', '0-rescue-3f9a 5.14.0-427.13.1.el9_4.x86_64 5.14.0-503.11.1.el9_5.x86_64', 1],
+    [
+      '5.14.0-427.13.1.el9_4.x86_64',
+      '0-rescue-3f9a 5.14.0-427.13.1.el9_4.x86_64 5.14.0-503.11.1.el9_5.x86_64',
+      1,
+    ],
     ['6.4.0-150600.23.7-default', '6.4.0-150600.23.7-default 6.4.0-150600.21-default', 0],
     ['4.18.0-553.el8_10.x86_64', '4.18.0-553.el8_10.x86_64 4.18.0-553.64.1.el8_10.x86_64', 1],
     ['4.18.0-553.64.1.el8_10.x86_64', '4.18.0-553.el8_10.x86_64 4.18.0-553.64.1.el8_10.x86_64', 0],
@@ -54,16 +76,23 @@ describe.each(['reboot', 'apt', 'dnf', 'zypper'])('%s.yaml, without pending pack
     ['6.12.74+deb13+1-amd64', '6.12.74+deb13-amd64 6.12.74+deb13+1-amd64', 0],
     ['6.12.74+deb13-amd64', '6.12.74+deb13-amd64 6.12.74+deb13+1-amd64', 1],
     ['6.6.51+rpt-rpi-v7', '6.6.51+rpt-rpi-v7 6.6.51+rpt-rpi-v8', 0],
-    ['5.14.0-427.13.1.el9_4.x86_64', '5.14.0-427.13.1.el9_4.x86_64 5.15.0-200.131.27.el9uek.x86_64', 0],
+    [
+      '5.14.0-427.13.1.el9_4.x86_64',
+      '5.14.0-427.13.1.el9_4.x86_64 5.15.0-200.131.27.el9uek.x86_64',
+      0,
+    ],
     ['6.12.107', '', 0],
   ])('answers for kernel %s beside "%s" with %d', (running, installed, status) => {
-    const files = Object.fromEntries(installed.split(' ').flatMap((version) => (version ? [[`boot/vmlinuz-${version}`, '']] : [])));
+    const files = Object.fromEntries(
+      installed.split(' ').flatMap((version) => (version ? [[`boot/vmlinuz-${version}`, '']] : [])),
+    );
     const programs = { uname: `echo ${running}`, 'apt-get': '', dnf: '', zypper: '' };
     expect(createHost(poolsIn(name)[0]!, programs, files).run('upToDate')).toBe(status);
   });
 });
 
-const booted = (image: string | null): string => JSON.stringify({ status: { booted: { image: image && { image: { image } } } } });
+const booted = (image: string | null): string =>
+  JSON.stringify({ status: { booted: { image: image && { image: { image } } } } });
 const jq = `exec ${process.execPath} -e 'const found = process.argv[1].split(".").slice(1).reduce((at, key) => at?.[key], JSON.parse(fs.readFileSync(0))); console.log(found); process.exit(found ? 0 : 1)' "$2"`;
 
 it.each<[string, Record<string, string>, number, Record<string, string>?]>([
@@ -91,9 +120,14 @@ it.each<[string, Record<string, string>, number, Record<string, string>?]>([
 ])('case %# of upToDate, in %s.yaml', (name, programs, status, files = {}) => {
   for (const pool of poolsIn(name)) {
     const version = pool.spec.kubernetesVersion?.replace(/^v/, '');
-    const spellings = version === undefined ? [{}] : [{ kubernetesVersion: version }, { kubernetesVersion: `v${version}` }];
+    const spellings =
+      version === undefined
+        ? [{}]
+        : [{ kubernetesVersion: version }, { kubernetesVersion: `v${version}` }];
     for (const each of spellings)
-      expect(createHost({ ...pool, spec: { ...pool.spec, ...each } }, programs, files).run('upToDate')).toBe(status);
+      expect(
+        createHost({ ...pool, spec: { ...pool.spec, ...each } }, programs, files).run('upToDate'),
+      ).toBe(status);
   }
 });
 
@@ -102,8 +136,13 @@ it.each([
   ['dnf', 'dnf', 1],
   ['zypper', 'zypper', 8],
 ])('%s.yaml only downloads before the drain, and fails if %s does', (name, program, status) => {
-  const [good, bad] = ['', `exit ${status}`].map((script) => createHost(poolsIn(name)[0]!, { dpkg: '', [program]: script }));
-  expect([good!.run('prepare'), good!.read('calls').trim().split('\n').at(-1)]).toEqual([0, expect.stringMatching(/--download-?only/)]);
+  const [good, bad] = ['', `exit ${status}`].map((script) =>
+    createHost(poolsIn(name)[0]!, { dpkg: '', [program]: script }),
+  );
+  expect([good!.run('prepare'), good!.read('calls').trim().split('\n').at(-1)]).toEqual([
+    0,
+    expect.stringMatching(/--download-?only/),
+  ]);
   expect([good!.run('apply'), bad!.run('prepare'), bad!.run('apply')]).toEqual([0, status, status]);
 });
 
@@ -111,12 +150,15 @@ it.each([
   ['apt', 'apt-get', 'echo Inst libc6'],
   ['dnf', 'dnf', 'test "$2" != check-update || exit 100'],
   ['zypper', 'zypper', 'test "$3" != patch-check || exit 100'],
-])('%s.yaml leaves an update that appears after apply for the next day', (name, program, script) => {
-  const host = createHost(poolsIn(name)[0]!, { dpkg: '', [program]: script });
-  expect([host.run('upToDate'), host.run('apply'), host.run('upToDate')]).toEqual([1, 0, 0]);
-  utimesSync(join(host.root, 'var/lib/pool-patched'), 0, Date.now() / 1000 - 25 * 3600);
-  expect(host.run('upToDate')).toBe(1);
-});
+])(
+  '%s.yaml leaves an update that appears after apply for the next day',
+  (name, program, script) => {
+    const host = createHost(poolsIn(name)[0]!, { dpkg: '', [program]: script });
+    expect([host.run('upToDate'), host.run('apply'), host.run('upToDate')]).toEqual([1, 0, 0]);
+    utimesSync(join(host.root, 'var/lib/pool-patched'), 0, Date.now() / 1000 - 25 * 3600);
+    expect(host.run('upToDate')).toBe(1);
+  },
+);
 
 it.each([
   ['102', 0],
@@ -124,13 +166,21 @@ it.each([
   ['103 8', 8],
   ['103 103 103', 103],
 ])('zypper.yaml applies patches that exit with %s, and ends with %d', (codes, status) => {
-  const host = createHost(poolsIn('zypper')[0]!, { zypper: `exit $(echo ${codes} | cut -d' ' -f$(wc -l <$ROOT/calls))` });
-  expect([host.run('apply'), host.read('calls').trim().split('\n').length]).toEqual([status, codes.split(' ').length]);
+  const host = createHost(poolsIn('zypper')[0]!, {
+    zypper: `exit $(echo ${codes} | cut -d' ' -f$(wc -l <$ROOT/calls))`,
+  });
+  expect([host.run('apply'), host.read('calls').trim().split('\n').length]).toEqual([
+    status,
+    codes.split(' ').length,
+  ]);
 });
 
 it('bootc.yaml switches to its target', () => {
   const host = createHost(poolsIn('bootc')[0]!, { bootc: '' });
-  expect([host.run('apply'), host.read('calls')]).toEqual([0, 'bootc switch registry.example/node-os:42.1\n']);
+  expect([host.run('apply'), host.read('calls')]).toEqual([
+    0,
+    'bootc switch registry.example/node-os:42.1\n',
+  ]);
 });
 
 describe('k3s.yaml', () => {
@@ -143,22 +193,33 @@ describe('k3s.yaml', () => {
       curl: `case $4 in */v1.34.3+k3s1/k3s-arm64) printf ${download} ;; */sha256sum-arm64.txt) echo "0  k3s-airgap-images-arm64.tar"; echo "${sum}  k3s-arm64" ;; *) exit 22 ;; esac >"$3"`,
     });
 
-  it.each(['k3s', 'k3s-agent'])('replaces the program and restarts %s, also a second time', (unit) => {
-    const host = hostWith('new', unit);
-    expect([host.run('prepare'), host.read('bin/k3s')]).toEqual([0, expect.stringContaining('#!')]);
-    expect([host.run('apply'), host.run('apply'), host.read('bin/k3s')]).toEqual([0, 0, 'new']);
-    expect(host.read('calls')).toMatch(new RegExp(`systemctl restart ${unit}\n$`));
-  });
+  it.each(['k3s', 'k3s-agent'])(
+    'replaces the program and restarts %s, also a second time',
+    (unit) => {
+      const host = hostWith('new', unit);
+      expect([host.run('prepare'), host.read('bin/k3s')]).toEqual([
+        0,
+        expect.stringContaining('#!'),
+      ]);
+      expect([host.run('apply'), host.run('apply'), host.read('bin/k3s')]).toEqual([0, 0, 'new']);
+      expect(host.read('calls')).toMatch(new RegExp(`systemctl restart ${unit}\n$`));
+    },
+  );
 
   it('installs no download with a wrong checksum', () => {
     const host = hostWith('torn', 'k3s');
-    expect([host.run('prepare'), host.run('apply'), host.read('bin/k3s')]).toEqual([1, 1, expect.stringContaining('#!')]);
+    expect([host.run('prepare'), host.run('apply'), host.read('bin/k3s')]).toEqual([
+      1,
+      1,
+      expect.stringContaining('#!'),
+    ]);
   });
 });
 
 describe('prepare of kubeadm.yaml', () => {
   const files = {
-    'etc/apt/sources.list.d/kubernetes.list': 'deb [signed-by=/etc/apt/keyrings/k8s.gpg] https://pkgs.k8s.io/core:/stable:/v1.33/deb/ /\n',
+    'etc/apt/sources.list.d/kubernetes.list':
+      'deb [signed-by=/etc/apt/keyrings/k8s.gpg] https://pkgs.k8s.io/core:/stable:/v1.33/deb/ /\n',
     'etc/apt/keyrings/k8s.gpg': 'expired',
     'var/cache/apt/archives/lock': '',
   };
@@ -189,6 +250,9 @@ describe('prepare of kubeadm.yaml', () => {
     ['echo apiserver:v1.34.3', false],
   ])('pulls the images of the control plane if ctr answers "%s": %s', (ctr, pulls) => {
     const host = createHost(poolsIn('kubeadm')[0]!, { ...programs, ctr }, files);
-    expect([host.run('prepare'), host.read('calls').includes('config images pull')]).toEqual([0, pulls]);
+    expect([host.run('prepare'), host.read('calls').includes('config images pull')]).toEqual([
+      0,
+      pulls,
+    ]);
   });
 });

@@ -9,7 +9,9 @@ import { createProblemList } from '../../src/problems/problem-list.js';
 import { drained, plain } from './fixture.js';
 
 export type Host = ReturnType<typeof createHost>;
-export type Behaviour = Partial<Record<'ask' | 'prepare' | 'apply' | 'reboot', (host: Host) => Partial<CommandResult> | void>>;
+export type Behaviour = Partial<
+  Record<'ask' | 'prepare' | 'apply' | 'reboot', (host: Host) => Partial<CommandResult> | void>
+>;
 
 /** A host in memory. By default `apply` or a reboot brings it up to date. */
 export function createHost(first: InPlacePool, behaviour: Behaviour = {}) {
@@ -50,7 +52,8 @@ export function createHost(first: InPlacePool, behaviour: Behaviour = {}) {
   const memory = createMemoryNode({
     node: plain,
     // The stored pools run scripts of these names through a shell.
-    command: ({ command, args }) => perform((command === 'sh' ? /(\w+)"$/.exec(args.join())![1] : command) as keyof Behaviour),
+    command: ({ command, args }) =>
+      perform((command === 'sh' ? /(\w+)"$/.exec(args.join())![1] : command) as keyof Behaviour),
     beforeEffect: (effect) => {
       process.signal.throwIfAborted();
       if (effects.push(effect) === state.killedAt) process.abort();
@@ -66,7 +69,12 @@ export function createHost(first: InPlacePool, behaviour: Behaviour = {}) {
   const ports: PoolPorts = {
     ...memory.ports,
     problems,
-    api: { ...api, getNode: online(api.getNode), patchNode: online(api.patchNode), getLeaseRenewal: online(async () => state.renewal()) },
+    api: {
+      ...api,
+      getNode: online(api.getNode),
+      patchNode: online(api.patchNode),
+      getLeaseRenewal: online(async () => state.renewal()),
+    },
     commands: { ...commands, isRunning: async () => state.hasChildren },
     questions: commands,
     listPools: online(async (from) => readPools((from === 'cache' && state.cached) || state.pools)),
@@ -91,9 +99,11 @@ export function createHost(first: InPlacePool, behaviour: Behaviour = {}) {
     report: () => hostReportOf(node()),
     staging: () => stagingOf(node()).report,
     /** `successful`, or the failure's message. */
-    result: () => node().metadata?.annotations?.[marks.updateFailureMessage] ?? readiness(node()).result,
+    result: () =>
+      node().metadata?.annotations?.[marks.updateFailureMessage] ?? readiness(node()).result,
     change: (change: (node: Node) => Node) => memory.setNode((now) => change(now!)),
-    drain: (one = first, round?: string) => memory.setNode((now) => drained(now!, one, memory.now(), round)),
+    drain: (one = first, round?: string) =>
+      memory.setNode((now) => drained(now!, one, memory.now(), round)),
     boot: (): void => {
       memory.reboot(`boot-${(boots += 1)}`);
       process.abort();
@@ -110,7 +120,9 @@ export function createHost(first: InPlacePool, behaviour: Behaviour = {}) {
         process = new AbortController();
         const timeouts = { poll: 1000, reboot: 120_000 };
         const monotonic = (): number => Math.floor(memory.now() - state.bootedAt);
-        const kubelet = state.isHealthy && { check: async () => ({ healthy: state.isHealthy!(), detail: 'no answer' }) };
+        const kubelet = state.isHealthy && {
+          check: async () => ({ healthy: state.isHealthy!(), detail: 'no answer' }),
+        };
         await runPoolAgent({
           ports: { ...ports, kubelet, clock: { ...clock, sleep, monotonic } },
           nodeName: 'node-1',

@@ -13,8 +13,10 @@ interface Kubelet {
 function setKubelet(host: Host, { lease, health, boot }: Kubelet): void {
   const seconds = (): number => Math.floor(host.memory.now() / 1000);
   // Its clock runs backwards, which must not matter.
-  host.state.renewal = () => lease && new Date(lease === 'stale' ? 4e12 : 2e12 - Math.floor(seconds() / 10)).toISOString();
-  host.state.isHealthy = health && (() => health === 'ok' || (health === 'flapping' && seconds() % 10 === 0));
+  host.state.renewal = () =>
+    lease && new Date(lease === 'stale' ? 4e12 : 2e12 - Math.floor(seconds() / 10)).toISOString();
+  host.state.isHealthy =
+    health && (() => health === 'ok' || (health === 'flapping' && seconds() % 10 === 0));
   const status = { conditions: [{ type: 'Ready', status: 'True' }], nodeInfo: { bootID: boot } };
   host.change((node) => ({ ...node, status }) as Node);
 }
@@ -47,29 +49,38 @@ describe('a success waits for life of the kubelet', () => {
   it.each<[Kubelet['lease'] & string, string]>([
     ['stale', 'KUBELET_UNHEALTHY'],
     ['renewed', 'successful'],
-  ])('a boot before the last apply proves nothing, so a %s Lease ends as %s', async (lease, result) => {
-    const host = createHost(pool(), { apply: (self) => (self.done.length === 1 ? self.boot() : void (self.state.isCurrent = true)) });
-    host.drain();
-    setKubelet(host, { lease, boot: 'boot-2' });
-    await host.pass(15);
-    expect([host.done, codeOf(host)]).toEqual([['apply', 'apply'], result]);
-  });
+  ])(
+    'a boot before the last apply proves nothing, so a %s Lease ends as %s',
+    async (lease, result) => {
+      const host = createHost(pool(), {
+        apply: (self) =>
+          self.done.length === 1 ? self.boot() : void (self.state.isCurrent = true),
+      });
+      host.drain();
+      setKubelet(host, { lease, boot: 'boot-2' });
+      await host.pass(15);
+      expect([host.done, codeOf(host)]).toEqual([['apply', 'apply'], result]);
+    },
+  );
 
   it.each<[Kubelet['lease'] & string, string]>([
     ['stale', 'KUBELET_UNHEALTHY'],
     ['renewed', 'successful'],
-  ])('an API outage is not held against it, and a Lease that is %s later ends as %s', async (lease, result) => {
-    const host = createHost(pool());
-    host.drain();
-    setKubelet(host, { lease: 'stale' });
-    const began = host.memory.now();
-    await host.pass(30, () => {
-      const minutes = (host.memory.now() - began) / 60_000;
-      host.state.isAway = minutes > 1 && minutes < 15;
-      if (minutes > 17 && lease === 'renewed') host.state.renewal = () => 'later';
-    });
-    expect(codeOf(host)).toBe(result);
-  });
+  ])(
+    'an API outage is not held against it, and a Lease that is %s later ends as %s',
+    async (lease, result) => {
+      const host = createHost(pool());
+      host.drain();
+      setKubelet(host, { lease: 'stale' });
+      const began = host.memory.now();
+      await host.pass(30, () => {
+        const minutes = (host.memory.now() - began) / 60_000;
+        host.state.isAway = minutes > 1 && minutes < 15;
+        if (minutes > 17 && lease === 'renewed') host.state.renewal = () => 'later';
+      });
+      expect(codeOf(host)).toBe(result);
+    },
+  );
 
   it.each([
     ['v1.34.0', 'KUBELET_UNHEALTHY'],

@@ -5,7 +5,8 @@ import { type Behaviour, createHost, type Host } from './host.js';
 
 const rebooting = pool({ reboot: 'Always' });
 const noteOf = (host: Host) => host.node().metadata?.annotations?.[marks.reboot];
-const write = (value: string | null) => (host: Host) => host.change((node) => annotated(node, { [marks.reboot]: value }));
+const write = (value: string | null) => (host: Host) =>
+  host.change((node) => annotated(node, { [marks.reboot]: value }));
 const agree = (host: Host): void => void (noteOf(host) === 'asked' && write('agreed')(host));
 
 function orderedHost(behaviour?: Behaviour, one = rebooting): Host {
@@ -16,31 +17,72 @@ function orderedHost(behaviour?: Behaviour, one = rebooting): Host {
 }
 
 /** One process of the agent lives for an hour, and each action happens once, at its minute. */
-async function play(host: Host, script: Readonly<Record<number, (host: Host) => void>>): Promise<void> {
+async function play(
+  host: Host,
+  script: Readonly<Record<number, (host: Host) => void>>,
+): Promise<void> {
   const [began, left] = [host.memory.now(), Object.entries(script)];
   await host.pass(60, () => {
-    if (left[0] !== undefined && host.memory.now() - began >= Number(left[0][0]) * 60_000) left.shift()![1](host);
+    if (left[0] !== undefined && host.memory.now() - began >= Number(left[0][0]) * 60_000)
+      left.shift()![1](host);
   });
 }
 
 const away = (isAway: boolean) => (host: Host) => void (host.state.isAway = isAway);
 const agreeUnseen = (host: Host): void => (agree(host), away(true)(host));
-const uncordon = (host: Host): void => (agree(host), host.change((node) => ({ ...node, spec: {} })));
+const uncordon = (host: Host): void => (
+  agree(host),
+  host.change((node) => ({ ...node, spec: {} }))
+);
 
 describe('an order that says to ask before the reboot', () => {
   it.each<[string, Parameters<typeof play>[1], string, string | undefined, string | undefined]>([
     ['waits without an answer', {}, 'apply', undefined, 'asked'],
-    ['waits while the controller looks', { 1: write('seen 2026-01-01T00:01:00Z') }, 'apply', undefined, 'seen 2026-01-01T00:01:00Z'],
-    ['reboots on an agreement, however late', { 40: agree }, 'apply reboot', 'successful', 'agreed'],
-    ['reboots if a person removes the annotation', { 5: write(null) }, 'apply reboot', 'successful', undefined],
+    [
+      'waits while the controller looks',
+      { 1: write('seen 2026-01-01T00:01:00Z') },
+      'apply',
+      undefined,
+      'seen 2026-01-01T00:01:00Z',
+    ],
+    [
+      'reboots on an agreement, however late',
+      { 40: agree },
+      'apply reboot',
+      'successful',
+      'agreed',
+    ],
+    [
+      'reboots if a person removes the annotation',
+      { 5: write(null) },
+      'apply reboot',
+      'successful',
+      undefined,
+    ],
     ['asks again if the controller starts over', { 5: write('ask') }, 'apply', undefined, 'asked'],
     ['asks again after an outage', { 5: agreeUnseen, 7: away(false) }, 'apply', undefined, 'asked'],
-    ['reboots on the second agreement', { 5: agreeUnseen, 7: away(false), 9: agree }, 'apply reboot', 'successful', 'agreed'],
-    ['does not reboot a node that was uncordoned', { 5: uncordon }, 'apply', 'NOT_REBOOTED', 'agreed'],
+    [
+      'reboots on the second agreement',
+      { 5: agreeUnseen, 7: away(false), 9: agree },
+      'apply reboot',
+      'successful',
+      'agreed',
+    ],
+    [
+      'does not reboot a node that was uncordoned',
+      { 5: uncordon },
+      'apply',
+      'NOT_REBOOTED',
+      'agreed',
+    ],
   ])('%s', async (_, script, done, result, note) => {
     const host = orderedHost();
     await play(host, script);
-    expect([host.done.join(' '), host.result()?.split(':')[0], noteOf(host)]).toEqual([done, result, note]);
+    expect([host.done.join(' '), host.result()?.split(':')[0], noteOf(host)]).toEqual([
+      done,
+      result,
+      note,
+    ]);
   });
 
   it('asks again for what an earlier process was granted', async () => {
@@ -55,7 +97,10 @@ describe('an order that says to ask before the reboot', () => {
 
   it('leaves the reboot to the next order if the claim is withdrawn', async () => {
     const host = orderedHost();
-    await play(host, { 5: (self) => self.change((node) => annotated(node, { [marks.target]: null, [marks.reboot]: null })) });
+    await play(host, {
+      5: (self) =>
+        self.change((node) => annotated(node, { [marks.target]: null, [marks.reboot]: null })),
+    });
     expect([host.done, host.result()]).toEqual([['apply'], undefined]);
     host.change((node) => drained(node, rebooting, host.memory.now()));
     await host.pass(1);
@@ -83,7 +128,10 @@ describe('under a controller that does not know the request', () => {
   const overdue = (host: Host): void =>
     host.change((node) => ({
       ...node,
-      metadata: { ...node.metadata, labels: { ...node.metadata?.labels, [marks.updateFailed]: 'true' } },
+      metadata: {
+        ...node.metadata,
+        labels: { ...node.metadata?.labels, [marks.updateFailed]: 'true' },
+      },
     }));
   const seen = write('seen 2026-01-01T00:01:00Z');
 
@@ -100,7 +148,11 @@ describe('under a controller that does not know the request', () => {
   it('an overdue update ends with the reason, and without a reboot', async () => {
     const host = orderedHost();
     await play(host, { 20: overdue });
-    expect([host.done, host.result(), codesOf(host)]).toEqual([['apply'], expect.stringMatching(/^NOT_REBOOTED: no controller/), []]);
+    expect([host.done, host.result(), codesOf(host)]).toEqual([
+      ['apply'],
+      expect.stringMatching(/^NOT_REBOOTED: no controller/),
+      [],
+    ]);
   });
 
   it('an overdue update whose request was seen still waits for the agreement', async () => {
@@ -109,10 +161,13 @@ describe('under a controller that does not know the request', () => {
     expect([host.done, host.result()]).toEqual([['apply', 'reboot'], 'successful']);
   });
 
-  it.each(['asked', 'seen 2026-01-01T00:01:00Z', 'agreed'])('its next order does not wait for the leftover %j', async (note) => {
-    const host = orderedHost();
-    write(note)(host);
-    await host.pass(2);
-    expect([host.done, host.result()]).toEqual([['apply', 'reboot'], 'successful']);
-  });
+  it.each(['asked', 'seen 2026-01-01T00:01:00Z', 'agreed'])(
+    'its next order does not wait for the leftover %j',
+    async (note) => {
+      const host = orderedHost();
+      write(note)(host);
+      await host.pass(2);
+      expect([host.done, host.result()]).toEqual([['apply', 'reboot'], 'successful']);
+    },
+  );
 });

@@ -8,9 +8,17 @@ describe('the host report', () => {
   it.each<[Partial<CommandResult>, string, string | undefined]>([
     [{ exitCode: 0 }, 'up-to-date', undefined],
     [{ exitCode: 1, output: 'old' }, 'outdated', undefined],
-    [{ exitCode: 2, output: 'see https://u:p@host/a?token=1\n' }, 'error', 'upToDate: exit status 2, output: see https://host/a'],
+    [
+      { exitCode: 2, output: 'see https://u:p@host/a?token=1\n' },
+      'error',
+      'upToDate: exit status 2, output: see https://host/a',
+    ],
     [{ exitCode: undefined, problem: 'spawn ask ENOENT' }, 'error', 'upToDate: spawn ask ENOENT'],
-    [{ exitCode: 9, output: 'x'.repeat(5000) }, 'error', `upToDate: exit status 9, output: ${'x'.repeat(700)}`],
+    [
+      { exitCode: 9, output: 'x'.repeat(5000) },
+      'error',
+      `upToDate: exit status 9, output: ${'x'.repeat(700)}`,
+    ],
   ])('case %# of how upToDate ends', async (result, state, detail) => {
     const host = createHost(pool(), { ask: () => result });
     await host.pass(1);
@@ -40,13 +48,21 @@ describe('the host report', () => {
     expect(host.report()?.state).toBe('outdated');
   });
 
-  it.each([undefined, 2, 6])('is written again at once if an agent of level %s wrote it', async (agentLevel) => {
-    const host = createHost(pool());
-    const report = { revision: revisionOf(pool()), state: 'outdated', at: '2026-01-01T00:00:00.000Z', agentLevel };
-    host.change((node) => annotated(node, { [marks.hostReport]: JSON.stringify(report) }));
-    await host.pass(1);
-    expect(host.report()).toEqual({ ...report, agentLevel: 5, heard: '' });
-  });
+  it.each([undefined, 2, 6])(
+    'is written again at once if an agent of level %s wrote it',
+    async (agentLevel) => {
+      const host = createHost(pool());
+      const report = {
+        revision: revisionOf(pool()),
+        state: 'outdated',
+        at: '2026-01-01T00:00:00.000Z',
+        agentLevel,
+      };
+      host.change((node) => annotated(node, { [marks.hostReport]: JSON.stringify(report) }));
+      await host.pass(1);
+      expect(host.report()).toEqual({ ...report, agentLevel: 5, heard: '' });
+    },
+  );
 
   it('stays removed if its pool is deleted, although a cached list still has the pool', async () => {
     const host = createHost(pool());
@@ -61,7 +77,9 @@ describe('the host report', () => {
     const host = createHost(pool());
     await host.pass(1);
     const since = '2026-01-01T00:01:00Z';
-    host.change((node) => annotated(node, { [marks.target]: `${revisionOf(pool())}:1`, [marks.selectedSince]: since }));
+    host.change((node) =>
+      annotated(node, { [marks.target]: `${revisionOf(pool())}:1`, [marks.selectedSince]: since }),
+    );
     await host.pass(0.05);
     expect(host.report()?.heard).toBe(`${revisionOf(pool())}:1@${since}`);
   });
@@ -79,23 +97,39 @@ describe('the host report', () => {
       'two versions',
       [pool({ kubernetesVersion: '1.34.3' }), pool({ kubernetesVersion: '1.34.4' }, 'all')],
       false,
-      ['SEVERAL_POOLS: the InPlacePools all, workers name different Kubernetes versions for this node, so it obeys none of them'],
+      [
+        'SEVERAL_POOLS: the InPlacePools all, workers name different Kubernetes versions for this node, so it obeys none of them',
+      ],
     ],
-    ['an unreadable pool', [broken({})], false, ['POOL_UNREADABLE: spec.upToDate does not fit the schema']],
+    [
+      'an unreadable pool',
+      [broken({})],
+      false,
+      ['POOL_UNREADABLE: spec.upToDate does not fit the schema'],
+    ],
     [
       'an unreadable selector',
       [pool(), broken({ upToDate: ['a'], nodeSelector: 1 })],
       false,
       ['POOL_UNREADABLE: spec.nodeSelector does not fit the schema'],
     ],
-    ['an unreadable pool of other nodes', [pool(), broken({ nodeSelector: { matchLabels: { role: 'other' } } })], true, []],
+    [
+      'an unreadable pool of other nodes',
+      [pool(), broken({ nodeSelector: { matchLabels: { role: 'other' } } })],
+      true,
+      [],
+    ],
   ])('with %s', async (_, pools, isKept, problems) => {
     const host = createHost(pool({ prepare: ['prepare'] }));
     await host.pass(1);
     host.state.pools = pools;
     await host.pass(1);
-    expect(Object.keys(host.node().metadata?.annotations ?? {})).toEqual(isKept ? [marks.hostReport] : []);
-    expect(host.problems.current().map(({ code, detail }) => `${code}: ${detail}`)).toEqual(problems);
+    expect(Object.keys(host.node().metadata?.annotations ?? {})).toEqual(
+      isKept ? [marks.hostReport] : [],
+    );
+    expect(host.problems.current().map(({ code, detail }) => `${code}: ${detail}`)).toEqual(
+      problems,
+    );
   });
 });
 
@@ -105,7 +139,11 @@ describe('prepare', () => {
   it('is announced with the report, runs once on request, and leaves no marks', async () => {
     const host = createHost(staging);
     await host.pass(10);
-    expect([host.patches(), host.done, host.staging()]).toEqual([1, [], { state: 'waiting', checksum: revisionOf(staging), os: 'wanted' }]);
+    expect([host.patches(), host.done, host.staging()]).toEqual([
+      1,
+      [],
+      { state: 'waiting', checksum: revisionOf(staging), os: 'wanted' },
+    ]);
     host.change((node) => asked(node, staging));
     await host.pass(10);
     expect([host.done, host.staging()?.state]).toEqual([['prepare'], 'staged']);
@@ -123,17 +161,30 @@ describe('prepare', () => {
 
   it('is retried with growing pauses, and shows as failed until it succeeds', async () => {
     const shown: unknown[] = [];
-    const host = createHost(staging, { prepare: (self) => ({ exitCode: shown.push(self.staging()?.state) < 5 ? 7 : 0 }) });
+    const host = createHost(staging, {
+      prepare: (self) => ({ exitCode: shown.push(self.staging()?.state) < 5 ? 7 : 0 }),
+    });
     host.change((node) => asked(node, staging));
     await host.pass(2);
-    expect([shown, host.staging()?.detail]).toEqual([['staging', 'failed', 'failed', 'failed'], 'prepare: exit status 7']);
+    expect([shown, host.staging()?.detail]).toEqual([
+      ['staging', 'failed', 'failed', 'failed'],
+      'prepare: exit status 7',
+    ]);
     await host.pass(3);
     expect(host.staging()?.state).toBe('staged');
   });
 
   it.each<[string, string, (host: Host) => void]>([
-    ['the pool is paused', 'failed', ({ state }) => (state.pools = [pool({ prepare: ['prepare'], paused: true })])],
-    ['the request is gone', 'waiting', (host) => host.change((node) => annotated(node, { [marks.stagingRequest]: null }))],
+    [
+      'the pool is paused',
+      'failed',
+      ({ state }) => (state.pools = [pool({ prepare: ['prepare'], paused: true })]),
+    ],
+    [
+      'the request is gone',
+      'waiting',
+      (host) => host.change((node) => annotated(node, { [marks.stagingRequest]: null })),
+    ],
   ])('is not retried while %s, and shows as %s', async (_, shown, change) => {
     const host = createHost(staging, { prepare: (self) => (change(self), { exitCode: 7 }) });
     host.change((node) => asked(node, staging));
@@ -148,7 +199,8 @@ it('does not spin on a pause that is too short for its clock', async () => {
   host.state.bootedAt = host.memory.now();
   let pauses = 0;
   await host.pass(2, () => {
-    if ((pauses += 1) >= 1000) void host.memory.ports.clock.sleep(60_000, new AbortController().signal);
+    if ((pauses += 1) >= 1000)
+      void host.memory.ports.clock.sleep(60_000, new AbortController().signal);
   });
   random.mockRestore();
   expect(pauses).toBeLessThan(1000);

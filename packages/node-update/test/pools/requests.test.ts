@@ -5,9 +5,15 @@ import { annotated, asked, pool } from './fixture.js';
 import { type Behaviour, createHost, type Host } from './host.js';
 
 const rebooting = pool({ reboot: 'Always' });
-const request = (host: Host, value: string | null = 'true') => host.change((node) => annotated(node, { [marks.updateRequest]: value }));
+const request = (host: Host, value: string | null = 'true') =>
+  host.change((node) => annotated(node, { [marks.updateRequest]: value }));
 const requestOn = (host: Host) => host.node().metadata?.annotations?.[marks.updateRequest];
-const outcomeOf = (host: Host) => [host.done.join(' '), host.result(), host.report()?.state, requestOn(host)];
+const outcomeOf = (host: Host) => [
+  host.done.join(' '),
+  host.result(),
+  host.report()?.state,
+  requestOn(host),
+];
 
 /** A host that is up to date, and whose agent has seen a request. */
 async function requested(one: InPlacePool = rebooting, behaviour?: Behaviour): Promise<Host> {
@@ -59,7 +65,13 @@ it('runs once, at whichever effect the agent is killed', async () => {
     const host = await requested();
     host.state.killedAt = host.effects.length + step;
     await update(host);
-    expect([step, ...outcomeOf(host)]).toEqual([step, 'apply reboot', 'successful', 'up-to-date', undefined]);
+    expect([step, ...outcomeOf(host)]).toEqual([
+      step,
+      'apply reboot',
+      'successful',
+      'up-to-date',
+      undefined,
+    ]);
     wasKilled = host.effects.length >= host.state.killedAt;
   }
 });
@@ -76,7 +88,9 @@ it.each([
   host.state.pools = names.map((name) => pool({}, name));
   request(host, value);
   await host.pass(1);
-  expect(names.filter((name) => hostReportOf(poolView(host.node(), name).node)?.state === 'outdated')).toEqual(outdated);
+  expect(
+    names.filter((name) => hostReportOf(poolView(host.node(), name).node)?.state === 'outdated'),
+  ).toEqual(outdated);
 });
 
 it('runs once if the watch is stale and the answer to every patch is lost', async () => {
@@ -86,7 +100,8 @@ it('runs once if the watch is stale and the answer to every patch is lost', asyn
   const { patchNode } = host.ports.api;
   Object.assign(host.ports.api, {
     watchedNode: () => stale,
-    patchNode: (body: object) => patchNode(body).then(() => Promise.reject(new Error('connection reset'))),
+    patchNode: (body: object) =>
+      patchNode(body).then(() => Promise.reject(new Error('connection reset'))),
   });
   await host.pass(5);
   expect(outcomeOf(host)).toEqual(['apply reboot', 'successful', 'up-to-date', undefined]);
@@ -104,7 +119,11 @@ it('does not install a version that has arrived during the drain, until its roun
   const host = await requested();
   host.state.isCurrent = false;
   await update(host);
-  expect([host.done, readiness(host.node()).attempt, host.report()?.onRequest]).toEqual([[], undefined, undefined]);
+  expect([host.done, readiness(host.node()).attempt, host.report()?.onRequest]).toEqual([
+    [],
+    undefined,
+    undefined,
+  ]);
   await update(host, '1');
   expect(outcomeOf(host)).toEqual(['apply reboot', 'successful', 'up-to-date', undefined]);
 });
@@ -116,9 +135,16 @@ it('keeps a request that comes during another update', async () => {
 });
 
 it('keeps the request after a failure, until a retry succeeds', async () => {
-  const host = await requested(rebooting, { apply: ({ done }) => ({ exitCode: done.length === 1 ? 2 : 0 }) });
+  const host = await requested(rebooting, {
+    apply: ({ done }) => ({ exitCode: done.length === 1 ? 2 : 0 }),
+  });
   await update(host);
-  expect(outcomeOf(host)).toEqual(['apply', expect.stringContaining('APPLY_FAILED'), 'outdated', 'true']);
+  expect(outcomeOf(host)).toEqual([
+    'apply',
+    expect.stringContaining('APPLY_FAILED'),
+    'outdated',
+    'true',
+  ]);
   await update(host);
   expect(outcomeOf(host)).toEqual(['apply apply reboot', 'successful', 'up-to-date', undefined]);
 });

@@ -13,13 +13,15 @@ const write =
     void memory.ports.files.write(path, text, 0o644);
 const needReboot = write('/run/reboot-required');
 const scheduleFile = '/run/systemd/shutdown/scheduled';
-const schedule = (mode: string) => write(scheduleFile, `USEC=1767225660000000\nWARN_WALL=1\nMODE=${mode}\n`);
+const schedule = (mode: string) =>
+  write(scheduleFile, `USEC=1767225660000000\nWARN_WALL=1\nMODE=${mode}\n`);
 const andThen =
   (...actions: readonly ((host: Host) => void)[]) =>
   (host: Host): void =>
     actions.forEach((action) => action(host));
 const boot = (host: Host): void => host.boot();
-const firstTime = (first: NonNullable<Behaviour['apply']>) => (host: Host) => (host.done.length === 1 ? first : succeed)(host);
+const firstTime = (first: NonNullable<Behaviour['apply']>) => (host: Host) =>
+  (host.done.length === 1 ? first : succeed)(host);
 
 function trapAtShutdown(host: Host) {
   succeed(host);
@@ -30,15 +32,51 @@ function trapAtShutdown(host: Host) {
 describe('a run', () => {
   it.each<[string, Partial<InPlacePool['spec']>, Behaviour, string, string]>([
     ['applies', {}, {}, 'apply', 'successful'],
-    ['changes nothing on a host that is up to date', { reboot: 'Always' }, { ask: nothing }, '', 'successful'],
-    ['prepares first if that has not happened', { prepare: ['prepare'] }, {}, 'prepare apply', 'successful'],
+    [
+      'changes nothing on a host that is up to date',
+      { reboot: 'Always' },
+      { ask: nothing },
+      '',
+      'successful',
+    ],
+    [
+      'prepares first if that has not happened',
+      { prepare: ['prepare'] },
+      {},
+      'prepare apply',
+      'successful',
+    ],
     ['reboots always', { reboot: 'Always' }, {}, 'apply reboot', 'successful'],
     ['only reboots', { reboot: 'Always', apply: undefined as never }, {}, 'reboot', 'successful'],
-    ['reboots if required', { reboot: 'IfRequired' }, { apply: needReboot }, 'apply reboot', 'successful'],
+    [
+      'reboots if required',
+      { reboot: 'IfRequired' },
+      { apply: needReboot },
+      'apply reboot',
+      'successful',
+    ],
     ['does not reboot unless required', { reboot: 'IfRequired' }, {}, 'apply', 'successful'],
-    ['never reboots by default', {}, { apply: andThen(needReboot, succeed) }, 'apply', 'successful'],
-    ['knows the request of SUSE', { reboot: 'IfRequired' }, { apply: write('/run/reboot-needed') }, 'apply reboot', 'successful'],
-    ['counts the second reboot by apply', { reboot: 'Always' }, { apply: andThen(succeed, boot) }, 'apply apply', 'successful'],
+    [
+      'never reboots by default',
+      {},
+      { apply: andThen(needReboot, succeed) },
+      'apply',
+      'successful',
+    ],
+    [
+      'knows the request of SUSE',
+      { reboot: 'IfRequired' },
+      { apply: write('/run/reboot-needed') },
+      'apply reboot',
+      'successful',
+    ],
+    [
+      'counts the second reboot by apply',
+      { reboot: 'Always' },
+      { apply: andThen(succeed, boot) },
+      'apply apply',
+      'successful',
+    ],
     [
       'repeats an apply that was cut, although it looks done',
       {},
@@ -46,7 +84,13 @@ describe('a run', () => {
       'apply apply',
       'successful',
     ],
-    ['reboots after such a repetition', { reboot: 'Always' }, { apply: firstTime(boot) }, 'apply apply reboot', 'successful'],
+    [
+      'reboots after such a repetition',
+      { reboot: 'Always' },
+      { apply: firstTime(boot) },
+      'apply apply reboot',
+      'successful',
+    ],
     [
       'fails if a scheduled reboot never comes',
       {},
@@ -54,10 +98,34 @@ describe('a run', () => {
       'apply',
       'NOT_REBOOTED: a shutdown is',
     ],
-    ['ignores a shutdown that only warns', {}, { apply: andThen(succeed, schedule('dry-reboot')) }, 'apply', 'successful'],
-    ['repeats apply after a power loss', {}, { apply: firstTime(boot) }, 'apply apply', 'successful'],
-    ['repeats apply after a signal', {}, { apply: firstTime(() => ({ exitCode: 143 })) }, 'apply apply', 'successful'],
-    ['gives up an apply that always reboots in vain', {}, { apply: boot }, 'apply apply apply', 'APPLY_INTERRUPTED'],
+    [
+      'ignores a shutdown that only warns',
+      {},
+      { apply: andThen(succeed, schedule('dry-reboot')) },
+      'apply',
+      'successful',
+    ],
+    [
+      'repeats apply after a power loss',
+      {},
+      { apply: firstTime(boot) },
+      'apply apply',
+      'successful',
+    ],
+    [
+      'repeats apply after a signal',
+      {},
+      { apply: firstTime(() => ({ exitCode: 143 })) },
+      'apply apply',
+      'successful',
+    ],
+    [
+      'gives up an apply that always reboots in vain',
+      {},
+      { apply: boot },
+      'apply apply apply',
+      'APPLY_INTERRUPTED',
+    ],
     [
       'fails with apply',
       { reboot: 'Always' },
@@ -72,9 +140,27 @@ describe('a run', () => {
       'apply',
       'APPLY_FAILED: apply: stopped',
     ],
-    ['fails with prepare', { prepare: ['prepare'] }, { prepare: () => ({ exitCode: 1 }) }, 'prepare', 'PREPARE_FAILED'],
-    ['fails if apply does not help', {}, { apply: nothing }, 'apply', 'STILL_OUTDATED: upToDate still exits with 1 after apply;'],
-    ['quotes why', {}, { ask: () => ({ exitCode: 1, output: 'runs 6.1\n' }) }, 'apply', 'then retry, output: runs 6.1'],
+    [
+      'fails with prepare',
+      { prepare: ['prepare'] },
+      { prepare: () => ({ exitCode: 1 }) },
+      'prepare',
+      'PREPARE_FAILED',
+    ],
+    [
+      'fails if apply does not help',
+      {},
+      { apply: nothing },
+      'apply',
+      'STILL_OUTDATED: upToDate still exits with 1 after apply;',
+    ],
+    [
+      'quotes why',
+      {},
+      { ask: () => ({ exitCode: 1, output: 'runs 6.1\n' }) },
+      'apply',
+      'then retry, output: runs 6.1',
+    ],
     [
       'trusts an apply that has signalled its own group',
       {},
@@ -82,9 +168,27 @@ describe('a run', () => {
       'apply',
       'successful',
     ],
-    ['repeats an apply that a shutdown let exit with 0', {}, { apply: firstTime(trapAtShutdown) }, 'apply apply', 'successful'],
-    ['reboots only once', { reboot: 'Always' }, { apply: nothing, reboot: boot }, 'apply reboot', 'STILL_OUTDATED'],
-    ['fails if the reboot does not come', { reboot: 'Always' }, { reboot: nothing }, 'apply reboot', 'NOT_REBOOTED'],
+    [
+      'repeats an apply that a shutdown let exit with 0',
+      {},
+      { apply: firstTime(trapAtShutdown) },
+      'apply apply',
+      'successful',
+    ],
+    [
+      'reboots only once',
+      { reboot: 'Always' },
+      { apply: nothing, reboot: boot },
+      'apply reboot',
+      'STILL_OUTDATED',
+    ],
+    [
+      'fails if the reboot does not come',
+      { reboot: 'Always' },
+      { reboot: nothing },
+      'apply reboot',
+      'NOT_REBOOTED',
+    ],
     [
       'changes nothing if the host gives no answer',
       {},
@@ -106,21 +210,31 @@ describe('a run', () => {
     ['is scheduled', false, true, 'successful'],
     ['is scheduled', true, false, 'STILL_OUTDATED'],
     ['has begun', true, true, 'successful'],
-  ])('waits for a reboot that %s, with upToDate %s before and %s after it', async (how, before, after, result) => {
-    const goDown = how === 'has begun' ? ({ state }: Host) => void (state.isStopping = true) : schedule('reboot');
-    const host = createHost(pool(), { apply: andThen(goDown, ({ state }) => (state.isCurrent = before)) });
-    host.drain();
-    await host.pass(1.5);
-    expect(host.result()).toBeUndefined();
-    await host.memory.ports.files.remove(scheduleFile);
-    Object.assign(host.state, { isCurrent: after, isStopping: false });
-    host.boot();
-    await host.pass(5);
-    expect([host.done, host.result()?.split(':')[0]]).toEqual([['apply'], result]);
-  });
+  ])(
+    'waits for a reboot that %s, with upToDate %s before and %s after it',
+    async (how, before, after, result) => {
+      const goDown =
+        how === 'has begun'
+          ? ({ state }: Host) => void (state.isStopping = true)
+          : schedule('reboot');
+      const host = createHost(pool(), {
+        apply: andThen(goDown, ({ state }) => (state.isCurrent = before)),
+      });
+      host.drain();
+      await host.pass(1.5);
+      expect(host.result()).toBeUndefined();
+      await host.memory.ports.files.remove(scheduleFile);
+      Object.assign(host.state, { isCurrent: after, isStopping: false });
+      host.boot();
+      await host.pass(5);
+      expect([host.done, host.result()?.split(':')[0]]).toEqual([['apply'], result]);
+    },
+  );
 
   it('asks again if the host boots before its success is delivered', async () => {
-    const host = createHost(pool(), { apply: andThen(succeed, ({ state }) => (state.isAway = true)) });
+    const host = createHost(pool(), {
+      apply: andThen(succeed, ({ state }) => (state.isAway = true)),
+    });
     host.drain();
     await host.pass(2);
     Object.assign(host.state, { isCurrent: false, isAway: false });
@@ -131,11 +245,14 @@ describe('a run', () => {
 
   it('names a refused reboot at once, until the host reboots', async () => {
     const host = createHost(pool({ reboot: 'Always' }), {
-      reboot: (self) => (self.done.length === 2 ? { exitCode: 1, output: 'inhibited by "backup"' } : boot(self)),
+      reboot: (self) =>
+        self.done.length === 2 ? { exitCode: 1, output: 'inhibited by "backup"' } : boot(self),
     });
     host.drain();
     await host.pass(0.05);
-    expect(host.problems.current()).toMatchObject([{ code: 'REBOOT_REFUSED', detail: 'inhibited by "backup"' }]);
+    expect(host.problems.current()).toMatchObject([
+      { code: 'REBOOT_REFUSED', detail: 'inhibited by "backup"' },
+    ]);
     await host.pass(2);
     expect([host.result(), host.problems.current()]).toEqual(['successful', []]);
   });
@@ -148,11 +265,15 @@ describe('a run', () => {
     const host = createHost(pool(), { apply });
     host.drain();
     await host.pass(120);
-    expect(host.result()).toMatch(/^APPLY_FAILED: apply: stopped after \d+ s, output: waiting for https:\/\/mirror.test\/kernel$/);
+    expect(host.result()).toMatch(
+      /^APPLY_FAILED: apply: stopped after \d+ s, output: waiting for https:\/\/mirror.test\/kernel$/,
+    );
   });
 
   it('repeats a killed apply only after its children have ended', async () => {
-    const host = createHost(pool(), { apply: firstTime(({ state }) => ((state.hasChildren = true), { exitCode: 137 })) });
+    const host = createHost(pool(), {
+      apply: firstTime(({ state }) => ((state.hasChildren = true), { exitCode: 137 })),
+    });
     host.drain();
     await host.pass(5);
     expect(host.done).toEqual(['apply']);
@@ -162,40 +283,76 @@ describe('a run', () => {
   });
 
   it.each<[string, Behaviour, (host: Host) => void, string]>([
-    ['apply', { apply: firstTime((host) => (succeed(host), { exitCode: 1 })) }, nothing, 'apply apply reboot'],
-    ['the reboot', { reboot: (host) => (host.done.length > 2 ? boot(host) : undefined) }, nothing, 'apply reboot apply reboot'],
-    ['the reboot, unless a person has made up for it', { reboot: nothing }, ({ memory }) => memory.reboot('by-hand'), 'apply reboot'],
-  ])('that is retried does the work again after a failure of %s', async (_, behaviour, meanwhile, done) => {
-    const host = createHost(pool({ reboot: 'Always' }), behaviour);
-    host.drain();
-    await host.pass(5);
-    meanwhile(host);
-    host.drain();
-    await host.pass(5);
-    expect([host.done.join(' '), host.result()]).toEqual([done, 'successful']);
-  });
+    [
+      'apply',
+      { apply: firstTime((host) => (succeed(host), { exitCode: 1 })) },
+      nothing,
+      'apply apply reboot',
+    ],
+    [
+      'the reboot',
+      { reboot: (host) => (host.done.length > 2 ? boot(host) : undefined) },
+      nothing,
+      'apply reboot apply reboot',
+    ],
+    [
+      'the reboot, unless a person has made up for it',
+      { reboot: nothing },
+      ({ memory }) => memory.reboot('by-hand'),
+      'apply reboot',
+    ],
+  ])(
+    'that is retried does the work again after a failure of %s',
+    async (_, behaviour, meanwhile, done) => {
+      const host = createHost(pool({ reboot: 'Always' }), behaviour);
+      host.drain();
+      await host.pass(5);
+      meanwhile(host);
+      host.drain();
+      await host.pass(5);
+      expect([host.done.join(' '), host.result()]).toEqual([done, 'successful']);
+    },
+  );
 
   it.each<[string, Behaviour, (host: Host) => void, string]>([
-    ['apply', { apply: firstTime((host) => (succeed(host), { exitCode: 1 })) }, nothing, 'outdated'],
+    [
+      'apply',
+      { apply: firstTime((host) => (succeed(host), { exitCode: 1 })) },
+      nothing,
+      'outdated',
+    ],
     [
       'apply and a reboot by hand',
       { apply: firstTime((host) => (succeed(host), { exitCode: 1 })) },
       ({ memory }) => memory.reboot('by-hand'),
       'outdated',
     ],
-    ['the reboot', { reboot: (host) => (host.done.length > 2 ? boot(host) : undefined) }, nothing, 'outdated'],
-    ['the reboot and a reboot by hand', { reboot: nothing }, ({ memory }) => memory.reboot('by-hand'), 'up-to-date'],
-  ])('shows work that is left undone until a retry, after a failure of %s', async (_, behaviour, meanwhile, state) => {
-    const host = createHost(pool({ reboot: 'Always' }), behaviour);
-    host.drain();
-    await host.pass(5);
-    meanwhile(host);
-    await host.pass(1);
-    expect([host.state.isCurrent, host.report()?.state]).toEqual([true, state]);
-    host.drain();
-    await host.pass(10);
-    expect([host.result(), host.report()?.state]).toEqual(['successful', 'up-to-date']);
-  });
+    [
+      'the reboot',
+      { reboot: (host) => (host.done.length > 2 ? boot(host) : undefined) },
+      nothing,
+      'outdated',
+    ],
+    [
+      'the reboot and a reboot by hand',
+      { reboot: nothing },
+      ({ memory }) => memory.reboot('by-hand'),
+      'up-to-date',
+    ],
+  ])(
+    'shows work that is left undone until a retry, after a failure of %s',
+    async (_, behaviour, meanwhile, state) => {
+      const host = createHost(pool({ reboot: 'Always' }), behaviour);
+      host.drain();
+      await host.pass(5);
+      meanwhile(host);
+      await host.pass(1);
+      expect([host.state.isCurrent, host.report()?.state]).toEqual([true, state]);
+      host.drain();
+      await host.pass(10);
+      expect([host.result(), host.report()?.state]).toEqual(['successful', 'up-to-date']);
+    },
+  );
 
   it('forgets relapses once someone else has brought the host up to date', async () => {
     const host = createHost(pool());
@@ -245,27 +402,41 @@ describe('a run', () => {
 
   it.each([
     [{ updateTimeout: '45m', newerKey: true }, 2_700_000],
-    [{ updateTimeout: '1d', order: 'newer-order', checks: [{ name: 'a', newerField: 1 }] }, 86_400_000],
+    [
+      { updateTimeout: '1d', order: 'newer-order', checks: [{ name: 'a', newerField: 1 }] },
+      86_400_000,
+    ],
     [{ updateTimeoutMilliseconds: 5000, newerKey: true }, 5000],
     [{ newerKey: true }, 1_200_000],
   ])('keeps the deadline of the newer policy %j', async (policy, deadlineMilliseconds) => {
     const host = createHost(pool({ policy }));
     host.drain();
     await host.pass(1);
-    expect(host.memory.commands.find(({ command }) => command === 'apply')).toMatchObject({ deadlineMilliseconds });
+    expect(host.memory.commands.find(({ command }) => command === 'apply')).toMatchObject({
+      deadlineMilliseconds,
+    });
   });
 
   it.each<[string, (host: Host) => void]>([
     ['the claim is for other commands', (host) => host.drain(pool({ apply: ['other'] }))],
-    ['the pool is only in a stale cache', ({ state }) => Object.assign(state, { cached: state.pools, pools: [] })],
+    [
+      'the pool is only in a stale cache',
+      ({ state }) => Object.assign(state, { cached: state.pools, pools: [] }),
+    ],
     [
       'a second pool names another Kubernetes version',
       (host) => {
-        host.state.pools = [pool({ kubernetesVersion: '1.34.3' }), pool({ kubernetesVersion: '1.34.4' }, 'second')];
+        host.state.pools = [
+          pool({ kubernetesVersion: '1.34.3' }),
+          pool({ kubernetesVersion: '1.34.4' }, 'second'),
+        ];
         host.drain(pool({ kubernetesVersion: '1.34.3' }));
       },
     ],
-    ['the ready mark is of an earlier claim', (host) => host.change((node) => annotated(node, { [marks.readyFor]: 'earlier' }))],
+    [
+      'the ready mark is of an earlier claim',
+      (host) => host.change((node) => annotated(node, { [marks.readyFor]: 'earlier' })),
+    ],
     ['the node was uncordoned', (host) => host.change((node) => ({ ...node, spec: {} }))],
     ['an installer is at work', ({ state }) => (state.isInstalling = true)],
   ])('does not begin if %s', async (_, change) => {
@@ -277,7 +448,9 @@ describe('a run', () => {
   });
 
   it('finishes without API server and pool, and reports when the server is back', async () => {
-    const host = createHost(pool({ reboot: 'Always' }), { apply: ({ state }) => void Object.assign(state, { isAway: true, pools: [] }) });
+    const host = createHost(pool({ reboot: 'Always' }), {
+      apply: ({ state }) => void Object.assign(state, { isAway: true, pools: [] }),
+    });
     host.drain();
     await host.pass(10);
     expect([host.done, host.result()]).toEqual([['apply', 'reboot'], undefined]);
@@ -288,7 +461,9 @@ describe('a run', () => {
 
   it('leaves no result on a node that was given back', async () => {
     const giveBack = (host: Host): void =>
-      host.change((node) => annotated(plain, { [marks.attempt]: node.metadata!.annotations![marks.attempt]! }));
+      host.change((node) =>
+        annotated(plain, { [marks.attempt]: node.metadata!.annotations![marks.attempt]! }),
+      );
     const host = createHost(pool(), { apply: andThen(succeed, giveBack) });
     host.drain();
     await host.pass(1);
@@ -301,17 +476,27 @@ describe('a run', () => {
     const ready = drained(plain, pool(), Date.UTC(2026, 0, 2));
     host.change(() => ready);
     await host.pass(2);
-    host.change((node) => ({ ...node, metadata: { ...node.metadata, labels: ready.metadata!.labels! } }));
+    host.change((node) => ({
+      ...node,
+      metadata: { ...node.metadata, labels: ready.metadata!.labels! },
+    }));
     await host.pass(2);
     expect(host.done).toEqual(['apply']);
   });
 
   it('fails instead of starting over if the journal was damaged', async () => {
-    const damage = ({ memory }: Host): void => void memory.ports.files.write(paths.journal, '{', 0o600);
-    const host = createHost(pool({ reboot: 'Always' }), { apply: nothing, reboot: andThen(damage, boot) });
+    const damage = ({ memory }: Host): void =>
+      void memory.ports.files.write(paths.journal, '{', 0o600);
+    const host = createHost(pool({ reboot: 'Always' }), {
+      apply: nothing,
+      reboot: andThen(damage, boot),
+    });
     host.drain();
     await host.pass(2);
-    expect([host.done, host.result()]).toEqual([['apply', 'reboot'], expect.stringContaining('JOURNAL_LOST')]);
+    expect([host.done, host.result()]).toEqual([
+      ['apply', 'reboot'],
+      expect.stringContaining('JOURNAL_LOST'),
+    ]);
   });
 
   it('keeps what an agent for configs has in the journal', async () => {
@@ -319,22 +504,29 @@ describe('a run', () => {
     await host.memory.ports.files.write(paths.journal, '{"format":1,"applied":"abc"}', 0o600);
     host.drain();
     await host.pass(1);
-    expect(JSON.parse(host.memory.files.get(paths.journal)!.content)).toMatchObject({ format: 1, applied: 'abc', pool: {} });
+    expect(JSON.parse(host.memory.files.get(paths.journal)!.content)).toMatchObject({
+      format: 1,
+      applied: 'abc',
+      pool: {},
+    });
   });
 
   it.each([
     [10, ['successful', 'successful', 'UPDATE_DOES_NOT_LAST', 'successful', 'successful']],
     [70, ['successful', 'successful', 'successful', 'successful', 'successful']],
-  ])('of a host that asks again %d minutes after each success ends as %j', async (minutes, expected) => {
-    const host = createHost(pool());
-    const results: unknown[] = [];
-    while (results.length < expected.length) {
-      host.drain();
-      await host.pass(minutes);
-      results.push(host.result()?.split(':')[0]);
-      host.state.isCurrent = false;
-      await host.pass(1);
-    }
-    expect(results).toEqual(expected);
-  });
+  ])(
+    'of a host that asks again %d minutes after each success ends as %j',
+    async (minutes, expected) => {
+      const host = createHost(pool());
+      const results: unknown[] = [];
+      while (results.length < expected.length) {
+        host.drain();
+        await host.pass(minutes);
+        results.push(host.result()?.split(':')[0]);
+        host.state.isCurrent = false;
+        await host.pass(1);
+      }
+      expect(results).toEqual(expected);
+    },
+  );
 });

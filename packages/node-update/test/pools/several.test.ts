@@ -8,11 +8,18 @@ const [boot, os] = [pool({ prepare: ['prepare'] }, 'boot'), pool({ prepare: ['pr
 const askedPool = ({ memory }: Host): string => memory.commands.at(-1)!.environment!['POOL']!;
 const seen = (host: Host, name: string) => poolView(host.node(), name).node;
 const states = (host: Host) => ['boot', 'os'].map((name) => hostReportOf(seen(host, name))?.state);
-const staging = (host: Host) => ['boot', 'os'].map((name) => stagingOf(seen(host, name)).report?.state);
+const staging = (host: Host) =>
+  ['boot', 'os'].map((name) => stagingOf(seen(host, name)).report?.state);
 
 function request(host: Host, one: InPlacePool): void {
-  const text = JSON.stringify({ owner: 'test', checksum: revisionOf(one), since: '2026-01-01T00:00:00Z' });
-  host.change((node) => annotated(node, { [poolView(node, one.metadata!.name!).keyOf(marks.stagingRequest)]: text }));
+  const text = JSON.stringify({
+    owner: 'test',
+    checksum: revisionOf(one),
+    since: '2026-01-01T00:00:00Z',
+  });
+  host.change((node) =>
+    annotated(node, { [poolView(node, one.metadata!.name!).keyOf(marks.stagingRequest)]: text }),
+  );
 }
 
 function sharedHost(behaviour: Behaviour = {}) {
@@ -52,14 +59,21 @@ describe('an agent with several pools', () => {
   it('prepares nothing for one while the other has claimed the node', async () => {
     const { host } = sharedHost();
     await host.pass(1);
-    host.change((node) => annotated(node, { [marks.target]: `${revisionOf(os)}:1`, [marks.selectedSince]: '2026-01-01T00:00:00Z' }));
+    host.change((node) =>
+      annotated(node, {
+        [marks.target]: `${revisionOf(os)}:1`,
+        [marks.selectedSince]: '2026-01-01T00:00:00Z',
+      }),
+    );
     request(host, boot);
     await host.pass(5);
     expect(host.done).toEqual([]);
   });
 
   it('holds a failed apply against its own pool, and against another only once that pool is gone', async () => {
-    const { host, current } = sharedHost({ apply: () => (current.add('boot').add('os'), { exitCode: 1 }) });
+    const { host, current } = sharedHost({
+      apply: () => (current.add('boot').add('os'), { exitCode: 1 }),
+    });
     host.drain(os);
     await host.pass(1);
     expect(states(host)).toEqual(['up-to-date', 'outdated']);
@@ -74,8 +88,17 @@ describe('an agent with several pools', () => {
     for (const pools of [[boot], [boot, os], [os]]) {
       host.state.pools = pools;
       await host.pass(1);
-      shown.push(poolView(host.node(), '').keys.toSorted().join(' ').replaceAll('inplace.gardener.cloud/', ''));
+      shown.push(
+        poolView(host.node(), '')
+          .keys.toSorted()
+          .join(' ')
+          .replaceAll('inplace.gardener.cloud/', ''),
+      );
     }
-    expect(shown).toEqual(['host-report staging', 'host-report.boot host-report.os staging.boot staging.os', 'host-report staging']);
+    expect(shown).toEqual([
+      'host-report staging',
+      'host-report.boot host-report.os staging.boot staging.os',
+      'host-report staging',
+    ]);
   });
 });

@@ -1,7 +1,14 @@
 import { describe, expect, it } from '@jest/globals';
 import { marks } from '@gardener-inplace/api';
 import type { CommandResult, MemoryNode } from '../../src/index.js';
-import { annotationsOf, config, makeReady, runUntilIdle, secretOf, settledNode } from '../fixture.js';
+import {
+  annotationsOf,
+  config,
+  makeReady,
+  runUntilIdle,
+  secretOf,
+  settledNode,
+} from '../fixture.js';
 import { answerOf, boot, orderedNode, reboots, runUntilNoted } from './machine.js';
 
 const bySignal: CommandResult = { exitCode: undefined, output: '', problem: 'ended by SIGTERM' };
@@ -129,8 +136,12 @@ describe('a command', () => {
     const [killed, signal] = dying(memory, () => isDown);
     const logger = { ...memory.ports.logger, error: () => undefined };
     const { clock } = killed.ports;
-    const sleep: typeof clock.sleep = (...args) => (isDown ? Promise.reject(new Error('killed')) : clock.sleep(...args));
-    await runUntilIdle({ ...killed, ports: { ...killed.ports, logger, clock: { ...clock, sleep } } }, { signal }).catch(() => undefined);
+    const sleep: typeof clock.sleep = (...args) =>
+      isDown ? Promise.reject(new Error('killed')) : clock.sleep(...args);
+    await runUntilIdle(
+      { ...killed, ports: { ...killed.ports, logger, clock: { ...clock, sleep } } },
+      { signal },
+    ).catch(() => undefined);
     expect(memory.commands).toHaveLength(0);
     memory.reboot(bootID);
     await runUntilIdle(memory);
@@ -156,7 +167,9 @@ describe('a command', () => {
       await runUntilIdle(killed, { signal });
       if (version !== undefined) boot(memory, version, 'boot-2');
       await runUntilIdle(memory);
-      expect(answerOf(memory)).toEqual(version === undefined ? ['failed', code] : ['successful', undefined]);
+      expect(answerOf(memory)).toEqual(
+        version === undefined ? ['failed', code] : ['successful', undefined],
+      );
       expect(memory.commands).toHaveLength(1);
     }
   });
@@ -164,7 +177,10 @@ describe('a command', () => {
   it('that left its reboot running is not waited for, and the reboot is not stopped', async () => {
     let hasEnded = false;
     const memory = await orderedNode({ exitCode: 0, output: '' });
-    const [killed, signal] = dying(memory, () => hasEnded || (hasEnded = memory.commands.length > 0));
+    const [killed, signal] = dying(
+      memory,
+      () => hasEnded || (hasEnded = memory.commands.length > 0),
+    );
     await runUntilIdle(killed, { signal });
     const stopped: string[] = [];
     const commands = {
@@ -172,7 +188,10 @@ describe('a command', () => {
       isRunning: async () => true,
       stop: async (attempt: string) => void stopped.push(attempt),
     };
-    await runUntilIdle({ ...memory, ports: { ...memory.ports, commands } }, { timeouts: { osCommand: 1000, reboot: 60_000 } });
+    await runUntilIdle(
+      { ...memory, ports: { ...memory.ports, commands } },
+      { timeouts: { osCommand: 1000, reboot: 60_000 } },
+    );
     expect(answerOf(memory)).toEqual(['failed', 'OS_NOT_REBOOTED']);
     expect(stopped).toEqual([]);
   });

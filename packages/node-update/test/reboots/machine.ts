@@ -1,7 +1,16 @@
 import { expect } from '@jest/globals';
 import { marks } from '@gardener-inplace/api';
 import type { CommandResult, MemoryNode } from '../../src/index.js';
-import { annotationsOf, config, labelsOf, makeReady, osRelease, runUntilIdle, secretOf, settledNode } from '../fixture.js';
+import {
+  annotationsOf,
+  config,
+  labelsOf,
+  makeReady,
+  osRelease,
+  runUntilIdle,
+  secretOf,
+  settledNode,
+} from '../fixture.js';
 
 /** Another boot, into that version. */
 export const boot = (memory: MemoryNode, version: string, bootID: string): void => {
@@ -28,10 +37,14 @@ export async function runUntilNoted(memory: MemoryNode, text: string): Promise<v
   const { files } = memory.ports;
   const write: typeof files.write = async (path, content, mode) => {
     await files.write(path, content, mode);
-    if (path.endsWith('journal.json') && String(content).includes(text)) down.abort(new Error('the machine goes down'));
+    if (path.endsWith('journal.json') && String(content).includes(text))
+      down.abort(new Error('the machine goes down'));
     down.signal.throwIfAborted();
   };
-  await runUntilIdle({ ...memory, ports: { ...memory.ports, files: { ...files, write } } }, { signal: down.signal });
+  await runUntilIdle(
+    { ...memory, ports: { ...memory.ports, files: { ...files, write } } },
+    { signal: down.signal },
+  );
   expect(down.signal.aborted).toBe(true);
 }
 

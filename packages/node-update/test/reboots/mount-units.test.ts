@@ -1,7 +1,16 @@
 import { describe, expect, it } from '@jest/globals';
 import { marks, type Unit } from '@gardener-inplace/api';
 import { type MemoryNode, paths, type ServiceManager } from '../../src/index.js';
-import { annotationsOf, config, type ConfigParts, makeReady, runUntilIdle, secretOf, settledNode, textFile } from '../fixture.js';
+import {
+  annotationsOf,
+  config,
+  type ConfigParts,
+  makeReady,
+  runUntilIdle,
+  secretOf,
+  settledNode,
+  textFile,
+} from '../fixture.js';
 import { answerOf, boot } from './machine.js';
 
 const mount: Unit = { name: 'var-lib-kubelet.mount', content: '[Mount]\nWhat=/dev/sdb' };
@@ -16,12 +25,18 @@ async function createNode(units: readonly Unit[], files: ConfigParts['files'] = 
   /** systemd's ID for the last start of a unit. A unit that the boot has found active has none. */
   const invocations = new Map<string, string>();
   /** What happens at the next run of the OS update command, and what else fails. */
-  const faults = { rollsBack: false, losesFiles: [] as string[], failingUnits: [] as string[], failingPulls: 0 };
+  const faults = {
+    rollsBack: false,
+    losesFiles: [] as string[],
+    failingUnits: [] as string[],
+    failingPulls: 0,
+  };
 
   async function reboot(version: string): Promise<void> {
     for (const path of faults.losesFiles) await memory.ports.files.remove(path);
     active.clear();
-    for (const path of memory.files.keys()) if (path.startsWith(paths.units)) active.add(path.slice(paths.units.length + 1));
+    for (const path of memory.files.keys())
+      if (path.startsWith(paths.units)) active.add(path.slice(paths.units.length + 1));
     boot(memory, version, `${await memory.ports.host.bootID()}+`);
   }
 
@@ -43,7 +58,16 @@ async function createNode(units: readonly Unit[], files: ConfigParts['files'] = 
       names.map((unit) => {
         const activeState = active.has(unit) ? 'active' : 'inactive';
         const invocation = invocations.get(unit);
-        return { unit, loadState: 'loaded', activeState, subState: '', result: 'success', runsOnDemand: false, changed: 0, invocation };
+        return {
+          unit,
+          loadState: 'loaded',
+          activeState,
+          subState: '',
+          result: 'success',
+          runsOnDemand: false,
+          changed: 0,
+          invocation,
+        };
       }),
   };
   const images: typeof memory.ports.images = {
@@ -55,7 +79,8 @@ async function createNode(units: readonly Unit[], files: ConfigParts['files'] = 
   };
   const ports = { ...memory.ports, services, images };
   // An agent that never comes to rest must fail the test, not hang it.
-  const runAgent = () => runUntilIdle({ ...memory, ports }, { signal: AbortSignal.timeout(20_000) });
+  const runAgent = () =>
+    runUntilIdle({ ...memory, ports }, { signal: AbortSignal.timeout(20_000) });
 
   let orders = 0;
   async function update(parts: ConfigParts) {
@@ -75,7 +100,11 @@ describe('an OS update that keeps /etc', () => {
     mount,
     { name: 'data.automount', content: '[Automount]' },
     { name: 'dev-sdc.swap', content: '[Swap]' },
-    { name: 'agent.socket', content: '[Socket]', dropIns: [{ name: '10-port.conf', content: '[Socket]' }] },
+    {
+      name: 'agent.socket',
+      content: '[Socket]',
+      dropIns: [{ name: '10-port.conf', content: '[Socket]' }],
+    },
   ])('restarts the services, but not the active unit $name', async (unit) => {
     const node = await createNode([unit, service]);
     expect(await node.update({ os: '2.0.0' })).toEqual(successful);
@@ -99,7 +128,11 @@ describe('an OS update that resets /etc', () => {
   });
 
   it('restarts an active unit that the boot started without its drop-in', async () => {
-    const socket = { name: 'agent.socket', content: '[Socket]', dropIns: [{ name: '10-port.conf', content: '[Socket]' }] };
+    const socket = {
+      name: 'agent.socket',
+      content: '[Socket]',
+      dropIns: [{ name: '10-port.conf', content: '[Socket]' }],
+    };
     const node = await createNode([socket]);
     node.faults.losesFiles = [`${pathOf(socket)}.d/10-port.conf`];
     expect(await node.update({ os: '2.0.0' })).toEqual(successful);
@@ -160,7 +193,10 @@ describe('the retry of a failed update', () => {
   ])('succeeds after a rollback, if the node %s', async (_, before) => {
     const node = await createNode(before);
     node.faults.rollsBack = true;
-    expect(await node.update({ os: '2.0.0', units: [mount] })).toEqual(['failed', 'OS_ROLLED_BACK']);
+    expect(await node.update({ os: '2.0.0', units: [mount] })).toEqual([
+      'failed',
+      'OS_ROLLED_BACK',
+    ]);
     node.faults.rollsBack = false;
     expect(await node.update({ os: '2.0.0', units: [mount] })).toEqual(successful);
   });
@@ -189,7 +225,10 @@ describe('a mount that a failed update has added', () => {
   it('does not block an update to another version', async () => {
     const node = await createNode([]);
     node.faults.rollsBack = true;
-    expect(await node.update({ os: '2.0.0', units: [mount] })).toEqual(['failed', 'OS_ROLLED_BACK']);
+    expect(await node.update({ os: '2.0.0', units: [mount] })).toEqual([
+      'failed',
+      'OS_ROLLED_BACK',
+    ]);
     node.faults.rollsBack = false;
     expect(await node.update({ os: '2.0.1', units: [mount] })).toEqual(successful);
   });
@@ -226,7 +265,10 @@ describe('a mount that could not be changed because it was in use', () => {
     });
     const original = withCredentials('/etc/first');
     const node = await createNode(original.units, original.files);
-    expect(await node.update({ os: '2.0.0', ...withCredentials('/etc/second') })).toEqual(['failed', 'STEP_FAILED']);
+    expect(await node.update({ os: '2.0.0', ...withCredentials('/etc/second') })).toEqual([
+      'failed',
+      'STEP_FAILED',
+    ]);
     expect(await node.update({ os: '2.0.0', ...original })).toEqual(successful);
   });
 
@@ -248,7 +290,10 @@ describe('a change that is taken back', () => {
     const node = await createNode([mount]);
     node.active.delete(mount.name);
     node.faults.rollsBack = true;
-    expect(await node.update({ os: '2.0.0', units: [movedMount] })).toEqual(['failed', 'OS_ROLLED_BACK']);
+    expect(await node.update({ os: '2.0.0', units: [movedMount] })).toEqual([
+      'failed',
+      'OS_ROLLED_BACK',
+    ]);
     node.faults.rollsBack = false;
     expect(await node.update({ os: '2.0.1' })).toEqual(['failed', 'STEP_FAILED']);
     expect(await node.update({ os: '2.0.1' })).toEqual(['failed', 'STEP_FAILED']);

@@ -1,15 +1,31 @@
 import { describe, expect, it } from '@jest/globals';
 import { marks } from '@gardener-inplace/api';
 import type { MemoryNode } from '../../src/index.js';
-import { annotationsOf, checksumOf, config, labelsOf, makeReady, runUntilIdle, secretOf, settledNode } from '../fixture.js';
+import {
+  annotationsOf,
+  checksumOf,
+  config,
+  labelsOf,
+  makeReady,
+  runUntilIdle,
+  secretOf,
+  settledNode,
+} from '../fixture.js';
 import { answerOf, reboots } from './machine.js';
 
 describe('a Node that shows what ran before', () => {
   const shows = (memory: MemoryNode, kubeletVersion: string, osImage = 'Test Linux 1.0.0'): void =>
-    memory.setNode((node) => ({ ...node, status: { ...node?.status, nodeInfo: { kubeletVersion, osImage } } }));
+    memory.setNode((node) => ({
+      ...node,
+      status: { ...node?.status, nodeInfo: { kubeletVersion, osImage } },
+    }));
 
   /** Ordered to go to kubelet 1.32.0; its kubelet writes that after some time, or never. */
-  const resultAfter = async (seconds: number, parts = {}, osImage?: string): Promise<readonly (string | undefined)[]> => {
+  const resultAfter = async (
+    seconds: number,
+    parts = {},
+    osImage?: string,
+  ): Promise<readonly (string | undefined)[]> => {
     const memory = await settledNode(config(), { command: (_, node) => reboots(node) });
     memory.setSecret(secretOf(config({ kubelet: '1.32.0', ...parts })));
     makeReady(memory);
@@ -29,7 +45,10 @@ describe('a Node that shows what ran before', () => {
 
   it('is waited for, and then believed', async () => {
     expect(await resultAfter(60)).toEqual(['successful', undefined]);
-    expect(await resultAfter(60, { os: '1.1.0' }, 'Test Linux 1.1.0')).toEqual(['successful', undefined]);
+    expect(await resultAfter(60, { os: '1.1.0' }, 'Test Linux 1.1.0')).toEqual([
+      'successful',
+      undefined,
+    ]);
   });
 
   it('is no failure while nobody can tell, because the API server is away', async () => {
@@ -39,7 +58,8 @@ describe('a Node that shows what ran before', () => {
     const { api } = memory.ports;
     const begin = memory.now();
     const isAway = (): boolean => memory.commands.length > 0 && memory.now() - begin < 3_600_000;
-    const getNode: typeof api.getNode = () => (isAway() ? Promise.reject(new Error('connection refused')) : api.getNode());
+    const getNode: typeof api.getNode = () =>
+      isAway() ? Promise.reject(new Error('connection refused')) : api.getNode();
     await runUntilIdle({ ...memory, ports: { ...memory.ports, api: { ...api, getNode } } });
     expect(memory.now() - begin).toBeGreaterThan(3_600_000);
     expect(answerOf(memory)).toEqual(['successful', undefined]);
@@ -47,7 +67,10 @@ describe('a Node that shows what ran before', () => {
 
   it('makes the update a failure when that lasts', async () => {
     expect(await resultAfter(3600)).toEqual(['failed', 'KUBELET_UNHEALTHY']);
-    expect(await resultAfter(60, { os: '1.1.0' }, 'Test Linux 1.0.0')).toEqual(['failed', 'KUBELET_UNHEALTHY']);
+    expect(await resultAfter(60, { os: '1.1.0' }, 'Test Linux 1.0.0')).toEqual([
+      'failed',
+      'KUBELET_UNHEALTHY',
+    ]);
   });
 
   it('is not told that a config is applied whose kubelet does not run yet', async () => {
@@ -66,7 +89,10 @@ describe('a Node that shows what ran before', () => {
 
 describe('a kubelet that falls while pods restart', () => {
   it('makes the update a failure', async () => {
-    const pod = { metadata: { name: 'daemon', namespace: 'kube-system', uid: '1' }, spec: { nodeName: 'node-1' } };
+    const pod = {
+      metadata: { name: 'daemon', namespace: 'kube-system', uid: '1' },
+      spec: { nodeName: 'node-1' },
+    };
     const memory: MemoryNode = await settledNode(config(), {
       pods: [pod],
       kubelet: () => ({ healthy: memory.pods.size > 0, detail: 'connection refused' }),

@@ -25,7 +25,12 @@ describe('the reconciliation delay', () => {
     const memory = await settledNode();
     annotate(memory, { [marks.reconciliationDelay]: '2m' });
     const { signal } = new AbortController();
-    const agent = { ports: memory.ports, settings: { ...defaultSettings, nodeName: 'node-1' }, signal, memory: {} };
+    const agent = {
+      ports: memory.ports,
+      settings: { ...defaultSettings, nodeName: 'node-1' },
+      signal,
+      memory: {},
+    };
     await reconcile(agent);
     memory.setSecret(secretOf(config({ kubelet: '1.31.2' })));
     expect(await reconcile(agent)).toMatchObject({ then: 'wait', requeueAfter: 120_000 });

@@ -4,82 +4,144 @@ import { describe, expect, it } from '@jest/globals';
 import { marks, type OperatingSystemConfig, type Secret } from '@gardener-inplace/api';
 import { parse } from 'yaml';
 import { paths } from '../../src/index.js';
-import { annotationsOf, config, labelsOf, makeReady, osRelease, secretName, settledNode, textFile } from '../fixture.js';
-import { apply, bootWithFreshEtc, newNode, resultOf, settle, textOf, updateCommand } from './shoot-node.js';
+import {
+  annotationsOf,
+  config,
+  labelsOf,
+  makeReady,
+  osRelease,
+  secretName,
+  settledNode,
+  textFile,
+} from '../fixture.js';
+import {
+  apply,
+  bootWithFreshEtc,
+  newNode,
+  resultOf,
+  settle,
+  textOf,
+  updateCommand,
+} from './shoot-node.js';
 
 const name = 'gardener-node-agent.service';
 const unitFile = `${paths.units}/${name}`;
 const binary = '/opt/bin/gardener-node-agent';
 const settingsFile = '/var/lib/gardener-node-agent/config-v1.yaml';
-const gardener = { units: [{ name, content: `ExecStart=${binary}` }], files: [textFile(binary, 'theirs')] };
+const gardener = {
+  units: [{ name, content: `ExecStart=${binary}` }],
+  files: [textFile(binary, 'theirs')],
+};
 const installed = { [unitFile]: 'ours', [binary]: 'ours' };
 const kubeconfig = '{"clusters":[{"name":"c","cluster":{"server":"https://api.example"}}]}';
 const agentKubeconfig = { '/var/lib/gardener-node-agent/credentials/kubeconfig': kubeconfig };
 
 describe("gardener-node-agent's unit and binary", () => {
-  it.each([name, 'other.service'])('are never written, started or removed by an agent that runs as %s', async (ownUnit) => {
-    const memory = newNode(config(gardener), { files: installed });
-    await settle(memory, { ownUnit });
-    expect(textOf(memory, unitFile)).toBe('ours');
-    await bootWithFreshEtc(memory, '1.0.0');
-    expect(await settle(memory, { ownUnit })).toEqual(['kubelet.service']);
-    memory.reboot('once more');
-    expect(await settle(memory, { ownUnit })).toEqual([]);
-    await apply(memory, config(), { ownUnit });
-    expect(textOf(memory, binary)).toBe('ours');
-    expect(memory.jobs.filter((job) => job.endsWith(name))).toEqual([]);
-  });
+  it.each([name, 'other.service'])(
+    'are never written, started or removed by an agent that runs as %s',
+    async (ownUnit) => {
+      const memory = newNode(config(gardener), { files: installed });
+      await settle(memory, { ownUnit });
+      expect(textOf(memory, unitFile)).toBe('ours');
+      await bootWithFreshEtc(memory, '1.0.0');
+      expect(await settle(memory, { ownUnit })).toEqual(['kubelet.service']);
+      memory.reboot('once more');
+      expect(await settle(memory, { ownUnit })).toEqual([]);
+      await apply(memory, config(), { ownUnit });
+      expect(textOf(memory, binary)).toBe('ours');
+      expect(memory.jobs.filter((job) => job.endsWith(name))).toEqual([]);
+    },
+  );
 
   it('stay unmanaged when the settings name others', async () => {
     const memory = newNode(config(gardener));
-    expect(await settle(memory, { unmanagedUnits: ['kubelet.service'], unmanagedFiles: ['/opt/bin/kubelet'] })).toEqual([]);
-    expect([unitFile, binary, '/opt/bin/kubelet'].map((path) => memory.files.has(path))).toEqual([false, false, false]);
+    expect(
+      await settle(memory, {
+        unmanagedUnits: ['kubelet.service'],
+        unmanagedFiles: ['/opt/bin/kubelet'],
+      }),
+    ).toEqual([]);
+    expect([unitFile, binary, '/opt/bin/kubelet'].map((path) => memory.files.has(path))).toEqual([
+      false,
+      false,
+      false,
+    ]);
   });
 
-  it.each([name, 'other.service'])('do not keep a config from deploying this agent as %s', async (ownUnit) => {
-    const content = 'ExecStart=/opt/bin/gardener-inplace-node-agent';
-    const memory = newNode(config({ units: [{ name: ownUnit, content }] }));
-    expect(await settle(memory, { ownUnit })).toEqual(['kubelet.service']);
-    expect(textOf(memory, `${paths.units}/${ownUnit}`)).toBe(content);
-  });
+  it.each([name, 'other.service'])(
+    'do not keep a config from deploying this agent as %s',
+    async (ownUnit) => {
+      const content = 'ExecStart=/opt/bin/gardener-inplace-node-agent';
+      const memory = newNode(config({ units: [{ name: ownUnit, content }] }));
+      expect(await settle(memory, { ownUnit })).toEqual(['kubelet.service']);
+      expect(textOf(memory, `${paths.units}/${ownUnit}`)).toBe(content);
+    },
+  );
 });
 
 describe('a node of a Shoot', () => {
   it('gets its role and Kubernetes version in a pool that is rolled', async () => {
-    const files = [textFile(settingsFile, 'controllers:\n  operatingSystemConfig:\n    kubernetesVersion: 1.35.5\n')];
-    const memory = newNode({ metadata: { name: secretName }, spec: { units: gardener.units, files } });
+    const files = [
+      textFile(
+        settingsFile,
+        'controllers:\n  operatingSystemConfig:\n    kubernetesVersion: 1.35.5\n',
+      ),
+    ];
+    const memory = newNode({
+      metadata: { name: secretName },
+      spec: { units: gardener.units, files },
+    });
     await settle(memory);
-    expect(labelsOf(memory)).toMatchObject({ [marks.kubernetesVersion]: '1.35.5', 'node-role.kubernetes.io/worker': '' });
+    expect(labelsOf(memory)).toMatchObject({
+      [marks.kubernetesVersion]: '1.35.5',
+      'node-role.kubernetes.io/worker': '',
+    });
   });
 
   it('gets the files for its host name in lower case, with their setuid bits', async () => {
-    const memory = await settledNode(config({ files: [{ ...textFile('/etc/x', 'x', 0o4755), hostName: 'node-1' }] }), {
-      hostName: 'NODE-1',
-    });
+    const memory = await settledNode(
+      config({ files: [{ ...textFile('/etc/x', 'x', 0o4755), hostName: 'node-1' }] }),
+      {
+        hostName: 'NODE-1',
+      },
+    );
     expect(memory.files.get('/etc/x')).toEqual({ content: 'x', mode: 0o4755 });
   });
 
-  it.each([osRelease('1.0.0'), undefined])('updates its kubelet if the config names no OS version (os-release %j)', async (text) => {
-    const memory = await settledNode(config({ os: '' }), { osRelease: text });
-    expect(annotationsOf(memory)[marks.heldBack]).toBeUndefined();
-    expect(await apply(memory, config({ os: '', kubelet: '1.32.0' }))).toEqual([]);
-    makeReady(memory);
-    expect(await settle(memory)).toEqual(['kubelet.service']);
-    expect([resultOf(memory), memory.commands]).toEqual(['successful', []]);
-  });
+  it.each([osRelease('1.0.0'), undefined])(
+    'updates its kubelet if the config names no OS version (os-release %j)',
+    async (text) => {
+      const memory = await settledNode(config({ os: '' }), { osRelease: text });
+      expect(annotationsOf(memory)[marks.heldBack]).toBeUndefined();
+      expect(await apply(memory, config({ os: '', kubelet: '1.32.0' }))).toEqual([]);
+      makeReady(memory);
+      expect(await settle(memory)).toEqual(['kubelet.service']);
+      expect([resultOf(memory), memory.commands]).toEqual(['successful', []]);
+    },
+  );
 
   it.each([
     ['static', false],
     ['none', true],
-  ])('with CPU manager policy %s keeps its CPU state when reservations change: %s', async (policy, isKept) => {
-    const memory = await settledNode(config({ policy }), { files: { [paths.cpuManagerState]: '{}' } });
-    makeReady(memory);
-    await apply(memory, config({ policy, reserved: '2Gi' }));
-    expect([resultOf(memory), memory.files.has(paths.cpuManagerState)]).toEqual(['successful', isKept]);
-  });
+  ])(
+    'with CPU manager policy %s keeps its CPU state when reservations change: %s',
+    async (policy, isKept) => {
+      const memory = await settledNode(config({ policy }), {
+        files: { [paths.cpuManagerState]: '{}' },
+      });
+      makeReady(memory);
+      await apply(memory, config({ policy, reserved: '2Gi' }));
+      expect([resultOf(memory), memory.files.has(paths.cpuManagerState)]).toEqual([
+        'successful',
+        isKept,
+      ]);
+    },
+  );
 
   it('bootstraps its kubelet with a token that arrives in the first config', async () => {
-    const memory = newNode(config({ files: [textFile(paths.bootstrapToken, 'token')] }), { files: agentKubeconfig });
+    const memory = newNode(config({ files: [textFile(paths.bootstrapToken, 'token')] }), {
+      files: agentKubeconfig,
+    });
     await settle(memory);
     expect(memory.files.has(paths.kubeletClientCertificate)).toBe(true);
   });
@@ -92,18 +154,26 @@ describe('a node of a Shoot', () => {
   });
 });
 
-const upstream = process.env['GARDENER_INPLACE_UPSTREAM'] ?? join(import.meta.dirname, '../../../../../shared/data/upstream');
+const upstream =
+  process.env['GARDENER_INPLACE_UPSTREAM'] ??
+  join(import.meta.dirname, '../../../../../shared/data/upstream');
 const folder = join(upstream, 'gardenlet-secrets');
 
 // Upstream's Secrets are not ours to publish: these run where a copy lies beside the repository.
 (existsSync(folder) ? describe : describe.skip)('the Secrets that gardenlet made', () => {
   it('are carried out whole, one after another', async () => {
     const files = { ...installed, ...agentKubeconfig, [paths.bootstrapToken]: 'token' };
-    const memory = newNode(config(), { files, osRelease: osRelease('1443.8.0'), command: updateCommand });
+    const memory = newNode(config(), {
+      files,
+      osRelease: osRelease('1443.8.0'),
+      command: updateCommand,
+    });
     const drained: string[] = [];
     for (const [at, file] of readdirSync(folder).toSorted().entries()) {
       const secret = JSON.parse(readFileSync(join(folder, file), 'utf8')) as Secret;
-      const { spec } = parse(Buffer.from(secret.data?.['osc.yaml'] ?? '', 'base64').toString()) as OperatingSystemConfig;
+      const { spec } = parse(
+        Buffer.from(secret.data?.['osc.yaml'] ?? '', 'base64').toString(),
+      ) as OperatingSystemConfig;
       memory.setSecret({ ...secret, metadata: { ...secret.metadata, name: secretName } });
       await settle(memory);
       if (annotationsOf(memory)[marks.heldBack] !== undefined) {
@@ -111,21 +181,33 @@ const folder = join(upstream, 'gardenlet-secrets');
         makeReady(memory, `2026-02-0${at}T00:00:00Z`);
         await settle(memory);
       }
-      expect(annotationsOf(memory)[marks.appliedChecksum]).toBe(secret.metadata?.annotations?.[marks.secretChecksum]);
+      expect(annotationsOf(memory)[marks.appliedChecksum]).toBe(
+        secret.metadata?.annotations?.[marks.secretChecksum],
+      );
       for (const {
         path,
         permissions,
         content: { inline, imageRef },
       } of (spec.files ?? []).filter((entry) => entry.path !== binary)) {
-        const data = inline && Buffer.from(inline.data, inline.encoding === 'b64' ? 'base64' : 'utf8').toString();
-        expect(memory.files.get(path)).toEqual({ content: data ?? `${imageRef?.image}:${imageRef?.filePathInImage}`, mode: permissions });
+        const data =
+          inline &&
+          Buffer.from(inline.data, inline.encoding === 'b64' ? 'base64' : 'utf8').toString();
+        expect(memory.files.get(path)).toEqual({
+          content: data ?? `${imageRef?.image}:${imageRef?.filePathInImage}`,
+          mode: permissions,
+        });
       }
       for (const unit of (spec.units ?? []).filter((entry) => entry.name !== name)) {
         expect(textOf(memory, `${paths.units}/${unit.name}`)).toBe(unit.content);
         expect(memory.jobs).toContain(`restart ${unit.name}`);
       }
-      expect(textOf(memory, '/etc/containerd/config.toml')).toContain(`"${spec.criConfig?.containerd?.sandboxImage}"`);
-      expect([textOf(memory, binary), textOf(memory, unitFile) ?? 'ours']).toEqual(['ours', 'ours']);
+      expect(textOf(memory, '/etc/containerd/config.toml')).toContain(
+        `"${spec.criConfig?.containerd?.sandboxImage}"`,
+      );
+      expect([textOf(memory, binary), textOf(memory, unitFile) ?? 'ours']).toEqual([
+        'ours',
+        'ours',
+      ]);
     }
     expect(drained).toEqual(['3-reserved.json', '4-minor-and-os.json', '5-ca.json']);
   });

@@ -28,11 +28,16 @@ import {
   withContainerd,
 } from './shoot-node.js';
 
-const shared = (memory: MemoryNode): unknown => parse(textOf(memory, paths.foreignLastApplied) ?? '', { version: '1.1' });
+const shared = (memory: MemoryNode): unknown =>
+  parse(textOf(memory, paths.foreignLastApplied) ?? '', { version: '1.1' });
 
 async function originalBegins(memory: MemoryNode, osc: OperatingSystemConfig): Promise<void> {
   memory.setSecret(secretOf(osc));
-  await memory.ports.files.write(paths.foreignChanges, stringify({ files: {}, operatingSystemConfigChecksum: checksumOf(osc) }), 0o600);
+  await memory.ports.files.write(
+    paths.foreignChanges,
+    stringify({ files: {}, operatingSystemConfigChecksum: checksumOf(osc) }),
+    0o600,
+  );
 }
 
 async function originalApplies(memory: MemoryNode, osc: OperatingSystemConfig): Promise<void> {
@@ -42,33 +47,63 @@ async function originalApplies(memory: MemoryNode, osc: OperatingSystemConfig): 
 }
 
 const originalReports = (memory: MemoryNode, result: string): void =>
-  memory.setNode((node) => ({ ...node, metadata: { ...node?.metadata, labels: { ...labelsOf(memory), [marks.updateResult]: result } } }));
+  memory.setNode((node) => ({
+    ...node,
+    metadata: { ...node?.metadata, labels: { ...labelsOf(memory), [marks.updateResult]: result } },
+  }));
 
 const asEarlierRelease = (memory: MemoryNode, applied: OperatingSystemConfig): Promise<void> =>
-  memory.ports.files.write(paths.journal, JSON.stringify({ format: 1, applied: checksumOf(applied) }), 0o600);
+  memory.ports.files.write(
+    paths.journal,
+    JSON.stringify({ format: 1, applied: checksumOf(applied) }),
+    0o600,
+  );
 
 const minor = { kubelet: '1.32.0' };
 const plainChange = config({ ...minor, files: [textFile('/etc/x', 'x')] });
 
 describe('the shared last applied config', () => {
   it("has gardener-node-agent's form, whatever the Secret's vocabulary", async () => {
-    const files = ['yes', '0644', '2026-01-01', ' a\n\tb \n\n', '\u0085\u007f', `${'long '.repeat(40)}\\`].map((data, at) =>
-      textFile(`/etc/${at}`, data),
-    );
+    const files = [
+      'yes',
+      '0644',
+      '2026-01-01',
+      ' a\n\tb \n\n',
+      '\u0085\u007f',
+      `${'long '.repeat(40)}\\`,
+    ].map((data, at) => textFile(`/etc/${at}`, data));
     const osc = withContainerd({}, { files });
-    const memory = await settledNode(osc, { secrets: [nodeAgentSecretOf(osc, { vocabulary: 'gep' })] });
-    const units = [...(osc.spec.units ?? []), { name: 'containerd.service', dropIns: [{ name: '30-env_config.conf' }] }];
-    expect(shared(memory)).toMatchObject({ kind: 'OperatingSystemConfig', spec: { ...osc.spec, units }, status: { ...osc.status } });
-    expect(memory.files.get(paths.foreignLastApplied)).toEqual({ mode: 0o600, content: expect.stringMatching(/^[\n -~]*$/) });
+    const memory = await settledNode(osc, {
+      secrets: [nodeAgentSecretOf(osc, { vocabulary: 'gep' })],
+    });
+    const units = [
+      ...(osc.spec.units ?? []),
+      { name: 'containerd.service', dropIns: [{ name: '30-env_config.conf' }] },
+    ];
+    expect(shared(memory)).toMatchObject({
+      kind: 'OperatingSystemConfig',
+      spec: { ...osc.spec, units },
+      status: { ...osc.status },
+    });
+    expect(memory.files.get(paths.foreignLastApplied)).toEqual({
+      mode: 0o600,
+      content: expect.stringMatching(/^[\n -~]*$/),
+    });
   });
 
-  it.each(['this', 'an earlier'])('counts if gardener-node-agent wrote it after %s release ran', async (release) => {
-    const memory = await settledNode();
-    if (release !== 'this') await asEarlierRelease(memory, config());
-    await originalApplies(memory, config(minor));
-    expect(await apply(memory, plainChange)).toEqual([]);
-    expect([textOf(memory, '/etc/x'), textOf(memory, paths.foreignChanges)]).toEqual(['x', undefined]);
-  });
+  it.each(['this', 'an earlier'])(
+    'counts if gardener-node-agent wrote it after %s release ran',
+    async (release) => {
+      const memory = await settledNode();
+      if (release !== 'this') await asEarlierRelease(memory, config());
+      await originalApplies(memory, config(minor));
+      expect(await apply(memory, plainChange)).toEqual([]);
+      expect([textOf(memory, '/etc/x'), textOf(memory, paths.foreignChanges)]).toEqual([
+        'x',
+        undefined,
+      ]);
+    },
+  );
 
   it('does not count if an earlier release has updated the node since', async () => {
     const memory = await settledNode(config(minor));
@@ -107,7 +142,9 @@ describe('the shared last applied config', () => {
   it.each([undefined, '', 'spec: {"'])('is put back if it is found as %j', async (text) => {
     const memory = await settledNode();
     const { files } = memory.ports;
-    await (text === undefined ? files.remove(paths.foreignLastApplied) : files.write(paths.foreignLastApplied, text, 0o600));
+    await (text === undefined
+      ? files.remove(paths.foreignLastApplied)
+      : files.write(paths.foreignLastApplied, text, 0o600));
     expect(await settle(memory)).toEqual([]);
     expect(shared(memory)).toMatchObject({ spec: { ...config().spec } });
   });
@@ -120,7 +157,10 @@ describe('an update during which the agents are exchanged', () => {
     ['before', 1],
     ['after', 0],
   ])('is finished by this agent if it arrives %s the reboot', async (moment, commands) => {
-    const memory = newNode(config(), { command: updateCommand, files: { [`${paths.units}/kubelet.service`]: '[Service]' } });
+    const memory = newNode(config(), {
+      command: updateCommand,
+      files: { [`${paths.units}/kubelet.service`]: '[Service]' },
+    });
     await originalApplies(memory, config());
     await originalBegins(memory, update);
     makeReady(memory);
@@ -132,18 +172,21 @@ describe('an update during which the agents are exchanged', () => {
     expect(annotationsOf(memory)[marks.updatingOsVersion]).toBeUndefined();
   });
 
-  it.each(['successful', 'failed'])('is not resumed once gardener-node-agent has reported it as %s', async (result) => {
-    const { arm, beforeEffect } = killSwitch();
-    const memory = await settledNode(config(), { beforeEffect });
-    makeReady(memory);
-    arm('restart kubelet.service');
-    await apply(memory, update);
-    await (result === 'failed' ? originalBegins : originalApplies)(memory, update);
-    if (result === 'successful') memory.setOsRelease(osRelease('2.0.0'));
-    originalReports(memory, result);
-    expect(await settle(memory)).toEqual([]);
-    expect([resultOf(memory), memory.commands]).toEqual([result, []]);
-  });
+  it.each(['successful', 'failed'])(
+    'is not resumed once gardener-node-agent has reported it as %s',
+    async (result) => {
+      const { arm, beforeEffect } = killSwitch();
+      const memory = await settledNode(config(), { beforeEffect });
+      makeReady(memory);
+      arm('restart kubelet.service');
+      await apply(memory, update);
+      await (result === 'failed' ? originalBegins : originalApplies)(memory, update);
+      if (result === 'successful') memory.setOsRelease(osRelease('2.0.0'));
+      originalReports(memory, result);
+      expect(await settle(memory)).toEqual([]);
+      expect([resultOf(memory), memory.commands]).toEqual([result, []]);
+    },
+  );
 
   it('is not resumed on a node that was given back meanwhile', async () => {
     const { arm, beforeEffect } = killSwitch();
@@ -162,6 +205,9 @@ describe('an update during which the agents are exchanged', () => {
     memory.setSecret(secretOf(update));
     makeReady(memory);
     await settle(memory, {}, 5);
-    expect([resultOf(memory), annotationsOf(memory)[marks.updatingOsVersion]]).toEqual(['failed', '2.0.0']);
+    expect([resultOf(memory), annotationsOf(memory)[marks.updatingOsVersion]]).toEqual([
+      'failed',
+      '2.0.0',
+    ]);
   });
 });

@@ -21,7 +21,11 @@ interface Course {
 const courses: readonly Course[] = [
   { name: 'updated-shipped', vocabulary: 'shipped' },
   { name: 'updated-gep', vocabulary: 'gep' },
-  { name: 'failed-shipped', vocabulary: 'shipped', trouble: [{ exitCode: 1, output: 'no space left' }] },
+  {
+    name: 'failed-shipped',
+    vocabulary: 'shipped',
+    trouble: [{ exitCode: 1, output: 'no space left' }],
+  },
   { name: 'failed-gep', vocabulary: 'gep', trouble: [{ exitCode: 1, output: 'no space left' }] },
   {
     name: 'retried',
@@ -35,7 +39,11 @@ const courses: readonly Course[] = [
 ];
 
 /** Plays a course of events and notes the node before everything that the agent changes, as a kill would leave it. */
-async function record({ vocabulary, trouble = [], isReplaced = false }: Course): Promise<readonly string[]> {
+async function record({
+  vocabulary,
+  trouble = [],
+  isReplaced = false,
+}: Course): Promise<readonly string[]> {
   const lines: string[] = [];
   let last: object = {};
   let secret: Secret = secrets.first;
@@ -69,7 +77,12 @@ async function record({ vocabulary, trouble = [], isReplaced = false }: Course):
       '/var/lib/kubelet/kubeconfig-real': kubeconfig,
       '/var/lib/kubelet/pki/kubelet-client-current.pem': 'certificate',
     },
-    pods: [{ metadata: { name: 'daemon', namespace: 'kube-system', uid: '1' }, spec: { nodeName: 'node-1' } }],
+    pods: [
+      {
+        metadata: { name: 'daemon', namespace: 'kube-system', uid: '1' },
+        spec: { nodeName: 'node-1' },
+      },
+    ],
     beforeEffect: (effect) => {
       note();
       if (!isReplaced || secret !== secrets.harmless || effect !== 'remove /etc/old') return;

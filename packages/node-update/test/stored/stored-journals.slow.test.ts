@@ -28,25 +28,45 @@ const courses = [
   { release: '0d44562', course: 'replaced', states: 68, vocabulary: 'shipped' },
 ] as const;
 
-const success = { shipped: { [marks.updateResult]: 'successful' }, gep: { [marks.updateSuccessful]: 'true' } } as const;
-const failure = { shipped: { [marks.updateResult]: 'failed' }, gep: { [marks.updateFailed]: 'true' } } as const;
+const success = {
+  shipped: { [marks.updateResult]: 'successful' },
+  gep: { [marks.updateSuccessful]: 'true' },
+} as const;
+const failure = {
+  shipped: { [marks.updateResult]: 'failed' },
+  gep: { [marks.updateFailed]: 'true' },
+} as const;
 
 const has = (memory: MemoryNode, labels: Readonly<Record<string, string>>): boolean =>
-  Object.entries(labels).every(([name, value]) => memory.node()?.metadata?.labels?.[name] === value);
+  Object.entries(labels).every(
+    ([name, value]) => memory.node()?.metadata?.labels?.[name] === value,
+  );
 
 /** Pods that took the place of those that an agent had deleted already: they run on the updated node and are to stay. */
 const successors = ({ pods }: StoredNode): StoredNode['pods'] =>
   Object.keys(pods).length > 0
     ? {}
-    : { 'daemon-2': { metadata: { name: 'daemon-2', namespace: 'kube-system', uid: '2' }, spec: { nodeName: 'node-1' } } };
+    : {
+        'daemon-2': {
+          metadata: { name: 'daemon-2', namespace: 'kube-system', uid: '2' },
+          spec: { nodeName: 'node-1' },
+        },
+      };
 
 /** Today's agent on the node, with the orders that the controller gives in the end. */
-async function finish(stored: StoredNode, secret: Secret, vocabulary: 'gep' | 'shipped'): Promise<MemoryNode> {
-  const memory = await wakeUp({ ...stored, pods: { ...stored.pods, ...successors(stored) } }, (_, node) => {
-    node.setOsRelease(osRelease('1.1.0'));
-    node.reboot('boot-2');
-    return { exitCode: 0, output: '' };
-  });
+async function finish(
+  stored: StoredNode,
+  secret: Secret,
+  vocabulary: 'gep' | 'shipped',
+): Promise<MemoryNode> {
+  const memory = await wakeUp(
+    { ...stored, pods: { ...stored.pods, ...successors(stored) } },
+    (_, node) => {
+      node.setOsRelease(osRelease('1.1.0'));
+      node.reboot('boot-2');
+      return { exitCode: 0, output: '' };
+    },
+  );
   memory.setSecret(secret);
   await superviseUntilIdle(memory);
   if (has(memory, success[vocabulary])) return memory;
@@ -73,7 +93,9 @@ describe('a node whose agent of an earlier release was killed', () => {
           hasFailed: has(memory, failure[vocabulary]),
           checksum: annotations[marks.appliedChecksum],
           files: ['/etc/old', '/etc/passing', '/etc/new', '/opt/bin/kubelet'].map(textOf),
-          units: ['extra.service', 'extra.service.d/10.conf'].map((unit) => textOf(`/etc/systemd/system/${unit}`)),
+          units: ['extra.service', 'extra.service.d/10.conf'].map((unit) =>
+            textOf(`/etc/systemd/system/${unit}`),
+          ),
           updates: memory.commands.length,
           pods: [...memory.pods.keys()],
           secretName: labels[marks.nodeAgentSecretName],

@@ -1,7 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Node, Pod, Secret } from '@gardener-inplace/api';
-import { createMemoryNode, type MemoryFile, type MemoryNode, type MemoryNodeOptions } from '../../src/index.js';
+import {
+  createMemoryNode,
+  type MemoryFile,
+  type MemoryNode,
+  type MemoryNodeOptions,
+} from '../../src/index.js';
 
 /** A node with its disk at one moment. */
 export interface StoredNode {
@@ -42,10 +47,21 @@ const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** The node as it was, with its clock, its disk and the modes of its files. */
-export async function wakeUp(stored: StoredNode, command: MemoryNodeOptions['command']): Promise<MemoryNode> {
+export async function wakeUp(
+  stored: StoredNode,
+  command: MemoryNodeOptions['command'],
+): Promise<MemoryNode> {
   const { node, pods, secret, osRelease, bootID, files, now } = stored;
-  const memory = createMemoryNode({ node, pods: Object.values(pods), secrets: [secret], osRelease, bootID, ...(command && { command }) });
-  for (const [path, { content, mode }] of Object.entries(files)) await memory.ports.files.write(path, content, mode);
+  const memory = createMemoryNode({
+    node,
+    pods: Object.values(pods),
+    secrets: [secret],
+    osRelease,
+    bootID,
+    ...(command && { command }),
+  });
+  for (const [path, { content, mode }] of Object.entries(files))
+    await memory.ports.files.write(path, content, mode);
   await memory.ports.clock.sleep(now - memory.now(), new AbortController().signal);
   return memory;
 }

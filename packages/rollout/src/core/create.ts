@@ -1,6 +1,11 @@
 import { resources } from '@gardener-inplace/api';
 import { isUpdatedByGardenlet } from '@gardener-inplace/node-state/internal';
-import { type DisruptionFacts, type Disruptions, disruptionsOf, indexPods } from '../drain/disruptions.js';
+import {
+  type DisruptionFacts,
+  type Disruptions,
+  disruptionsOf,
+  indexPods,
+} from '../drain/disruptions.js';
 import { hasDrainLimit, isFailing } from '../drain/force.js';
 import { overriddenBudgets } from '../drain/override.js';
 import { podsToDrain } from '../drain/pods.js';
@@ -54,7 +59,11 @@ export function createRollout<N extends RolloutNode, D extends Driver<N>>(
     mayTry: lazy(() => mayTry(rollout)),
     setbacks: lazy(() => setbacksOf(rollout)),
     unplaced: lazy(() =>
-      podsToDrain([...(pool.cluster.pods ?? []), ...(pool.cluster.otherPods ?? [])].filter(({ spec }) => !spec?.nodeName)),
+      podsToDrain(
+        [...(pool.cluster.pods ?? []), ...(pool.cluster.otherPods ?? [])].filter(
+          ({ spec }) => !spec?.nodeName,
+        ),
+      ),
     ),
     candidates: lazy(() => candidatesOf(rollout)),
     halt: lazy(() => poolBlocker(rollout, automatic(rollout.candidates()))),
@@ -65,9 +74,14 @@ export function createRollout<N extends RolloutNode, D extends Driver<N>>(
 
 function scheduleOf({ policy, isAuto, size, record, cluster, driver }: RolloutContext): PoolPolicy {
   // A caller that makes no calls, such as a report, cannot lift the checks that the record names.
-  const stated = cluster.answers === undefined && !driver.recordsAll ? withRecorded(policy, recordedActions(record?.progress)) : policy;
+  const stated =
+    cluster.answers === undefined && !driver.recordsAll
+      ? withRecorded(policy, recordedActions(record?.progress))
+      : policy;
   if (!isAuto) return withoutIgnored(stated, 'by-hand');
-  return stated.failureBudget === undefined ? stated : { ...stated, failureBudget: resolveLimit(stated.failureBudget, size) };
+  return stated.failureBudget === undefined
+    ? stated
+    : { ...stated, failureBudget: resolveLimit(stated.failureBudget, size) };
 }
 
 /** The evictions of a pool. `known` is what the driver knows better. */
@@ -77,7 +91,14 @@ export function disruptionsOfPool(
   rolloutStart: number | undefined,
   known: Partial<DisruptionFacts> = {},
 ): Disruptions {
-  const { nodes, otherNodes, budgets = [], volumes, awayElsewhere = [], otherPods = [] } = pool.cluster;
+  const {
+    nodes,
+    otherNodes,
+    budgets = [],
+    volumes,
+    awayElsewhere = [],
+    otherPods = [],
+  } = pool.cluster;
   const members = new Map(budgets.length === 0 ? [] : pool.nodes.map((each) => [each.name, each]));
   const elsewhere = indexPods(otherPods);
   const draining = [...members.values()].filter(
@@ -86,12 +107,15 @@ export function disruptionsOfPool(
   return disruptionsOf({
     nodes,
     otherNodes: otherNodes && (() => otherNodes),
-    podsOn: (name) => (members.has(name) || elsewhere(name).length === 0 ? pool.podsOn(name) : elsewhere(name)),
+    podsOn: (name) =>
+      members.has(name) || elsewhere(name).length === 0 ? pool.podsOn(name) : elsewhere(name),
     podSelector: policy.drainPodSelector,
     budgets,
     volumes,
     drainSince: (name) => (members.has(name) ? drainStartOf(members.get(name)!) : undefined),
-    hasLimit: (name) => members.has(name) && (hasDrainLimit(policy, members.get(name)!.settings) || isFailing(members.get(name)!.node)),
+    hasLimit: (name) =>
+      members.has(name) &&
+      (hasDrainLimit(policy, members.get(name)!.settings) || isFailing(members.get(name)!.node)),
     draining: [...draining.map(({ name }) => name), ...awayElsewhere],
     override: { budgets: overriddenBudgets(policy, known.canGiveBack), rolloutStart },
     canGiveBack: true,
@@ -107,13 +131,19 @@ const pollMilliseconds = 15_000;
  *
  * @param isBusy whether a deadline may be running
  */
-export function requeueDelay({ nodes, pods = [], evictions }: ClusterFacts, isBusy: boolean, now: string): number | undefined {
+export function requeueDelay(
+  { nodes, pods = [], evictions }: ClusterFacts,
+  isBusy: boolean,
+  now: string,
+): number | undefined {
   const retries = pods.flatMap(({ metadata }) => {
     const wait = Date.parse(own(evictions, metadata?.uid ?? '')?.retryAt ?? '') - Date.parse(now);
     // The last plan acted on a time that has passed.
     return wait > 0 ? [wait] : [];
   });
-  const delays = nodes.map((node) => (endOfDelay(node) ?? 0) - Date.parse(now)).filter((wait) => wait > 0);
+  const delays = nodes
+    .map((node) => (endOfDelay(node) ?? 0) - Date.parse(now))
+    .filter((wait) => wait > 0);
   const waits = [...retries, ...delays, ...(isBusy ? [pollMilliseconds] : [])];
   return waits.length === 0 ? undefined : Math.min(...waits);
 }
@@ -123,13 +153,18 @@ export function requeueDelay({ nodes, pods = [], evictions }: ClusterFacts, isBu
  * decision writes to: their precondition would fail. Closing an unused slot is tried on any node, since nothing else frees it.
  */
 export function compatible({ cluster }: Pool, decisions: readonly Decision[]): readonly Decision[] {
-  const leftAlone = new Set(cluster.nodes.filter(isUpdatedByGardenlet).map((node) => `Node/${nameOf(node)}`));
+  const leftAlone = new Set(
+    cluster.nodes.filter(isUpdatedByGardenlet).map((node) => `Node/${nameOf(node)}`),
+  );
   const refusing = new Set(Object.keys(cluster.unwritable ?? {}));
   const isRefused = ({ resource, object }: Write): boolean =>
     resource.plural === resources.nodes.plural && !object.namespace && refusing.has(object.name);
   // By resource and namespace, because a joined key would have to be built and hashed for each of thousands of writes.
-  const written = memoized((_plural: string) => memoized((_namespace: string) => new Set<string>()));
-  const namesBeside = ({ resource, object }: Write): Set<string> => written(resource.plural)(object.namespace ?? '');
+  const written = memoized((_plural: string) =>
+    memoized((_namespace: string) => new Set<string>()),
+  );
+  const namesBeside = ({ resource, object }: Write): Set<string> =>
+    written(resource.plural)(object.namespace ?? '');
   const isWritten = (write: Write): boolean => namesBeside(write).has(write.object.name);
   return decisions.filter(({ kind, subject, writes }) => {
     // Even a lookup in an empty set hashes the subject.

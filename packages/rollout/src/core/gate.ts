@@ -22,16 +22,34 @@ export interface GateFacts {
  *
  * @example const backup: Gate = (node) => (node.metadata?.labels?.['backup'] ? { code: 'BACKUP', cause: 'a backup is running' } : undefined);
  */
-export type Gate<Facts extends GateFacts = GateFacts> = (node: Node, facts: Facts) => Omit<Cause<string>, 'action'> | undefined;
+export type Gate<Facts extends GateFacts = GateFacts> = (
+  node: Node,
+  facts: Facts,
+) => Omit<Cause<string>, 'action'> | undefined;
 
 /** An answer that is not a blocker, such as a promise or `false`, must not pass for consent. */
-export function callerBlocker(gates: readonly Gate[], node: Node, facts: GateFacts): Blocker | undefined {
+export function callerBlocker(
+  gates: readonly Gate[],
+  node: Node,
+  facts: GateFacts,
+): Blocker | undefined {
   const found: unknown = firstOf(gates, node, facts);
   if (found === undefined) return undefined;
   const { code, cause, help, until } = isRecord(found) ? found : {};
-  if (typeof code !== 'string' || typeof cause !== 'string' || (help !== undefined && typeof help !== 'string'))
-    throw new TypeError(`A gate must return undefined or { code, cause }, and must not be async. One did not for node ${nameOf(node)}.`);
-  return blockerOf({ code, cause, help, until: until === undefined ? undefined : requireTimestamp(until, "A gate's until") });
+  if (
+    typeof code !== 'string' ||
+    typeof cause !== 'string' ||
+    (help !== undefined && typeof help !== 'string')
+  )
+    throw new TypeError(
+      `A gate must return undefined or { code, cause }, and must not be async. One did not for node ${nameOf(node)}.`,
+    );
+  return blockerOf({
+    code,
+    cause,
+    help,
+    until: until === undefined ? undefined : requireTimestamp(until, "A gate's until"),
+  });
 }
 
 export function firstOf<Arguments extends unknown[], Result>(

@@ -1,7 +1,12 @@
 // The one model of a node.
 import type { Node } from '@gardener-inplace/api';
 import type { NodeMarks, Phase } from '@gardener-inplace/node-state';
-import { hasOpenAttempt, type Obstacle, readMarks, wayBackOwner } from '@gardener-inplace/node-state/internal';
+import {
+  hasOpenAttempt,
+  type Obstacle,
+  readMarks,
+  wayBackOwner,
+} from '@gardener-inplace/node-state/internal';
 import { type Refusal, successTime, wasUpdatedOnRequest } from '../node/history.js';
 import { nameOf } from '../objects/helpers.js';
 import { type Harm, isAboutAll } from './record/harm.js';
@@ -95,7 +100,11 @@ interface NodeSettings {
 const noMarks = readMarks({});
 
 /** A node of which only the state counts: one that is lost, set aside or simulated. */
-export const nodeInState = (node: Node, state: UpdateState['state'], selection: Selector = 'ours'): RolloutNode => ({
+export const nodeInState = (
+  node: Node,
+  state: UpdateState['state'],
+  selection: Selector = 'ours',
+): RolloutNode => ({
   name: nameOf(node),
   node,
   marks: noMarks,
@@ -114,21 +123,27 @@ export const nodeInState = (node: Node, state: UpdateState['state'], selection: 
   state,
 });
 
-export const kernelOf = ({ node }: RolloutNode): string | undefined => node.status?.nodeInfo?.kernelVersion;
+export const kernelOf = ({ node }: RolloutNode): string | undefined =>
+  node.status?.nodeInfo?.kernelVersion;
 
-export const isByPerson = ({ selection }: Pick<NodeFacts, 'selection'>): boolean => selection === 'by-person';
+export const isByPerson = ({ selection }: Pick<NodeFacts, 'selection'>): boolean =>
+  selection === 'by-person';
 
 /** Whether the node waits for the rollout's version, and not only for a requested update. */
-export const awaitsVersion = ({ state, isOnRequest }: RolloutNode): boolean => state === 'waiting' && isOnRequest !== true;
+export const awaitsVersion = ({ state, isOnRequest }: RolloutNode): boolean =>
+  state === 'waiting' && isOnRequest !== true;
 
 /** A node that may be half updated has to go on, and so has one whose time a person has chosen. */
-export const mayBeCalledOff = (each: RolloutNode): boolean => !isByPerson(each) && !hasOpenAttempt(each.marks);
+export const mayBeCalledOff = (each: RolloutNode): boolean =>
+  !isByPerson(each) && !hasOpenAttempt(each.marks);
 
-export const hasWayBackCordon = ({ marks }: RolloutNode): boolean => marks.cordoned && marks.cordonOwner === wayBackOwner;
+export const hasWayBackCordon = ({ marks }: RolloutNode): boolean =>
+  marks.cordoned && marks.cordonOwner === wayBackOwner;
 
 /** The nodes that no person has to select. */
-export const automatic = <N extends Pick<NodeFacts, 'selection'>>(nodes: readonly N[]): readonly N[] =>
-  nodes.filter((each) => !isByPerson(each));
+export const automatic = <N extends Pick<NodeFacts, 'selection'>>(
+  nodes: readonly N[],
+): readonly N[] => nodes.filter((each) => !isByPerson(each));
 
 /** A node that was given back. */
 export interface Setback extends Refusal {
@@ -141,7 +156,10 @@ export interface Setback extends Refusal {
 export const harmsSince = (harms: readonly Harm[], { marks }: RolloutNode): readonly Harm[] =>
   wasUpdatedOnRequest(marks)
     ? harms
-    : harms.filter(({ isAnswered, seenAt }) => isAnswered !== true || Date.parse(seenAt) >= (successTime(marks) ?? 0));
+    : harms.filter(
+        ({ isAnswered, seenAt }) =>
+          isAnswered !== true || Date.parse(seenAt) >= (successTime(marks) ?? 0),
+      );
 
 /** Whether the node itself has shown such harm, so that it vouches for nothing. */
 export const hasShownHarm = (harms: readonly Harm[], each: RolloutNode): boolean =>

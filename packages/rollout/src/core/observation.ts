@@ -9,7 +9,14 @@ import { harmsInNewRollout } from './observe/harms.js';
 import { knownVersions } from './observe/known-versions.js';
 import { followProof } from './proof/canaries.js';
 import { type ProofFacts, rolesOf } from './proof/state.js';
-import { noProgress, packTracks, type PoolMemory, type RolloutProgress, type Track, tracksOf } from './record/progress.js';
+import {
+  noProgress,
+  packTracks,
+  type PoolMemory,
+  type RolloutProgress,
+  type Track,
+  tracksOf,
+} from './record/progress.js';
 import { isLeftOut } from './record/set-aside.js';
 import type { StartContext } from './types.js';
 import { followExposed } from './observe/exposed.js';
@@ -47,7 +54,9 @@ export function observe(given: StartContext): Observation {
   const { workloads, workloadFacts, unseenSince: since } = stored;
   const failed = storedWorkloads(given, stored);
   const carried = {
-    ...(isNew ? { ...noProgress, ...memoryOf(given, stored), workloads, workloadFacts, unseenSince: since } : stored),
+    ...(isNew
+      ? { ...noProgress, ...memoryOf(given, stored), workloads, workloadFacts, unseenSince: since }
+      : stored),
     durations,
     netDurations,
     expected: rules.expected,
@@ -63,30 +72,54 @@ export function observe(given: StartContext): Observation {
   const context = withKeptSlots(given, tracking, base.zone);
   const health = observeHealth(given, base, tracking);
   const failedWorkloads = health.failedWorkloads.length > 0 ? health.failedWorkloads : undefined;
-  const exposed = followExposed(given, base, [...health.verdicts, ...health.failedWorkloads.filter((each) => each.failingSince)]);
-  const observed = { ...observeNodes(context, base), ill: health.ill, harms: health.harms, failedWorkloads, exposed };
+  const exposed = followExposed(given, base, [
+    ...health.verdicts,
+    ...health.failedWorkloads.filter((each) => each.failingSince),
+  ]);
+  const observed = {
+    ...observeNodes(context, base),
+    ill: health.ill,
+    harms: health.harms,
+    failedWorkloads,
+    exposed,
+  };
   const progress = followProof(given, context, observed, { ...tracking, ...health });
 
   const wave = policy.waitForPods === true ? progress.lastWave : [];
-  const isKept = ({ name, state }: Track): boolean => state !== 'back' || progress.canaries.includes(name) || wave.includes(name);
+  const isKept = ({ name, state }: Track): boolean =>
+    state !== 'back' || progress.canaries.includes(name) || wave.includes(name);
   const tracks = new Map([...tracking.tracks].filter(([, track]) => isKept(track)));
-  const isWaveOver = policy.waitForPods === true && !context.nodes.some(({ state }) => state === 'updating');
+  const isWaveOver =
+    policy.waitForPods === true && !context.nodes.some(({ state }) => state === 'updating');
   const onWave = () =>
-    wave.flatMap((name) => (given.setAside?.has(name) ? [] : witnesses.against(name, tracks.get(name)).map(({ pod }) => pod)));
+    wave.flatMap((name) =>
+      given.setAside?.has(name)
+        ? []
+        : witnesses.against(name, tracks.get(name)).map(({ pod }) => pod),
+    );
   const recovery = isWaveOver ? recoveryProblem(context, progress, onWave()) : undefined;
   // Kept by a conductor that can read the workload, or it and one that cannot would overwrite each other.
-  const unseenSince = recovery?.missing && (since ?? (recovery.missing === 'unseen' ? now : undefined));
+  const unseenSince =
+    recovery?.missing && (since ?? (recovery.missing === 'unseen' ? now : undefined));
   const unplaced = unplacedPod(context, witnesses);
   return Object.assign(new Unedited(), tracking, health, {
     tracks,
     context,
     recovery,
     unplaced,
-    progress: { ...progress, unseenSince, unplacedSince: unplaced && (base.unplacedSince ?? now), ...packTracks([...tracks.values()]) },
+    progress: {
+      ...progress,
+      unseenSince,
+      unplacedSince: unplaced && (base.unplacedSince ?? now),
+      ...packTracks([...tracks.values()]),
+    },
   });
 }
 
-function unplacedPod({ progress, nodes, pods = [] }: StartContext, witnesses: Witnesses): Pod | undefined {
+function unplacedPod(
+  { progress, nodes, pods = [] }: StartContext,
+  witnesses: Witnesses,
+): Pod | undefined {
   if (progress === undefined || nodes.some(({ state }) => state !== 'done')) return undefined;
   return inOrder(pods.filter((pod) => !pod.spec?.nodeName && shouldBeReady(pod))).find(
     (pod) => witnesses.isMissed(pod) && !witnesses.isExcused(pod, 'fails'),
@@ -94,9 +127,21 @@ function unplacedPod({ progress, nodes, pods = [] }: StartContext, witnesses: Wi
 }
 
 /** What outlasts a new target, and the end of a rollout. */
-export function memoryOf({ isStanding }: Pick<StartContext, 'isStanding'>, progress: RolloutProgress): PoolMemory {
+export function memoryOf(
+  { isStanding }: Pick<StartContext, 'isStanding'>,
+  progress: RolloutProgress,
+): PoolMemory {
   const { wasReady, broken, ill, failedWorkloads, exposed, proven, harms, lastEndedAt } = progress;
-  return { wasReady, broken, ill, failedWorkloads, exposed, proven, harms, lastEndedAt: isStanding === true ? lastEndedAt : undefined };
+  return {
+    wasReady,
+    broken,
+    ill,
+    failedWorkloads,
+    exposed,
+    proven,
+    harms,
+    lastEndedAt: isStanding === true ? lastEndedAt : undefined,
+  };
 }
 
 /** A node that has finished only a requested update asks for the first time. */
@@ -107,20 +152,34 @@ function asksAgain(each: RolloutNode | undefined): boolean {
 }
 
 /** A node that had finished needs an update again, so the pool was changed once more. */
-const wasChangedAgain = ({ nodeNamed }: StartContext, { lastWave, canaries, running }: RolloutProgress): boolean =>
-  [...lastWave, ...canaries].some((name) => asksAgain(nodeNamed(name)) && !running.some((each) => each.name === name));
+const wasChangedAgain = (
+  { nodeNamed }: StartContext,
+  { lastWave, canaries, running }: RolloutProgress,
+): boolean =>
+  [...lastWave, ...canaries].some(
+    (name) => asksAgain(nodeNamed(name)) && !running.some((each) => each.name === name),
+  );
 
 /** A new target ends what was held against the old one. Baselines stay: the next version must undo the damage, not match it. */
-const withoutKeptSlots = ({ nodeNamed }: StartContext, progress: RolloutProgress): readonly Track[] =>
+const withoutKeptSlots = (
+  { nodeNamed }: StartContext,
+  progress: RolloutProgress,
+): readonly Track[] =>
   tracksOf(progress).flatMap((track) => {
     const found = nodeNamed(track.name);
     // No version brings back the vote of a lost control plane node.
     if (found === undefined && track.isControlPlane === true) return track;
     const uid = found?.node.metadata?.uid ?? '';
-    return found === undefined ? [] : [{ ...track, uid, state: 'waiting' as const, since: undefined, hasFailed: false }];
+    return found === undefined
+      ? []
+      : [{ ...track, uid, state: 'waiting' as const, since: undefined, hasFailed: false }];
   });
 
-function withKeptSlots(context: StartContext, { tracks, keptSlots }: Tracking, zone: string | undefined): StartContext {
+function withKeptSlots(
+  context: StartContext,
+  { tracks, keptSlots }: Tracking,
+  zone: string | undefined,
+): StartContext {
   if (keptSlots.size === 0 && (context.setAside?.size ?? 0) === 0) return context;
   const changed = new Map<string, RolloutNode>();
   for (const name of context.setAside?.keys() ?? []) {
@@ -137,35 +196,58 @@ function withKeptSlots(context: StartContext, { tracks, keptSlots }: Tracking, z
       isOnRequest: found?.isOnRequest === true,
     });
   }
-  const nodes = [...context.nodes.filter(({ node }) => !changed.has(nameOf(node))), ...changed.values()];
+  const nodes = [
+    ...context.nodes.filter(({ node }) => !changed.has(nameOf(node))),
+    ...changed.values(),
+  ];
   return { ...context, nodes, nodeNamed: (name) => changed.get(name) ?? context.nodeNamed(name) };
 }
 
-function observeNodes({ nodes, nodeNamed, time, rules }: StartContext, progress: RolloutProgress): RolloutProgress {
+function observeNodes(
+  { nodes, nodeNamed, time, rules }: StartContext,
+  progress: RolloutProgress,
+): RolloutProgress {
   const started = new Map(progress.running.map((each) => [each.name, each]));
   const running = nodes
     .filter(({ state }) => state === 'updating' || state === 'failed')
-    .map(({ node, state }) => (state === 'updating' ? started.get(nameOf(node)) : undefined) ?? { name: nameOf(node) });
+    .map(
+      ({ node, state }) =>
+        (state === 'updating' ? started.get(nameOf(node)) : undefined) ?? { name: nameOf(node) },
+    );
   const finished = progress.running.flatMap(({ name, since, grace = 0 }) => {
     const found = nodeNamed(name);
     if (found?.state !== 'done') return [];
     const ended = Math.min(time, timeOf(found.endedAt) ?? time);
     // A requested update has nothing to install, or was withdrawn.
     const duration =
-      since === undefined || found.isOnRequest === true ? 0 : ended - Date.parse(since) + skippedDelay(found.node, rules.loadBalancerDelay);
+      since === undefined || found.isOnRequest === true
+        ? 0
+        : ended - Date.parse(since) + skippedDelay(found.node, rules.loadBalancerDelay);
     return [{ name, ended, grace, duration }];
   });
   if (finished.length === 0) return { ...progress, running };
-  const measured = finished.filter(({ duration }) => duration > 0).sort((a, b) => a.duration - b.duration);
-  const durations = [...progress.durations, ...measured.map(({ duration }) => duration)].slice(-measuredNodes);
+  const measured = finished
+    .filter(({ duration }) => duration > 0)
+    .sort((a, b) => a.duration - b.duration);
+  const durations = [...progress.durations, ...measured.map(({ duration }) => duration)].slice(
+    -measuredNodes,
+  );
   // The pods may have used only a part of their grace period, so the rest is not taken to be faster than expected.
-  const net = measured.map(({ duration, grace }) => Math.max(duration - grace, Math.min(duration, rules.expected)));
-  const netDurations = [...(progress.netDurations ?? progress.durations), ...net].slice(-measuredNodes);
+  const net = measured.map(({ duration, grace }) =>
+    Math.max(duration - grace, Math.min(duration, rules.expected)),
+  );
+  const netDurations = [...(progress.netDurations ?? progress.durations), ...net].slice(
+    -measuredNodes,
+  );
   return {
     ...progress,
     running,
-    lastWave: [...new Set([...progress.lastWave, ...finished.map(({ name }) => name)])].slice(-rememberedNodes),
-    lastEndedAt: timestamp(Math.max(timeOf(progress.lastEndedAt) ?? 0, ...finished.map(({ ended }) => ended))),
+    lastWave: [...new Set([...progress.lastWave, ...finished.map(({ name }) => name)])].slice(
+      -rememberedNodes,
+    ),
+    lastEndedAt: timestamp(
+      Math.max(timeOf(progress.lastEndedAt) ?? 0, ...finished.map(({ ended }) => ended)),
+    ),
     durations,
     netDurations: netDurations.join() === durations.join() ? undefined : netDurations,
   };

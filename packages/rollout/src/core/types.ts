@@ -103,7 +103,9 @@ export interface Driver<N extends RolloutNode = RolloutNode> extends Pick<
 
 /** The stored progress, as far as it applies to the current target. */
 export interface Targets
-  extends Pick<StartInput, 'progress' | 'memory' | 'isNewRollout' | 'isNewRound' | 'isTargetKnown'>, Pick<RolloutProgress, 'targets'> {
+  extends
+    Pick<StartInput, 'progress' | 'memory' | 'isNewRollout' | 'isNewRound' | 'isTargetKnown'>,
+    Pick<RolloutProgress, 'targets'> {
   /** Set while no node may start, because it could get the version that the pool is leaving. */
   readonly changing?: { readonly since: string; readonly blocker?: BlockerOfPolicy };
 }
@@ -113,11 +115,16 @@ export interface UpdatesAround {
   /** The nodes of any pool that are being updated and will return without help, sorted. */
   readonly running: readonly string[];
   /** Of the finished updates that were under way at a time (RFC 3339), the one that ended last. */
-  readonly endedAfter: (time: string) => { readonly name: string; readonly ended: number } | undefined;
+  readonly endedAfter: (
+    time: string,
+  ) => { readonly name: string; readonly ended: number } | undefined;
 }
 
 /** What every part of the core decides on. The functions compute their answer once. */
-export interface RolloutContext<N extends RolloutNode = RolloutNode, D extends Driver<N> = Driver<N>> extends Pool<N> {
+export interface RolloutContext<
+  N extends RolloutNode = RolloutNode,
+  D extends Driver<N> = Driver<N>,
+> extends Pool<N> {
   readonly driver: D;
   readonly policy: ResolvedPolicy;
   /** The policy as it applies to the starts of this pool. */
@@ -175,7 +182,9 @@ export type Removal = 'intended' | 'unexplained' | 'unseen' | 'elsewhere';
 /** A control plane node, as the others see it. */
 export interface ControlPlaneNode {
   /** Why no other may start, as a phrase that follows its name. A forecast expects that to end, unless it `isLasting`. */
-  readonly trouble?: { readonly cause: string; readonly help?: string; readonly isLasting?: boolean } | undefined;
+  readonly trouble?:
+    | { readonly cause: string; readonly help?: string; readonly isLasting?: boolean }
+    | undefined;
   /** It is labelled as selected, and has yet to start. */
   readonly isSelected?: boolean;
   /** A record has a slot for it that its marks do not show yet. */
@@ -228,7 +237,9 @@ export interface StartInput extends Pick<ClusterFacts, 'heartbeats' | 'resourceS
   /** The `data` of the ConfigMap `kube-system/shoot-info`, for `window: shoot`. */
   readonly shootInfo?: Readonly<Record<string, string>> | undefined;
   /** Picks, from nodes in the policy's order, those that can be drained together. It asks `mayGo` for each only when its turn has come. */
-  readonly admit?: ((nodes: readonly Node[], mayGo?: (node: Node) => boolean) => Iterable<Node>) | undefined;
+  readonly admit?:
+    | ((nodes: readonly Node[], mayGo?: (node: Node) => boolean) => Iterable<Node>)
+    | undefined;
   /** Apart from the nodes that keep their slot. Default: none. */
   readonly away?: Away | undefined;
   /** The caller's gates. */

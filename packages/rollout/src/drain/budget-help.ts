@@ -3,7 +3,8 @@ import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { controllerOf } from '../objects/helpers.js';
 
 /** For a limit that counts against the replicas of the pods' controllers, where Kubernetes finds none. */
-export const countPodsHelp = 'use minAvailable with a whole number that is less than the number of its pods';
+export const countPodsHelp =
+  'use minAvailable with a whole number that is less than the number of its pods';
 
 /** For a budget that waits for a pod which the scheduler cannot place. */
 export const makeRoomHelp = 'add a node or make room for that pod';
@@ -13,9 +14,13 @@ export function openingHelp(pod: Pod, { spec = {}, status = {} }: PodDisruptionB
   const { expectedPods = 1 } = status;
   const outage = expectedPods === 1 ? ' and accept an outage' : '';
   // Percentages are rounded up, so only a maxUnavailable of zero closes a budget.
-  if (spec.maxUnavailable !== undefined) return `raise the PodDisruptionBudget's maxUnavailable to 1${outage}`;
+  if (spec.maxUnavailable !== undefined)
+    return `raise the PodDisruptionBudget's maxUnavailable to 1${outage}`;
   const lower = `lower the PodDisruptionBudget's minAvailable to ${expectedPods - 1}${outage}`;
-  const replicas = controllerOf(pod) === undefined ? undefined : replicasThatOpen(spec.minAvailable ?? status.desiredHealthy ?? 1);
+  const replicas =
+    controllerOf(pod) === undefined
+      ? undefined
+      : replicasThatOpen(spec.minAvailable ?? status.desiredHealthy ?? 1);
   return replicas === undefined ? lower : `run at least ${replicas} replicas, or ${lower}`;
 }
 

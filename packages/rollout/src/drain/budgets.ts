@@ -1,4 +1,9 @@
-import { type Condition, type Pod, type PodDisruptionBudget, resolveIntOrPercent } from '@gardener-inplace/api';
+import {
+  type Condition,
+  type Pod,
+  type PodDisruptionBudget,
+  resolveIntOrPercent,
+} from '@gardener-inplace/api';
 import { groupBy, matches } from '@gardener-inplace/api/helpers';
 import { memoized, podName } from '../objects/helpers.js';
 import { countPodsHelp, openingHelp } from './budget-help.js';
@@ -17,13 +22,17 @@ export interface DrainBlocker {
 /** All that drains know about operators by name, except for `kueue.ts`. */
 export const operators = {
   /** Rook replaces this budget after the first eviction by ones that let the rest of the node go (rook, ceph-managed-disruptionbudgets.md). */
-  isLiftedByEviction: ({ metadata }: PodDisruptionBudget): boolean => metadata?.name === 'rook-ceph-osd',
+  isLiftedByEviction: ({ metadata }: PodDisruptionBudget): boolean =>
+    metadata?.name === 'rook-ceph-osd',
   /** The budget of a CloudNativePG primary never opens, however recently it closed. It follows the primary. */
   isAlwaysOverridden: ({ metadata }: Pod): boolean =>
-    metadata?.ownerReferences?.some(({ apiVersion }) => String(apiVersion).startsWith('postgresql.cnpg.io/')) === true,
+    metadata?.ownerReferences?.some(({ apiVersion }) =>
+      String(apiVersion).startsWith('postgresql.cnpg.io/'),
+    ) === true,
 };
 
-export const causeOf = ({ pod, detail, budgets }: DrainBlocker): string => `pod ${pod}: ${detail} (${budgets.join(', ')})`;
+export const causeOf = ({ pod, detail, budgets }: DrainBlocker): string =>
+  `pod ${pod}: ${detail} (${budgets.join(', ')})`;
 
 /**
  * The pods that cannot be evicted until their disruption budgets are changed. Ignores pods that stay on the node, and those that the API
@@ -31,7 +40,10 @@ export const causeOf = ({ pod, detail, budgets }: DrainBlocker): string => `pod 
  *
  * @source machine-controller-manager, drain.go
  */
-export const drainBlockers = (pods: readonly Pod[], budgets: readonly PodDisruptionBudget[]): readonly DrainBlocker[] => {
+export const drainBlockers = (
+  pods: readonly Pod[],
+  budgets: readonly PodDisruptionBudget[],
+): readonly DrainBlocker[] => {
   const budgetsOf = indexBudgets(budgets);
   return pods.flatMap((pod) => {
     const blocker = evictionBlocker(pod, budgetsOf(pod));
@@ -40,7 +52,10 @@ export const drainBlockers = (pods: readonly Pod[], budgets: readonly PodDisrupt
 };
 
 /** Why the API server refuses to evict a pod. Undefined if nothing is known to prevent it. `budgets` are those that cover the pod. */
-export function evictionBlocker(pod: Pod, budgets: readonly PodDisruptionBudget[]): DrainBlocker | undefined {
+export function evictionBlocker(
+  pod: Pod,
+  budgets: readonly PodDisruptionBudget[],
+): DrainBlocker | undefined {
   if (budgets.length === 0 || !asksBudgets(pod)) return undefined;
   const about = { pod: podName(pod), budgets: budgets.map(budgetName) };
   if (budgets.length > 1) {
@@ -63,11 +78,13 @@ export function evictionBlocker(pod: Pod, budgets: readonly PodDisruptionBudget[
   };
 }
 
-const unreadyHelp = "the pod itself is not ready, so repair it or set the PodDisruptionBudget's unhealthyPodEvictionPolicy to AlwaysAllow";
+const unreadyHelp =
+  "the pod itself is not ready, so repair it or set the PodDisruptionBudget's unhealthyPodEvictionPolicy to AlwaysAllow";
 
 function refusalHelp(pod: Pod, budget: PodDisruptionBudget): string {
   const change = lastingRefusal(budget) === undefined ? undefined : changeHelp(pod, budget);
-  if (isUnready(pod)) return change === undefined ? unreadyHelp : `${unreadyHelp}; once it is ready, ${change}`;
+  if (isUnready(pod))
+    return change === undefined ? unreadyHelp : `${unreadyHelp}; once it is ready, ${change}`;
   if (change === undefined) return 'get the other pods of the PodDisruptionBudget ready again';
   const { expectedPods = 0, currentHealthy = 0 } = budget.status ?? {};
   return currentHealthy < expectedPods ? `${change}; also get its other pods ready again` : change;
@@ -80,37 +97,52 @@ function changeHelp(pod: Pod, budget: PodDisruptionBudget): string {
 }
 
 export const isUnready = ({ status }: Pod): boolean =>
-  status?.conditions?.some((condition) => condition.type === 'Ready' && condition.status !== 'True') === true;
+  status?.conditions?.some(
+    (condition) => condition.type === 'Ready' && condition.status !== 'True',
+  ) === true;
 
 /** Why a budget will allow no eviction even after its pods have recovered. It completes "allows no eviction". */
 export function lastingRefusal(budget: PodDisruptionBudget): string | undefined {
   const failure = syncFailure(budget.status);
-  if (failure !== undefined) return `because Kubernetes cannot compute it (${failure.message ?? 'SyncFailed'})`;
-  if (expectsNoPods(budget)) return 'because its limit needs a number of replicas, and no controller states one';
+  if (failure !== undefined)
+    return `because Kubernetes cannot compute it (${failure.message ?? 'SyncFailed'})`;
+  if (expectsNoPods(budget))
+    return 'because its limit needs a number of replicas, and no controller states one';
   const { expectedPods = 0, desiredHealthy = 0 } = budget.status ?? {};
-  if (!isImpossible(budget) && (expectedPods === 0 || desiredHealthy < expectedPods)) return undefined;
+  if (!isImpossible(budget) && (expectedPods === 0 || desiredHealthy < expectedPods))
+    return undefined;
   return 'even with all pods healthy';
 }
 
 /** With `maxUnavailable` or a percentage, pods without a controller are not counted as expected (`getExpectedScale`, disruption.go). */
 const expectsNoPods = (budget: PodDisruptionBudget): boolean =>
-  allowedBy(budget) === 0 && budget.status?.expectedPods === 0 && (budget.status.currentHealthy ?? 0) > 0;
+  allowedBy(budget) === 0 &&
+  budget.status?.expectedPods === 0 &&
+  (budget.status.currentHealthy ?? 0) > 0;
 
 /** kube-apiserver evicts pending, finished and terminating pods without checking their budgets (`canIgnorePDB`, eviction.go). */
 export const asksBudgets = (pod: Pod, cordonedSince?: string): boolean =>
-  pod.metadata?.deletionTimestamp === undefined && pod.status?.phase !== 'Pending' && staysBecause(pod, cordonedSince) === undefined;
+  pod.metadata?.deletionTimestamp === undefined &&
+  pod.status?.phase !== 'Pending' &&
+  staysBecause(pod, cordonedSince) === undefined;
 
 /** An unready pod can be evicted while its budget has enough healthy pods, and always under the policy `AlwaysAllow`. */
 export function passesUnready(pod: Pod, { spec, status = {} }: PodDisruptionBudget): boolean {
   if (!isUnready(pod)) return false;
   const { currentHealthy = 0, desiredHealthy = 0 } = status;
-  return spec?.unhealthyPodEvictionPolicy === 'AlwaysAllow' || (desiredHealthy > 0 && currentHealthy >= desiredHealthy);
+  return (
+    spec?.unhealthyPodEvictionPolicy === 'AlwaysAllow' ||
+    (desiredHealthy > 0 && currentHealthy >= desiredHealthy)
+  );
 }
 
-export const budgetName = ({ metadata }: PodDisruptionBudget): string => `${metadata?.namespace ?? ''}/${metadata?.name ?? ''}`;
+export const budgetName = ({ metadata }: PodDisruptionBudget): string =>
+  `${metadata?.namespace ?? ''}/${metadata?.name ?? ''}`;
 
 /** The budgets that cover a pod, in their order. Each is filed under a label that it requires, so that a pod is compared with few. */
-export function indexBudgets(budgets: readonly PodDisruptionBudget[]): (pod: Pod) => readonly PodDisruptionBudget[] {
+export function indexBudgets(
+  budgets: readonly PodDisruptionBudget[],
+): (pod: Pod) => readonly PodDisruptionBudget[] {
   const keyOf = (namespace = '', [key, value] = ['', '']): string => `${namespace} ${key}=${value}`;
   const filed = groupBy([...budgets.entries()], ([, { metadata, spec }]) =>
     keyOf(metadata?.namespace, Object.entries(spec?.selector?.matchLabels ?? {})[0]),
@@ -118,15 +150,22 @@ export function indexBudgets(budgets: readonly PodDisruptionBudget[]): (pod: Pod
   const coverage = memoized(coverageOf);
   return (pod) => {
     const { namespace, labels = {} } = pod.metadata ?? {};
-    const keys = new Set([keyOf(namespace), ...Object.entries(labels).map((label) => keyOf(namespace, label))]);
-    const found = [...keys].flatMap((key) => filed.get(key) ?? []).filter(([, budget]) => coverage(budget)(pod));
+    const keys = new Set([
+      keyOf(namespace),
+      ...Object.entries(labels).map((label) => keyOf(namespace, label)),
+    ]);
+    const found = [...keys]
+      .flatMap((key) => filed.get(key) ?? [])
+      .filter(([, budget]) => coverage(budget)(pod));
     return found.sort(([a], [b]) => a - b).map(([, budget]) => budget);
   };
 }
 
 /** Whether a budget selects a pod. An absent selector selects nothing, an empty one the whole namespace. */
 export const covers = (budget: PodDisruptionBudget, pod: Pod): boolean =>
-  sharesNamespace(budget, pod) && budget.spec?.selector !== undefined && matches(budget.spec.selector, pod.metadata?.labels ?? {});
+  sharesNamespace(budget, pod) &&
+  budget.spec?.selector !== undefined &&
+  matches(budget.spec.selector, pod.metadata?.labels ?? {});
 
 /** `covers` for many pods. */
 function coverageOf(budget: PodDisruptionBudget): (pod: Pod) => boolean {
@@ -140,7 +179,8 @@ const sharesNamespace = (budget: PodDisruptionBudget, pod: Pod): boolean =>
 /** The evictions that a budget allows now. Undefined if its status is older than its spec. */
 export function allowedBy({ metadata, status }: PodDisruptionBudget): number | undefined {
   if (syncFailure(status) !== undefined) return 0;
-  const isCurrent = status?.observedGeneration !== undefined && status.observedGeneration === metadata?.generation;
+  const isCurrent =
+    status?.observedGeneration !== undefined && status.observedGeneration === metadata?.generation;
   return isCurrent ? status.disruptionsAllowed : undefined;
 }
 
@@ -150,11 +190,13 @@ const syncFailure = (status: PodDisruptionBudget['status']): Condition | undefin
 
 /** Since when a budget has allowed no eviction, according to its condition. Undefined if that is unknown. */
 export const exhaustedSince = ({ status }: PodDisruptionBudget): string | undefined =>
-  status?.conditions?.find((each) => each.type === 'DisruptionAllowed' && each.status === 'False')?.lastTransitionTime;
+  status?.conditions?.find((each) => each.type === 'DisruptionAllowed' && each.status === 'False')
+    ?.lastTransitionTime;
 
 /** Since when it has allowed evictions. Undefined if that is unknown. */
 export const openSince = ({ status }: PodDisruptionBudget): string | undefined =>
-  status?.conditions?.find((each) => each.type === 'DisruptionAllowed' && each.status === 'True')?.lastTransitionTime;
+  status?.conditions?.find((each) => each.type === 'DisruptionAllowed' && each.status === 'True')
+    ?.lastTransitionTime;
 
 /**
  * Whether a budget allows no eviction although all its pods are healthy and none is being evicted, so that waiting does not help. False if
@@ -163,11 +205,24 @@ export const openSince = ({ status }: PodDisruptionBudget): string | undefined =
  * @source machine-controller-manager, drain.go
  */
 export function isImpossible({ metadata, status }: PodDisruptionBudget): boolean {
-  const { expectedPods = 0, currentHealthy = 0, disruptionsAllowed = 0, disruptedPods = {}, observedGeneration } = status ?? {};
+  const {
+    expectedPods = 0,
+    currentHealthy = 0,
+    disruptionsAllowed = 0,
+    disruptedPods = {},
+    observedGeneration,
+  } = status ?? {};
   const isCurrent = observedGeneration !== undefined && observedGeneration === metadata?.generation;
   const isDisrupting = Object.keys(disruptedPods).length > 0;
   const isUnknown = syncFailure(status) !== undefined;
-  return isCurrent && expectedPods > 0 && currentHealthy >= expectedPods && !isDisrupting && disruptionsAllowed === 0 && !isUnknown;
+  return (
+    isCurrent &&
+    expectedPods > 0 &&
+    currentHealthy >= expectedPods &&
+    !isDisrupting &&
+    disruptionsAllowed === 0 &&
+    !isUnknown
+  );
 }
 
 /**
@@ -180,19 +235,30 @@ export function withStatus(budget: PodDisruptionBudget, pods: readonly Pod[]): P
   const covered = pods.filter(coverageOf(budget)).filter(isExpected);
   const limit = resolveIntOrPercent(maxUnavailable ?? minAvailable ?? '', covered.length, 'up');
   if (!limit.ok) return budget;
-  const desiredHealthy = maxUnavailable === undefined ? limit.value : Math.max(0, covered.length - limit.value);
+  const desiredHealthy =
+    maxUnavailable === undefined ? limit.value : Math.max(0, covered.length - limit.value);
   const currentHealthy = covered.filter(isServing).length;
   const disruptionsAllowed = Math.max(0, currentHealthy - desiredHealthy);
   const generation = budget.metadata?.generation ?? 1;
   return {
     ...budget,
     metadata: { ...budget.metadata, generation },
-    status: { observedGeneration: generation, expectedPods: covered.length, desiredHealthy, currentHealthy, disruptionsAllowed },
+    status: {
+      observedGeneration: generation,
+      expectedPods: covered.length,
+      desiredHealthy,
+      currentHealthy,
+      disruptionsAllowed,
+    },
   };
 }
 
 export const isServing = (pod: Pod): boolean =>
-  pod.metadata?.deletionTimestamp === undefined && (pod.status?.phase ?? 'Running') === 'Running' && !isUnready(pod);
+  pod.metadata?.deletionTimestamp === undefined &&
+  (pod.status?.phase ?? 'Running') === 'Running' &&
+  !isUnready(pod);
 
 export const isExpected = ({ metadata, status }: Pod): boolean =>
-  metadata?.deletionTimestamp === undefined && status?.phase !== 'Succeeded' && status?.phase !== 'Failed';
+  metadata?.deletionTimestamp === undefined &&
+  status?.phase !== 'Succeeded' &&
+  status?.phase !== 'Failed';

@@ -1,4 +1,10 @@
-import { type Input, type Node, type Pod, requireOptions, requireTimestamp } from '@gardener-inplace/api';
+import {
+  type Input,
+  type Node,
+  type Pod,
+  requireOptions,
+  requireTimestamp,
+} from '@gardener-inplace/api';
 import { controllerOf, groupBy, isReady, podName } from '../objects/helpers.js';
 import { warnOfDroppedFeatures } from '../objects/read.js';
 import { type PoolPolicy, resolvePolicy } from '../policy/policy.js';
@@ -40,20 +46,34 @@ export interface DrainCheckOptions {
  * @throws TypeError if `nodeNames` contains a node that is not among the objects.
  * @example checkDrain({ nodes, pods, budgets }, { nodeNames: ['worker-1'] }).filter(({ effect }) => effect === 'blocks')
  */
-export function checkDrain(objects: Input<NodeObjects>, options: DrainCheckOptions): readonly DrainRisk[] {
+export function checkDrain(
+  objects: Input<NodeObjects>,
+  options: DrainCheckOptions,
+): readonly DrainRisk[] {
   requireOptions('checkDrain', options, ['nodeNames']);
   requireOptions('checkDrain', objects, ['nodes', 'pods', 'budgets']);
   const { persistentVolumes, policy, requiredFeatures = () => [], onNote } = options;
   const given = readNodeObjects('checkDrain', objects);
-  if (options.requiredFeatures !== undefined) for (const node of objects.nodes) warnOfDroppedFeatures(node);
-  const cluster = { ...given, pods: withoutOversized(given.pods, onNote), volumes: readVolumes(persistentVolumes ?? given.volumes) };
+  if (options.requiredFeatures !== undefined)
+    for (const node of objects.nodes) warnOfDroppedFeatures(node);
+  const cluster = {
+    ...given,
+    pods: withoutOversized(given.pods, onNote),
+    volumes: readVolumes(persistentVolumes ?? given.volumes),
+  };
   const known = new Set(cluster.nodes.map(({ metadata }) => metadata?.name));
   const unknown = options.nodeNames.find((name) => !known.has(name));
-  if (unknown !== undefined) throw new TypeError(`checkDrain: node ${JSON.stringify(unknown)} is not among the nodes.`);
+  if (unknown !== undefined)
+    throw new TypeError(`checkDrain: node ${JSON.stringify(unknown)} is not among the nodes.`);
   const facts = drainFacts(cluster, options);
   const podsByNode = groupBy(cluster.pods, nodeOf);
   const names = new Set(options.nodeNames);
-  const drains = new Map([...names].map((name) => [name, podsToDrain(selectedPods(podsByNode.get(name) ?? [], policy?.drainPodSelector))]));
+  const drains = new Map(
+    [...names].map((name) => [
+      name,
+      podsToDrain(selectedPods(podsByNode.get(name) ?? [], policy?.drainPodSelector)),
+    ]),
+  );
   return [
     ...[...drains.values()].flatMap((pods) => risksOf(pods, facts)),
     ...roomRisks({ ...cluster, drains, requiredFeatures, onNote }, facts),
@@ -71,8 +91,18 @@ export const risksOf = (pods: readonly Pod[], facts: DrainFacts): readonly Drain
   );
 
 export function drainFacts(
-  { nodes, pods, budgets, volumes = [] }: NodeObjects & Required<Pick<NodeObjects, 'pods' | 'budgets'>>,
-  { drainTimeoutMilliseconds, now, requiredFeatures = () => [], policy }: Omit<DrainCheckOptions, 'nodeNames'> = {},
+  {
+    nodes,
+    pods,
+    budgets,
+    volumes = [],
+  }: NodeObjects & Required<Pick<NodeObjects, 'pods' | 'budgets'>>,
+  {
+    drainTimeoutMilliseconds,
+    now,
+    requiredFeatures = () => [],
+    policy,
+  }: Omit<DrainCheckOptions, 'nodeNames'> = {},
 ): DrainFacts {
   const podsByNode = groupBy(pods, nodeOf);
   const evictions = indexEvictions({
@@ -87,11 +117,13 @@ export function drainFacts(
   const evictionOf = (pod: Pod) => evictions.on(nodeOf(pod)).find((each) => each.pod === pod);
   const override = { budgets: overriddenBudgets(policy ?? {}) };
   return {
-    drainTimeoutMilliseconds: drainTimeoutMilliseconds ?? (policy && longestGrace(resolvePolicy(policy))),
+    drainTimeoutMilliseconds:
+      drainTimeoutMilliseconds ?? (policy && longestGrace(resolvePolicy(policy))),
     now: now === undefined ? undefined : requireTimestamp(now, 'checkDrain: now'),
     budgetsOf: indexBudgets(budgets),
     deadlockOf: (pod) => evictionOf(pod)?.deadlock,
-    isOverridden: (pod, eviction = evictionOf(pod)) => Boolean(eviction && lastingBlocker(eviction) && !bindingBlocker(eviction, override)),
+    isOverridden: (pod, eviction = evictionOf(pod)) =>
+      Boolean(eviction && lastingBlocker(eviction) && !bindingBlocker(eviction, override)),
     replicasOf: indexReplicas(pods),
     localClaims: indexLocalClaims(volumes, nodes),
     missingFeatures: indexFeatures(nodes, requiredFeatures),
@@ -102,7 +134,9 @@ const nodeOf = ({ spec }: Pod): string => spec?.nodeName ?? '';
 
 function indexReplicas(pods: readonly Pod[]): DrainFacts['replicasOf'] {
   const workloads = [...groupBy(pods.filter(isServing), replicatedBy)];
-  const replicas = new Map(workloads.map(([key, own]) => [key, { count: own.length, nodes: new Set(own.map(nodeOf)) }]));
+  const replicas = new Map(
+    workloads.map(([key, own]) => [key, { count: own.length, nodes: new Set(own.map(nodeOf)) }]),
+  );
   return (pod) => (isServing(pod) ? replicas.get(replicatedBy(pod) ?? '') : undefined);
 }
 
@@ -115,7 +149,10 @@ export function replicatedBy(pod: Pod): string | undefined {
   return `${pod.metadata?.namespace ?? ''}/${owner.kind}/${name}`;
 }
 
-function indexFeatures(nodes: readonly Node[], requiredFeatures: (pod: Pod) => readonly string[]): DrainFacts['missingFeatures'] {
+function indexFeatures(
+  nodes: readonly Node[],
+  requiredFeatures: (pod: Pod) => readonly string[],
+): DrainFacts['missingFeatures'] {
   const available = nodes.filter((node) => isReady(node) && node.spec?.unschedulable !== true);
   const hostsByFeatures = new Map<string, readonly Node[]>();
   return (pod) => {
@@ -123,7 +160,10 @@ function indexFeatures(nodes: readonly Node[], requiredFeatures: (pod: Pod) => r
     if (required.length === 0) return [];
     const key = required.join();
     const hosts =
-      hostsByFeatures.get(key) ?? available.filter(({ status }) => required.every((name) => status?.declaredFeatures?.includes(name)));
+      hostsByFeatures.get(key) ??
+      available.filter(({ status }) =>
+        required.every((name) => status?.declaredFeatures?.includes(name)),
+      );
     hostsByFeatures.set(key, hosts);
     return hosts.some(({ metadata }) => metadata?.name !== nodeOf(pod)) ? [] : required;
   };
@@ -132,5 +172,9 @@ function indexFeatures(nodes: readonly Node[], requiredFeatures: (pod: Pod) => r
 /** One sentence for each kind of risk, about the first pod that has it. */
 export const notesOf = (risks: readonly DrainRisk[]): readonly string[] =>
   [...groupBy(risks, ({ kind, help }) => kind + help).values()].flatMap(([first, ...others]) =>
-    first ? [`pod ${first.pod} ${first.detail}${others.length === 0 ? '' : ` (${others.length} more like it)`}; ${first.help}`] : [],
+    first
+      ? [
+          `pod ${first.pod} ${first.detail}${others.length === 0 ? '' : ` (${others.length} more like it)`}; ${first.help}`,
+        ]
+      : [],
   );

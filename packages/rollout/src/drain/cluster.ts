@@ -1,4 +1,10 @@
-import { type Input, type Node, type Pod, type PodDisruptionBudget, requireOptions } from '@gardener-inplace/api';
+import {
+  type Input,
+  type Node,
+  type Pod,
+  type PodDisruptionBudget,
+  requireOptions,
+} from '@gardener-inplace/api';
 import { readableNode } from '@gardener-inplace/node-state/internal';
 import { inOrder, readableBudget, readablePod } from '../objects/read.js';
 import { withStatus } from './budgets.js';
@@ -17,22 +23,37 @@ export interface NodeObjects {
 }
 
 /** Checks a caller's objects. Malformed fields count as absent, and nodes without a name are left out. */
-export function readNodeObjects(caller: string, objects: Input<NodeObjects>): Required<NodeObjects> {
+export function readNodeObjects(
+  caller: string,
+  objects: Input<NodeObjects>,
+): Required<NodeObjects> {
   requireOptions(caller, objects, ['nodes']);
   const { nodes, pods = [], budgets = [], volumes = [] } = objects;
   for (const [name, list] of Object.entries({ nodes, pods, budgets, volumes })) {
-    if (!Array.isArray(list)) throw new TypeError(`${caller}: "${name}" must be an array. For a Kubernetes list, pass its items.`);
+    if (!Array.isArray(list))
+      throw new TypeError(
+        `${caller}: "${name}" must be an array. For a Kubernetes list, pass its items.`,
+      );
   }
   const allPods = distinct(pods.map(readablePod));
   return {
     nodes: inOrder(distinct(nodes.map(readableNode).filter(({ metadata }) => metadata?.name))),
     pods: allPods,
-    budgets: inOrder(distinct(budgets.map(readableBudget))).map((budget) => withStatus(budget, allPods)),
+    budgets: inOrder(distinct(budgets.map(readableBudget))).map((budget) =>
+      withStatus(budget, allPods),
+    ),
     volumes: readVolumes(volumes),
   };
 }
 
 /** Overlapping dumps list an object twice, which would make one replica look like two. The later copy wins. */
-const distinct = <T extends Node | Pod | PodDisruptionBudget>(objects: readonly T[]): readonly T[] => [
-  ...new Map(objects.map((each, index) => [`${each.metadata?.namespace ?? ''}/${each.metadata?.name ?? `/${index}`}`, each])).values(),
+const distinct = <T extends Node | Pod | PodDisruptionBudget>(
+  objects: readonly T[],
+): readonly T[] => [
+  ...new Map(
+    objects.map((each, index) => [
+      `${each.metadata?.namespace ?? ''}/${each.metadata?.name ?? `/${index}`}`,
+      each,
+    ]),
+  ).values(),
 ];

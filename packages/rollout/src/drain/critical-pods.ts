@@ -26,9 +26,15 @@ const unmountMilliseconds = 2 * minute;
  * Whether critical pods have to wait for this pod. An evicted pod gets a final phase when its containers stop, and the kubelet removes it
  * once its volumes are unmounted. After that only finalizers keep it, and it needs nothing from the node.
  */
-export function goesBeforeCritical(pod: Pod, now: string, cordonedSince: string | undefined): boolean {
+export function goesBeforeCritical(
+  pod: Pod,
+  now: string,
+  cordonedSince: string | undefined,
+): boolean {
   if (isCritical(pod) || isDeletedForGood(pod)) return false;
   const stays = staysBecause(pod, cordonedSince);
-  const isUnmounting = stays === 'finished' && Date.parse(now) < Date.parse(pod.metadata?.deletionTimestamp ?? '') + unmountMilliseconds;
+  const isUnmounting =
+    stays === 'finished' &&
+    Date.parse(now) < Date.parse(pod.metadata?.deletionTimestamp ?? '') + unmountMilliseconds;
   return stays === undefined || isUnmounting;
 }

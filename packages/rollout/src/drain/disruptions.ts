@@ -2,7 +2,13 @@ import type { Pod } from '@gardener-inplace/api';
 import { groupBy, lazy, memoized, podName } from '../objects/helpers.js';
 import { inOrder } from '../objects/read.js';
 import { allowedBy, budgetName, type DrainBlocker } from './budgets.js';
-import { type Eviction, type EvictionFacts, type Evictions, indexEvictions, Reservations } from './evictions.js';
+import {
+  type Eviction,
+  type EvictionFacts,
+  type Evictions,
+  indexEvictions,
+  Reservations,
+} from './evictions.js';
 import { type Override, bindingBlocker } from './override.js';
 
 export interface DisruptionFacts extends EvictionFacts {
@@ -27,7 +33,9 @@ export interface Disruptions extends Evictions {
 export function disruptionsOf(facts: DisruptionFacts): Disruptions {
   const { draining, override, canGiveBack } = facts;
   const evictions = indexEvictions(facts);
-  const reserving = canGiveBack ? (node: string) => evictions.on(node).filter(takesRoom) : evictions.on;
+  const reserving = canGiveBack
+    ? (node: string) => evictions.on(node).filter(takesRoom)
+    : evictions.on;
   const reservations = (): Reservations => new Reservations(reserving, draining);
   const reserved = lazy(reservations);
   return {
@@ -37,14 +45,17 @@ export function disruptionsOf(facts: DisruptionFacts): Disruptions {
     binding: (eviction) => bindingBlocker(eviction, override),
     short(node) {
       const usedUp = evictions.on(node).find(({ blocker }) => blocker?.code === 'BUDGET_USED_UP');
-      return usedUp === undefined ? reserved().shortage(node) : { pod: podName(usedUp.pod), budget: budgetName(usedUp.budgets[0]!) };
+      return usedUp === undefined
+        ? reserved().shortage(node)
+        : { pod: podName(usedUp.pod), budget: budgetName(usedUp.budgets[0]!) };
     },
   };
 }
 
 /** Room does not help a pod with several budgets, with one that never allows anything, or with one that has not been computed. */
 const takesRoom = ({ blocker, budgets }: Eviction): boolean =>
-  (blocker === undefined || blocker.code === 'BUDGET_USED_UP') && allowedBy(budgets[0]!) !== undefined;
+  (blocker === undefined || blocker.code === 'BUDGET_USED_UP') &&
+  allowedBy(budgets[0]!) !== undefined;
 
 const noPods: readonly Pod[] = [];
 

@@ -1,6 +1,13 @@
 import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { drainNoteOf } from '@gardener-inplace/node-state/internal';
-import { controllerOf, countOf, isTerminating, memoized, nameOf, podName } from '../objects/helpers.js';
+import {
+  controllerOf,
+  countOf,
+  isTerminating,
+  memoized,
+  nameOf,
+  podName,
+} from '../objects/helpers.js';
 import { openingHelp } from './budget-help.js';
 import {
   allowedBy,
@@ -53,7 +60,16 @@ export interface Evictions {
 
 /** Computes a node's evictions on first use, and caches them. */
 export function indexEvictions(facts: EvictionFacts): Evictions {
-  const { nodes, otherNodes, podsOn, podSelector, budgets, volumes = [], drainSince, hasLimit } = facts;
+  const {
+    nodes,
+    otherNodes,
+    podsOn,
+    podSelector,
+    budgets,
+    volumes = [],
+    drainSince,
+    hasLimit,
+  } = facts;
   if (budgets.length === 0) return { on: () => [], coveredOn: () => new Map() };
   const [budgetsOf, tiedClaims] = [indexBudgets(budgets), memoized(indexTiedClaims(volumes))];
   const byName = new Map(nodes.map((node) => [nameOf(node), node]));
@@ -65,27 +81,38 @@ export function indexEvictions(facts: EvictionFacts): Evictions {
   );
   const coveredOn = memoized((name: string) => {
     const found = new Map<PodDisruptionBudget, Pod[]>();
-    for (const { pod, budgets: own } of leaving(name)) for (const budget of own) found.set(budget, [...(found.get(budget) ?? []), pod]);
+    for (const { pod, budgets: own } of leaving(name))
+      for (const budget of own) found.set(budget, [...(found.get(budget) ?? []), pod]);
     return found;
   });
   /** Healthy pods that are on none of the nodes show that the caller has left nodes out. */
   const hasUnseenHosts = memoized(
     (budget: PodDisruptionBudget) =>
       otherNodes === undefined &&
-      (budget.status?.currentHealthy ?? 0) > nodes.reduce((sum, node) => sum + (coveredOn(nameOf(node)).get(budget)?.length ?? 0), 0),
+      (budget.status?.currentHealthy ?? 0) >
+        nodes.reduce((sum, node) => sum + (coveredOn(nameOf(node)).get(budget)?.length ?? 0), 0),
   );
 
   function evictionOf(name: string, pod: Pod, own: readonly PodDisruptionBudget[]): Eviction {
     const [budget] = own as [PodDisruptionBudget];
-    const eviction = { pod, budgets: own, blocker: evictionBlocker(pod, own), deadlock: undefined, room: () => 1 };
+    const eviction = {
+      pod,
+      budgets: own,
+      blocker: evictionBlocker(pod, own),
+      deadlock: undefined,
+      room: () => 1,
+    };
     const most = own.length === 1 ? mostAway(budget) : undefined;
     if (most === undefined) return eviction;
     const [node, siblings] = [byName.get(name) ?? {}, coveredOn(name).get(budget)!];
     const lacksHost = (each: Pod, away?: ReadonlySet<string>): boolean =>
       !toleratesCordon(each) &&
-      !searches.some((hostsOf) => hostsOf(each).some((host) => host !== name && !away?.has(host))) &&
+      !searches.some((hostsOf) =>
+        hostsOf(each).some((host) => host !== name && !away?.has(host)),
+      ) &&
       !hasUnseenHosts(budget);
-    const isTied = (each: Pod): boolean => claimsOf(each).some((claim) => tiedClaims(node).has(claim));
+    const isTied = (each: Pod): boolean =>
+      claimsOf(each).some((claim) => tiedClaims(node).has(claim));
     const isStranded = (each: Pod, away?: ReadonlySet<string>): boolean =>
       isReplaced(each) && (isTied(each) || (hasLimit?.(name) !== true && lacksHost(each, away)));
     const deadlock = (detail: string, remedy: string): DrainBlocker => ({
@@ -98,19 +125,28 @@ export function indexEvictions(facts: EvictionFacts): Evictions {
     if (most === 0) {
       // An operator may open the budget of a pod that cannot move, but not without another node to take over.
       const isKnown = otherNodes !== undefined || controllerOf(pod)?.kind === 'ReplicaSet';
-      const isAlone = isKnown && isReplaced(pod) && lacksHost({ spec: { tolerations: pod.spec?.tolerations ?? [] } });
+      const isAlone =
+        isKnown &&
+        isReplaced(pod) &&
+        lacksHost({ spec: { tolerations: pod.spec?.tolerations ?? [] } });
       if (!isAlone) return eviction;
       const detail = 'its disruption budget allows no eviction, and no other node could take over';
-      return { ...eviction, deadlock: deadlock(detail, `${addHost}, then ${openingHelp(pod, budget)}`) };
+      return {
+        ...eviction,
+        deadlock: deadlock(detail, `${addHost}, then ${openingHelp(pod, budget)}`),
+      };
     }
     const { deadlocks, at } = drainNoteOf(node, drainSince?.(name) ?? '');
     const wasDeadlocked = deadlocks?.includes(budgetName(budget)) === true;
     // A host that is lost during the drain must not expose an ordinary budget to the override.
     const isLate = at !== undefined && hasLimit?.(name) !== true;
     if ((siblings.length === 1 || isLate) && !wasDeadlocked) return eviction;
-    const isDeadlocked = isStranded(pod) && (wasDeadlocked || countOf(siblings, (each) => isStranded(each)) > most);
+    const isDeadlocked =
+      isStranded(pod) && (wasDeadlocked || countOf(siblings, (each) => isStranded(each)) > most);
     const needed = (away: ReadonlySet<string>): number =>
-      isStranded(pod, away) ? countOf(siblings, (each) => asks(each, own) && isStranded(each, away)) : 1;
+      isStranded(pod, away)
+        ? countOf(siblings, (each) => asks(each, own) && isStranded(each, away))
+        : 1;
     if (!isDeadlocked) return { ...eviction, room: needed };
     const detail = `its disruption budget lets ${most} of its pods be unavailable, but more than that fit on no other node`;
     const stranded = countOf(siblings, (each) => isStranded(each));
@@ -125,7 +161,11 @@ export function indexEvictions(facts: EvictionFacts): Evictions {
 
   return {
     coveredOn,
-    on: memoized((name: string) => leaving(name).flatMap(({ pod, budgets: own }) => (asks(pod, own) ? evictionOf(name, pod, own) : []))),
+    on: memoized((name: string) =>
+      leaving(name).flatMap(({ pod, budgets: own }) =>
+        asks(pod, own) ? evictionOf(name, pod, own) : [],
+      ),
+    ),
   };
 }
 
@@ -135,13 +175,17 @@ export const asks = (pod: Pod, budgets: readonly PodDisruptionBudget[]): boolean
   asksBudgets(pod) && (budgets.length > 1 || budgets.some((budget) => !passesUnready(pod, budget)));
 
 /** Any other pod may end by itself, and then needs no replacement. */
-export const isReplaced = ({ spec }: Pod): boolean => (spec?.restartPolicy ?? 'Always') === 'Always';
+export const isReplaced = ({ spec }: Pod): boolean =>
+  (spec?.restartPolicy ?? 'Always') === 'Always';
 
 /** The evictions that a budget allows when all its pods are healthy. Undefined if it has no current status, or is about to be replaced. */
 export function mostAway(budget: PodDisruptionBudget): number | undefined {
   const { expectedPods = 0, desiredHealthy } = budget.status ?? {};
-  const isKnown = expectedPods > 0 && desiredHealthy !== undefined && allowedBy(budget) !== undefined;
-  return isKnown && !operators.isLiftedByEviction(budget) ? Math.max(0, expectedPods - desiredHealthy) : undefined;
+  const isKnown =
+    expectedPods > 0 && desiredHealthy !== undefined && allowedBy(budget) !== undefined;
+  return isKnown && !operators.isLiftedByEviction(budget)
+    ? Math.max(0, expectedPods - desiredHealthy)
+    : undefined;
 }
 
 /** The evictions that nodes which are being drained, or are about to be, still need from their budgets. */
@@ -168,7 +212,10 @@ export class Reservations {
    */
   shortage(node: string): { readonly pod: string; readonly budget: string } | undefined {
     for (const { pod, budgets, room } of this.evictionsOn(node)) {
-      const short = budgets.find((budget) => (this.reserved.get(budget) ?? 0) + room(this.away) > Math.max(1, allowedBy(budget) ?? 1));
+      const short = budgets.find(
+        (budget) =>
+          (this.reserved.get(budget) ?? 0) + room(this.away) > Math.max(1, allowedBy(budget) ?? 1),
+      );
       if (short !== undefined) return { pod: podName(pod), budget: budgetName(short) };
     }
     return undefined;

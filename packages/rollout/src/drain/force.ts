@@ -39,10 +39,18 @@ const outOfServiceTaint = 'node.kubernetes.io/out-of-service';
  *
  * @source machine-controller-manager, machine_util.go
  */
-export function forceReason({ isRequested, node, since, now, timeoutMilliseconds, isMeltdown }: ForceFacts): ForceReason | undefined {
+export function forceReason({
+  isRequested,
+  node,
+  since,
+  now,
+  timeoutMilliseconds,
+  isMeltdown,
+}: ForceFacts): ForceReason | undefined {
   if (isRequested) return 'asked';
   if (isUnreachable(node)) return undefined;
-  const elapsed = (moment: string | undefined): number => (moment === undefined ? 0 : Date.parse(now) - Date.parse(moment));
+  const elapsed = (moment: string | undefined): number =>
+    moment === undefined ? 0 : Date.parse(now) - Date.parse(moment);
   if (elapsed(since) > timeoutMilliseconds) return 'deadline';
   if (isMeltdown) return undefined;
   return failuresOf(node).find((failure) => elapsed(failure.since) > unhealthyMilliseconds)?.reason;
@@ -52,13 +60,18 @@ export function forceReason({ isRequested, node, since, now, timeoutMilliseconds
 export const isFailing = (node: Node): boolean => failuresOf(node).length > 0;
 
 /** The conditions that lead to force once they have lasted. `Ready=Unknown` counts only for a node that is marked out of service. */
-function failuresOf(node: Node): readonly { readonly reason: ForceReason; readonly since: string | undefined }[] {
+function failuresOf(
+  node: Node,
+): readonly { readonly reason: ForceReason; readonly since: string | undefined }[] {
   if (isUnreachable(node)) return [];
   const failing = (reason: ForceReason, type: string, statuses: readonly string[]) =>
     (node.status?.conditions ?? [])
       .filter((each) => each.type === type && statuses.includes(each.status ?? ''))
       .map(({ lastTransitionTime }) => ({ reason, since: lastTransitionTime }));
-  return [...failing('not-ready', 'Ready', ['False', 'Unknown']), ...failing('read-only', 'ReadonlyFilesystem', ['True'])];
+  return [
+    ...failing('not-ready', 'Ready', ['False', 'Unknown']),
+    ...failing('read-only', 'ReadonlyFilesystem', ['True']),
+  ];
 }
 
 /** The limits of one drain. */
@@ -80,12 +93,19 @@ const forced: DrainLimits = { attemptMilliseconds: 60_000, evictions: 1 };
  * The limits of a drain. A forced drain gets short ones, unless it was forced because the node is unhealthy. Without `maxEvictRetries`
  * the timeout alone counts.
  */
-export const drainLimits = (reason: ForceReason | undefined, timeoutMilliseconds: number, maxEvictRetries = Infinity): DrainLimits =>
+export const drainLimits = (
+  reason: ForceReason | undefined,
+  timeoutMilliseconds: number,
+  maxEvictRetries = Infinity,
+): DrainLimits =>
   reason === 'asked' || reason === 'deadline'
     ? forced
     : {
         attemptMilliseconds: timeoutMilliseconds,
-        evictions: Math.min(maxEvictRetries, Math.max(1, Math.trunc(timeoutMilliseconds / evictionIntervalMilliseconds))),
+        evictions: Math.min(
+          maxEvictRetries,
+          Math.max(1, Math.trunc(timeoutMilliseconds / evictionIntervalMilliseconds)),
+        ),
       };
 
 /** What a machine states about its drain. */
@@ -95,9 +115,14 @@ interface Stated {
 }
 
 /** Without `onDrainTimeout`, a stated timeout or number of evictions means that pods are deleted after it. */
-export const hasDrainLimit = (policy: ResolvedPolicy, { drainTimeout, maxEvictRetries }: Stated): boolean =>
+export const hasDrainLimit = (
+  policy: ResolvedPolicy,
+  { drainTimeout, maxEvictRetries }: Stated,
+): boolean =>
   policy.onDrainTimeout === undefined &&
-  (policy.isDrainTimeoutStated === true || isTimeoutStated(drainTimeout) || maxEvictRetries !== undefined);
+  (policy.isDrainTimeoutStated === true ||
+    isTimeoutStated(drainTimeout) ||
+    maxEvictRetries !== undefined);
 
 /** The longest grace period that a drain respects, in milliseconds. */
 export const longestGrace = (policy: ResolvedPolicy, stated: Stated = {}): number =>

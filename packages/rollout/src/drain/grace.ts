@@ -15,7 +15,10 @@ const marginMilliseconds = 30_000;
 
 /** A pod's grace period in milliseconds. For a terminating pod it is that of the deletion. */
 export const graceOf = ({ metadata, spec }: Pod): number =>
-  1000 * (metadata?.deletionGracePeriodSeconds ?? spec?.terminationGracePeriodSeconds ?? usualGraceSeconds);
+  1000 *
+  (metadata?.deletionGracePeriodSeconds ??
+    spec?.terminationGracePeriodSeconds ??
+    usualGraceSeconds);
 
 /** Whether a pod was already deleted with a grace period of 0. Only its finalizers keep it, so deleting it again has no effect. */
 export const isDeletedForGood = ({ metadata }: Pod): boolean =>
@@ -44,5 +47,8 @@ export function isTimeToEnd(pod: Pod, now: string, time: DrainTime | undefined):
 export function isEndOverdue(pod: Pod, now: string, time: DrainTime | undefined): boolean {
   if (time === undefined) return true;
   const { since, timeoutMilliseconds } = time;
-  return Date.parse(now) >= Date.parse(since) + timeoutMilliseconds + Math.min(graceOf(pod), timeoutMilliseconds);
+  return (
+    Date.parse(now) >=
+    Date.parse(since) + timeoutMilliseconds + Math.min(graceOf(pod), timeoutMilliseconds)
+  );
 }

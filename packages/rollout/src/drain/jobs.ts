@@ -1,7 +1,14 @@
 import { parseQuantity, type Pod } from '@gardener-inplace/api';
 import { durationText } from '@gardener-inplace/api/helpers';
 import { limit, list, map, object, readAs, text } from '@gardener-inplace/node-state/internal';
-import { controllerOf, counted, groupBy, isTerminating, listed, podName } from '../objects/helpers.js';
+import {
+  controllerOf,
+  counted,
+  groupBy,
+  isTerminating,
+  listed,
+  podName,
+} from '../objects/helpers.js';
 import { minute } from '../objects/time.js';
 import { kueueGroup } from './kueue.js';
 import { hasOwnMark, staysBecause } from './pods.js';
@@ -12,7 +19,11 @@ import { type DrainRisk, runsToCompletion } from './risks.js';
 /** Labels that tie pods together across their controllers, the widest first. */
 const groupLabels: readonly (readonly [kind: string, ...keys: string[]])[] = [
   ['JobSet', 'jobset.sigs.k8s.io/jobset-name'],
-  ['LeaderWorkerSet', 'leaderworkerset.sigs.k8s.io/name', 'leaderworkerset.sigs.k8s.io/group-index'],
+  [
+    'LeaderWorkerSet',
+    'leaderworkerset.sigs.k8s.io/name',
+    'leaderworkerset.sigs.k8s.io/group-index',
+  ],
   ['RayCluster', 'ray.io/cluster'],
   ['training job', 'training.kubeflow.org/job-name'],
   ['pod group', 'scheduling.x-k8s.io/pod-group'],
@@ -41,16 +52,24 @@ export function jobOf(pod: Pod): JobOfPod | undefined {
     return { kind, name: keys.flatMap((key) => labels[key] || []).join('-') };
   }
   const annotated = annotations[groupAnnotation];
-  if (annotated && !annotated.startsWith('podgroup-')) return { kind: 'pod group', name: annotated };
+  if (annotated && !annotated.startsWith('podgroup-'))
+    return { kind: 'pod group', name: annotated };
   const owner = controllerOf(pod);
-  if (owner === undefined || !((runsToCompletion(pod) && finiteKinds.test(owner.kind)) || owner.kind === 'RayCluster')) return undefined;
+  if (
+    owner === undefined ||
+    !((runsToCompletion(pod) && finiteKinds.test(owner.kind)) || owner.kind === 'RayCluster')
+  )
+    return undefined;
   return { kind: owner.kind, name: owner.name };
 }
 
-const isRunning = (pod: Pod): boolean => pod.status?.phase !== 'Pending' && !isTerminating(pod) && staysBecause(pod) === undefined;
+const isRunning = (pod: Pod): boolean =>
+  pod.status?.phase !== 'Pending' && !isTerminating(pod) && staysBecause(pod) === undefined;
 
 type Amounts = Readonly<Record<string, string | number>>;
-type Containers = readonly { readonly resources?: { readonly limits?: Amounts; readonly requests?: Amounts } }[];
+type Containers = readonly {
+  readonly resources?: { readonly limits?: Amounts; readonly requests?: Amounts };
+}[];
 
 interface DeviceFields {
   readonly containers?: Containers;
@@ -62,17 +81,23 @@ const deviceShape = object({
   resourceClaims: list(object({ resourceClaimName: text })),
 });
 
-const isExtended = (resource: string): boolean => resource.includes('/') && !/^([^/]*\.)?kubernetes\.io\//.test(resource);
+const isExtended = (resource: string): boolean =>
+  resource.includes('/') && !/^([^/]*\.)?kubernetes\.io\//.test(resource);
 
 /** The parts of a pod's spec that name devices: extended resources, and claims of dynamic resource allocation. */
 export function deviceFields({ spec }: Pod): Required<DeviceFields> {
-  const { containers = [], resourceClaims = [] } = readAs<DeviceFields>(spec, deviceShape).value ?? {};
+  const { containers = [], resourceClaims = [] } =
+    readAs<DeviceFields>(spec, deviceShape).value ?? {};
   return {
     containers: containers.flatMap(({ resources }) => {
-      const devices = Object.entries({ ...resources?.requests, ...resources?.limits }).filter(([name]) => isExtended(name));
+      const devices = Object.entries({ ...resources?.requests, ...resources?.limits }).filter(
+        ([name]) => isExtended(name),
+      );
       return devices.length === 0 ? [] : { resources: { limits: Object.fromEntries(devices) } };
     }),
-    resourceClaims: resourceClaims.map(({ resourceClaimName }) => (resourceClaimName === undefined ? {} : { resourceClaimName })),
+    resourceClaims: resourceClaims.map(({ resourceClaimName }) =>
+      resourceClaimName === undefined ? {} : { resourceClaimName },
+    ),
   };
 }
 
@@ -80,11 +105,18 @@ export function deviceFields({ spec }: Pod): Required<DeviceFields> {
 function devicesOf(pods: readonly Pod[]): readonly string[] {
   const fields = pods.map(deviceFields);
   const sums = new Map<string, number>();
-  for (const [name, amount] of fields.flatMap(({ containers }) => containers.flatMap((each) => Object.entries(each.resources!.limits!)))) {
+  for (const [name, amount] of fields.flatMap(({ containers }) =>
+    containers.flatMap((each) => Object.entries(each.resources!.limits!)),
+  )) {
     const parsed = parseQuantity(amount);
-    if (parsed.ok && parsed.value.nano > 0n) sums.set(name, (sums.get(name) ?? 0) + Number(parsed.value.nano) / 1e9);
+    if (parsed.ok && parsed.value.nano > 0n)
+      sums.set(name, (sums.get(name) ?? 0) + Number(parsed.value.nano) / 1e9);
   }
-  const claims = new Set(fields.flatMap(({ resourceClaims }) => resourceClaims.map((claim) => claim.resourceClaimName ?? claim))).size;
+  const claims = new Set(
+    fields.flatMap(({ resourceClaims }) =>
+      resourceClaims.map((claim) => claim.resourceClaimName ?? claim),
+    ),
+  ).size;
   const extended = [...sums.keys()].sort().map((name) => `${sums.get(name)} ${name}`);
   return claims === 0 ? extended : [...extended, counted(claims, 'device claim')];
 }
@@ -92,21 +124,31 @@ function devicesOf(pods: readonly Pod[]): readonly string[] {
 /** A cluster with CronJobs always has a young Job. If that were a disruption, no check would ever pass. */
 const youngMilliseconds = 60 * minute;
 
-const startOf = ({ metadata, status }: Pod): number => Date.parse(status?.startTime ?? metadata?.creationTimestamp ?? '') || Infinity;
+const startOf = ({ metadata, status }: Pod): number =>
+  Date.parse(status?.startTime ?? metadata?.creationTimestamp ?? '') || Infinity;
 
 /** A job by the name that its owner knows: that of the controller of its pods, unless a set of several spans them. */
 function titleOf({ kind, name }: JobOfPod, pods: readonly Pod[]): string {
   const owners = pods.map(controllerOf);
   const isOwned = kind === 'pod group' && owners.every((each) => each?.name === owners[0]?.name);
-  const owner = isOwned ? owners[0] : kind === 'training job' ? owners.find((each) => each?.name === name) : undefined;
+  const owner = isOwned
+    ? owners[0]
+    : kind === 'training job'
+      ? owners.find((each) => each?.name === name)
+      : undefined;
   return `${owner?.kind ?? kind} ${owner?.name ?? name}`;
 }
 
-const advice = 'the annotation inplace.gardener.cloud/do-not-disturb=true on its pods gives it podHoldTimeout to finish';
+const advice =
+  'the annotation inplace.gardener.cloud/do-not-disturb=true on its pods gives it podHoldTimeout to finish';
 const adviceIfMarked = 'set podHoldTimeout to the time that it still needs';
 
 /** One risk for each job that runs on one of these nodes, about the first of its pods there. */
-export function jobRisks(pods: readonly Pod[], nodeNames: ReadonlySet<string>, now: string | undefined): readonly DrainRisk[] {
+export function jobRisks(
+  pods: readonly Pod[],
+  nodeNames: ReadonlySet<string>,
+  now: string | undefined,
+): readonly DrainRisk[] {
   const keyOf = (pod: Pod): string | undefined => {
     const job = pod.spec?.nodeName && isRunning(pod) ? jobOf(pod) : undefined;
     return job && `${pod.metadata?.namespace ?? ''}/${job.kind}/${job.name}`;
@@ -118,13 +160,16 @@ export function jobRisks(pods: readonly Pod[], nodeNames: ReadonlySet<string>, n
     const name = titleOf(jobOf(first)!, members);
     const nodes = [...new Set(members.map(({ spec }) => spec!.nodeName!))].sort();
     const devices = devicesOf(members);
-    const age = Date.parse(now ?? '') - members.reduce((start, pod) => Math.min(start, startOf(pod)), Infinity);
+    const age =
+      Date.parse(now ?? '') -
+      members.reduce((start, pod) => Math.min(start, startOf(pod)), Infinity);
     const facts = [
       Number.isFinite(age) ? `has been running for ${durationText(age)}` : 'is running',
       ...(nodes.length > 1 ? [`on ${nodes.length} nodes (${listed(nodes, 4)})`] : []),
       ...(devices.length > 0 ? [`with ${devices.join(' and ')}`] : []),
     ];
-    const isSmall = nodes.length === 1 && devices.length === 0 && Number.isFinite(age) && age < youngMilliseconds;
+    const isSmall =
+      nodes.length === 1 && devices.length === 0 && Number.isFinite(age) && age < youngMilliseconds;
     return {
       node: first.spec!.nodeName!,
       pod: podName(first),

@@ -24,7 +24,10 @@ function isPlacedAnew({ metadata }: Pod): boolean {
   const { labels = {}, annotations = {} } = metadata ?? {};
   if (labels[managedLabel] !== 'true') return false;
   if (labels[kueueGroup] || annotations[kueueGroup]) return false;
-  return labels[topologyLabel] === 'true' || topologyAnnotations.some((key) => annotations[key] !== undefined);
+  return (
+    labels[topologyLabel] === 'true' ||
+    topologyAnnotations.some((key) => annotations[key] !== undefined)
+  );
 }
 
 /** The part of a pod's `nodeSelector` that its replacement is known to have too. */

@@ -8,11 +8,22 @@ interface Demand {
   readonly forbidden: Set<string>;
 }
 
-function demandsOf({ matchLabels = {}, matchExpressions = [] }: LabelSelector): ReadonlyMap<string, Demand> {
-  const equalities = Object.entries(matchLabels).map(([key, value]) => ({ key, operator: 'In', values: [value] }));
+function demandsOf({
+  matchLabels = {},
+  matchExpressions = [],
+}: LabelSelector): ReadonlyMap<string, Demand> {
+  const equalities = Object.entries(matchLabels).map(([key, value]) => ({
+    key,
+    operator: 'In',
+    values: [value],
+  }));
   const demands = new Map<string, Demand>();
   for (const { key, operator, values = [] } of [...equalities, ...matchExpressions]) {
-    const demand = demands.get(key) ?? { isRequired: false, allowed: undefined, forbidden: new Set() };
+    const demand = demands.get(key) ?? {
+      isRequired: false,
+      allowed: undefined,
+      forbidden: new Set(),
+    };
     demands.set(key, demand);
     if (operator === 'NotIn') {
       for (const value of values) demand.forbidden.add(value);
@@ -20,14 +31,17 @@ function demandsOf({ matchLabels = {}, matchExpressions = [] }: LabelSelector): 
     }
     // An unknown operator both requires the label and allows no value, so it selects nothing.
     demand.isRequired ||= operator !== 'DoesNotExist';
-    if (operator === 'In') demand.allowed = new Set(values.filter((value) => demand.allowed?.has(value) ?? true));
+    if (operator === 'In')
+      demand.allowed = new Set(values.filter((value) => demand.allowed?.has(value) ?? true));
     else if (operator !== 'Exists') demand.allowed = new Set();
   }
   return demands;
 }
 
 /** `matches` for many pods. A call takes no longer for a selector of a megabyte, which any tenant can write, than for a short one. */
-export function matcherOf(selector: LabelSelector): (labels: Readonly<Record<string, string>>) => boolean {
+export function matcherOf(
+  selector: LabelSelector,
+): (labels: Readonly<Record<string, string>>) => boolean {
   const demands = demandsOf(selector);
   const required = [...demands.values()].filter(({ isRequired }) => isRequired).length;
   return (labels) => {

@@ -13,7 +13,10 @@ export interface Override {
 
 /** The budgets that a policy overrides. A drain that cannot be called off ends by force, whatever `onDrainTimeout` says. */
 export function overriddenBudgets(
-  { onDrainTimeout, drainDespiteImpossibleBudgets }: Pick<PoolPolicy, 'onDrainTimeout' | 'drainDespiteImpossibleBudgets'>,
+  {
+    onDrainTimeout,
+    drainDespiteImpossibleBudgets,
+  }: Pick<PoolPolicy, 'onDrainTimeout' | 'drainDespiteImpossibleBudgets'>,
   canGiveBack = true,
 ): Override['budgets'] {
   if (onDrainTimeout === 'force') return true;
@@ -25,12 +28,20 @@ export const lastingBlocker = ({ blocker, deadlock }: Eviction): DrainBlocker | 
   deadlock ?? (blocker?.code === 'BUDGET_USED_UP' ? undefined : blocker);
 
 /** The same, unless the policy overrides it. */
-export function bindingBlocker(eviction: Eviction, { budgets: chosen, rolloutStart = Infinity }: Override): DrainBlocker | undefined {
+export function bindingBlocker(
+  eviction: Eviction,
+  { budgets: chosen, rolloutStart = Infinity }: Override,
+): DrainBlocker | undefined {
   const blocker = lastingBlocker(eviction);
   if (blocker === undefined || !chosen) return blocker;
-  if (chosen !== true) return blocker.budgets.every((name) => chosen.includes(name)) ? undefined : blocker;
+  if (chosen !== true)
+    return blocker.budgets.every((name) => chosen.includes(name)) ? undefined : blocker;
   // A budget that is too small for the pods of one node is not closed: it allows evictions until that node's drain uses it up.
-  if ((eviction.blocker?.code ?? 'BUDGET_USED_UP') === 'BUDGET_USED_UP' || operators.isAlwaysOverridden(eviction.pod)) return undefined;
+  if (
+    (eviction.blocker?.code ?? 'BUDGET_USED_UP') === 'BUDGET_USED_UP' ||
+    operators.isAlwaysOverridden(eviction.pod)
+  )
+    return undefined;
   const closed = eviction.budgets.find((budget) => closedAt(budget) > rolloutStart);
   if (closed === undefined) return undefined;
   return {
@@ -43,4 +54,8 @@ export function bindingBlocker(eviction: Eviction, { budgets: chosen, rolloutSta
 
 /** Rook creates budgets that allow nothing while Ceph recovers from the last drain (rook/rook#16506). */
 const closedAt = (budget: PodDisruptionBudget): number =>
-  Math.max(...[budget.metadata?.creationTimestamp, exhaustedSince(budget)].map((time) => Date.parse(time ?? '') || 0));
+  Math.max(
+    ...[budget.metadata?.creationTimestamp, exhaustedSince(budget)].map(
+      (time) => Date.parse(time ?? '') || 0,
+    ),
+  );

@@ -1,5 +1,12 @@
 // Which nodes could take a pod. Free capacity and the rules between pods are left to `room/`, so only a "no" is certain.
-import { type Condition, type LabelSelector, marks, type Node, type Pod, type Taint } from '@gardener-inplace/api';
+import {
+  type Condition,
+  type LabelSelector,
+  marks,
+  type Node,
+  type Pod,
+  type Taint,
+} from '@gardener-inplace/api';
 import { matches } from '@gardener-inplace/api/helpers';
 import { poolNodeOf } from '../node/pool-node.js';
 import { startingTaint } from '../node/taints.js';
@@ -19,18 +26,36 @@ export interface NodeSelector {
 }
 
 interface WithAffinity {
-  readonly affinity?: { readonly nodeAffinity?: { readonly requiredDuringSchedulingIgnoredDuringExecution?: NodeSelector } };
+  readonly affinity?: {
+    readonly nodeAffinity?: {
+      readonly requiredDuringSchedulingIgnoredDuringExecution?: NodeSelector;
+    };
+  };
 }
 
 export const requiredAffinity = ({ spec }: Pod): NodeSelector | undefined =>
-  (spec as WithAffinity | undefined)?.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
+  (spec as WithAffinity | undefined)?.affinity?.nodeAffinity
+    ?.requiredDuringSchedulingIgnoredDuringExecution;
 
-function meets(requirement: Requirements[number], labels: Readonly<Record<string, string>> = {}): boolean {
-  const [operator, excess]: [string, number] = [requirement.operator, Number(labels[requirement.key]) - Number(requirement.values?.[0])];
-  return operator === 'Gt' ? excess > 0 : operator === 'Lt' ? excess < 0 : matches({ matchExpressions: [requirement] }, labels);
+function meets(
+  requirement: Requirements[number],
+  labels: Readonly<Record<string, string>> = {},
+): boolean {
+  const [operator, excess]: [string, number] = [
+    requirement.operator,
+    Number(labels[requirement.key]) - Number(requirement.values?.[0]),
+  ];
+  return operator === 'Gt'
+    ? excess > 0
+    : operator === 'Lt'
+      ? excess < 0
+      : matches({ matchExpressions: [requirement] }, labels);
 }
 
-export const selects = ({ matchExpressions = [], matchFields = [] }: NodeSelectorTerm, node: Node): boolean =>
+export const selects = (
+  { matchExpressions = [], matchFields = [] }: NodeSelectorTerm,
+  node: Node,
+): boolean =>
   matchExpressions.length + matchFields.length > 0 &&
   matchExpressions.every((each) => meets(each, node.metadata?.labels)) &&
   matchFields.every((each) => meets(each, { 'metadata.name': nameOf(node) }));
@@ -41,7 +66,8 @@ export const selectionOf = (pod: Pod): unknown => [lastingSelector(pod), require
 /** Whether a node matches the node selector and the required node affinity of the pod's replacement. */
 export function isSelectedBy(pod: Pod, node: Node): boolean {
   const matchLabels = lastingSelector(pod);
-  if (matchLabels !== undefined && !matches({ matchLabels }, node.metadata?.labels ?? {})) return false;
+  if (matchLabels !== undefined && !matches({ matchLabels }, node.metadata?.labels ?? {}))
+    return false;
   return requiredAffinity(pod)?.nodeSelectorTerms?.some((term) => selects(term, node)) ?? true;
 }
 
@@ -49,15 +75,18 @@ export const toleratesAll = ({ spec }: Pod, taints: readonly Taint[]): boolean =
   taints.every((taint) => spec?.tolerations?.some((each) => tolerates(each, taint)));
 
 /** The scheduler's word on a pod that has no node. A controller's cache does not keep it. */
-export const schedulingFailure = (pod: Pod): Condition | undefined => (pod.spec?.nodeName ? undefined : findCondition(pod, 'PodScheduled'));
+export const schedulingFailure = (pod: Pod): Condition | undefined =>
+  pod.spec?.nodeName ? undefined : findCondition(pod, 'PodScheduled');
 
 /** The taints that keep pods off, without those that end with a running update. */
 export function lastingTaints(node: Node): readonly Taint[] {
   const { taints = [], unschedulable } = node.spec ?? {};
   const hard = [...taints, ...(unschedulable ? [cordonTaint] : [])].filter(
-    ({ key, effect }) => effect !== 'PreferNoSchedule' && key !== marks.closed && key !== startingTaint(node),
+    ({ key, effect }) =>
+      effect !== 'PreferNoSchedule' && key !== marks.closed && key !== startingTaint(node),
   );
-  const isUpdating = hard.length > 0 && ['updating', 'selected'].includes(poolNodeOf(node).away ?? '');
+  const isUpdating =
+    hard.length > 0 && ['updating', 'selected'].includes(poolNodeOf(node).away ?? '');
   return isUpdating ? hard.filter(({ key }) => !key?.startsWith('node.kubernetes.io/')) : hard;
 }
 
@@ -66,7 +95,8 @@ export function indexHosts(nodes: () => readonly Node[]): (pod: Pod) => readonly
   const all = lazy(() => nodes().map((node) => ({ node, taints: lastingTaints(node) })));
   const known = new Map<string, readonly string[]>();
   return (pod) => {
-    const fits = ({ node, taints }: ReturnType<typeof all>[number]): boolean => isSelectedBy(pod, node) && toleratesAll(pod, taints);
+    const fits = ({ node, taints }: ReturnType<typeof all>[number]): boolean =>
+      isSelectedBy(pod, node) && toleratesAll(pod, taints);
     const key = JSON.stringify([selectionOf(pod), pod.spec?.tolerations]);
     const hosts = known.get(key) ?? all().flatMap((each) => (fits(each) ? nameOf(each.node) : []));
     known.set(key, hosts);

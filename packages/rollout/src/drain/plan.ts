@@ -2,7 +2,13 @@ import type { Pod } from '@gardener-inplace/api';
 import { isTerminating, own, podName } from '../objects/helpers.js';
 import { goesBeforeCritical, isCritical } from './critical-pods.js';
 import { type DrainLimits, evictionIntervalMilliseconds, type ForceReason } from './force.js';
-import { type DrainTime, hasHadItsTime, isDeletedForGood, isEndOverdue, isTimeToEnd } from './grace.js';
+import {
+  type DrainTime,
+  hasHadItsTime,
+  isDeletedForGood,
+  isEndOverdue,
+  isTimeToEnd,
+} from './grace.js';
 import { isMoving, podsToDrain } from './pods.js';
 
 /** What `planDrain` needs to know about one node's drain. */
@@ -94,60 +100,104 @@ type Step = 'evict' | 'end' | 'remove' | Omit<WaitingPod, 'pod'>;
  *
  * @source machine-controller-manager, drain.go
  */
-export function planDrain(input: DrainInput, { passed, asksAll, countsFrom }: Course = { passed: [], asksAll: false }): DrainPlan {
+export function planDrain(
+  input: DrainInput,
+  { passed, asksAll, countsFrom }: Course = { passed: [], asksAll: false },
+): DrainPlan {
   const { pods, force, limits, now, maximumParallel, volumes = [], time } = input;
   const remaining = podsToDrain(pods, time?.since);
-  const nothing = { isDrained: false, force, limits, evict: [], end: [], remove: [], waiting: [], volumes };
+  const nothing = {
+    isDrained: false,
+    force,
+    limits,
+    evict: [],
+    end: [],
+    remove: [],
+    waiting: [],
+    volumes,
+  };
   if (remaining.length === 0) return { ...nothing, isDrained: volumes.length === 0 };
 
-  const first = remaining.filter((pod) => whyLeaving(pod) === undefined && isAskedFirst(pod, input.held?.get(podName(pod))));
-  const areOthersLeft =
-    (volumes.length > 0 && !asksAll) || pods.some((pod) => !passed.includes(pod) && goesBeforeCritical(pod, now, time?.since));
-  const timed = time && countsFrom ? { ...input, time: { ...time, since: countsFrom } } : input;
-  const steps = [...remaining.filter((pod) => !isCritical(pod)), ...remaining.filter(isCritical)].map(
-    (pod) => [pod, stepFor(pod, timed, first, areOthersLeft, asksAll)] as const,
+  const first = remaining.filter(
+    (pod) => whyLeaving(pod) === undefined && isAskedFirst(pod, input.held?.get(podName(pod))),
   );
-  const podsFor = (step: Step): readonly Pod[] => steps.filter(([, each]) => each === step).map(([pod]) => pod);
-  const waiting = steps.flatMap(([pod, step]) => (typeof step === 'string' ? [] : [{ pod: podName(pod), ...step }]));
+  const areOthersLeft =
+    (volumes.length > 0 && !asksAll) ||
+    pods.some((pod) => !passed.includes(pod) && goesBeforeCritical(pod, now, time?.since));
+  const timed = time && countsFrom ? { ...input, time: { ...time, since: countsFrom } } : input;
+  const steps = [
+    ...remaining.filter((pod) => !isCritical(pod)),
+    ...remaining.filter(isCritical),
+  ].map((pod) => [pod, stepFor(pod, timed, first, areOthersLeft, asksAll)] as const);
+  const podsFor = (step: Step): readonly Pod[] =>
+    steps.filter(([, each]) => each === step).map(([pod]) => pod);
+  const waiting = steps.flatMap(([pod, step]) =>
+    typeof step === 'string' ? [] : [{ pod: podName(pod), ...step }],
+  );
   // A pod that is being moved, such as a migrating virtual machine, counts as a running eviction. A terminating one does not.
-  const free = Math.max(0, maximumParallel - remaining.filter((pod) => !isTerminating(pod) && isMoving(pod)).length);
+  const free = Math.max(
+    0,
+    maximumParallel - remaining.filter((pod) => !isTerminating(pod) && isMoving(pod)).length,
+  );
   // The longest wait goes first, or ten pods that are always refused could keep the others from being asked.
-  const dueAt = ({ metadata }: Pod): number => Date.parse(own(input.evictions, metadata?.uid ?? '')?.retryAt ?? '') || 0;
+  const dueAt = ({ metadata }: Pod): number =>
+    Date.parse(own(input.evictions, metadata?.uid ?? '')?.retryAt ?? '') || 0;
   const due = podsFor('evict').toSorted((a, b) => dueAt(a) - dueAt(b));
   return {
     ...nothing,
     evict: asksAll ? due : due.slice(0, free),
     end: podsFor('end'),
     remove: podsFor('remove'),
-    waiting: [...waiting.filter(({ answer }) => answer !== undefined), ...waiting.filter(({ answer }) => answer === undefined)],
+    waiting: [
+      ...waiting.filter(({ answer }) => answer !== undefined),
+      ...waiting.filter(({ answer }) => answer === undefined),
+    ],
   };
 }
 
 /** A critical pod is asked out of turn only if its refusal can end the drain. Its budget is closed, so it stays all the same. */
-const isAskedFirst = (pod: Pod, hold: Hold | undefined): boolean => hold?.isAskedFirst === true && (hold.isGuarded || !isCritical(pod));
+const isAskedFirst = (pod: Pod, hold: Hold | undefined): boolean =>
+  hold?.isAskedFirst === true && (hold.isGuarded || !isCritical(pod));
 
-function stepFor(pod: Pod, input: DrainInput, first: readonly Pod[], areOthersLeft: boolean, asksAll: boolean): Step {
+function stepFor(
+  pod: Pod,
+  input: DrainInput,
+  first: readonly Pod[],
+  areOthersLeft: boolean,
+  asksAll: boolean,
+): Step {
   const { evictions, force, limits, now, time, held } = input;
   const answer = own(evictions, pod.metadata?.uid ?? '');
   if (isDeletedForGood(pod)) return { why: whyLeaving(pod)!, answer: undefined };
   if (force !== undefined && (force !== 'deadline' || time === undefined)) return 'remove';
   const isOver = force !== undefined;
-  const isGuarded = held?.get(podName(pod))?.isGuarded === true || first.some((each) => held?.get(podName(each))?.isGuarded === true);
-  if (isOver && !isGuarded && (isTerminating(pod) ? hasHadItsTime(pod, now, time) : isMoving(pod))) return 'remove';
-  if (isTerminating(pod) || (isMoving(pod) && !(asksAll && isGuarded))) return { why: whyLeaving(pod)!, answer: undefined };
-  if (areOthersLeft && isCritical(pod) && !first.includes(pod)) return { why: leftForLast, answer: undefined };
+  const isGuarded =
+    held?.get(podName(pod))?.isGuarded === true ||
+    first.some((each) => held?.get(podName(each))?.isGuarded === true);
+  if (isOver && !isGuarded && (isTerminating(pod) ? hasHadItsTime(pod, now, time) : isMoving(pod)))
+    return 'remove';
+  if (isTerminating(pod) || (isMoving(pod) && !(asksAll && isGuarded)))
+    return { why: whyLeaving(pod)!, answer: undefined };
+  if (areOthersLeft && isCritical(pod) && !first.includes(pod))
+    return { why: leftForLast, answer: undefined };
 
   if (!isGuarded && (isOver || isTimeToEnd(pod, now, time))) {
     if (answer === undefined && isOwedEviction(pod, input)) return 'evict';
     // The turn of a critical pod may come only after the deadline, and it still gets its grace period.
     const isOverdue = isCritical(pod)
-      ? isEndOverdue(pod, now, time && { ...time, timeoutMilliseconds: 2 * time.timeoutMilliseconds })
+      ? isEndOverdue(
+          pod,
+          now,
+          time && { ...time, timeoutMilliseconds: 2 * time.timeoutMilliseconds },
+        )
       : answer !== undefined || isEndOverdue(pod, now, time);
     return isOver && isOverdue ? 'remove' : 'end';
   }
-  if (first.length > 0 && !first.includes(pod)) return { why: `stays until pod ${podName(first[0]!)} may leave`, answer: undefined };
+  if (first.length > 0 && !first.includes(pod))
+    return { why: `stays until pod ${podName(first[0]!)} may leave`, answer: undefined };
   if (answer === undefined) return 'evict';
-  if (Date.parse(now) < Date.parse(answer.retryAt)) return { why: answer.detail, answer: answer.outcome };
+  if (Date.parse(now) < Date.parse(answer.retryAt))
+    return { why: answer.detail, answer: answer.outcome };
   // Throttling and server errors are not refusals, so they never lead to a deletion here.
   const isAnswered = answer.outcome === 'blocked' || answer.outcome === 'accepted';
   // The count may include refusals from an earlier drain of the node.
@@ -157,7 +207,9 @@ function stepFor(pod: Pod, input: DrainInput, first: readonly Pod[], areOthersLe
 
 /** How many eviction attempts fit into the drain so far. */
 const intervalsPassed = ({ now, time }: DrainInput): number =>
-  time === undefined ? Infinity : Math.floor((Date.parse(now) - Date.parse(time.since)) / evictionIntervalMilliseconds);
+  time === undefined
+    ? Infinity
+    : Math.floor((Date.parse(now) - Date.parse(time.since)) / evictionIntervalMilliseconds);
 
 /**
  * However short the timeout, a pod is evicted once before it is deleted. A caller that keeps no responses gets one interval for that. After
@@ -165,7 +217,10 @@ const intervalsPassed = ({ now, time }: DrainInput): number =>
  */
 function isOwedEviction(pod: Pod, input: DrainInput): boolean {
   const { isForgetful, held, now, time } = input;
-  return intervalsPassed(input) < 1 || (isForgetful !== true && (held?.has(podName(pod)) === true || isEndOverdue(pod, now, time)));
+  return (
+    intervalsPassed(input) < 1 ||
+    (isForgetful !== true && (held?.has(podName(pod)) === true || isEndOverdue(pod, now, time)))
+  );
 }
 
 export function whyLeaving(pod: Pod): string | undefined {
@@ -177,7 +232,13 @@ export function whyLeaving(pod: Pod): string | undefined {
 
 /** The response to the last eviction of a pod. Keep it in memory; losing it is harmless. */
 export interface EvictionAnswer {
-  readonly outcome: 'accepted' | 'blocked' | 'throttled' | 'several-budgets' | 'forbidden' | 'error';
+  readonly outcome:
+    | 'accepted'
+    | 'blocked'
+    | 'throttled'
+    | 'several-budgets'
+    | 'forbidden'
+    | 'error';
   /** Earliest time for the next attempt, RFC 3339. */
   readonly retryAt: string;
   readonly detail: string;

@@ -50,14 +50,17 @@ const localVolumesOf = ({ spec }: Pod) =>
       .filter((type) => volume[type] !== undefined)
       .map((type) => ({
         name: volume.name,
-        [type]: type === 'emptyDir' && volume.emptyDir?.medium ? { medium: volume.emptyDir.medium } : {},
+        [type]:
+          type === 'emptyDir' && volume.emptyDir?.medium ? { medium: volume.emptyDir.medium } : {},
       })),
   );
 
 const checkedAnnotations = [...safeToEvict, groupAnnotation];
 
 function withCheckedAnnotations(kept: Annotations, all: Annotations): Annotations {
-  const more = checkedAnnotations.flatMap((key) => (all?.[key] === undefined ? [] : [[key, all[key]] as const]));
+  const more = checkedAnnotations.flatMap((key) =>
+    all?.[key] === undefined ? [] : [[key, all[key]] as const],
+  );
   return more.length === 0 ? kept : { ...kept, ...Object.fromEntries(more) };
 }
 
@@ -66,7 +69,9 @@ function withCheckedAnnotations(kept: Annotations, all: Annotations): Annotation
  *
  * @example const read = createPodReader(); informer.on('update', (pod) => pods.set(pod.metadata.uid, read(pod)));
  */
-export function createPodReader(options: PodReaderOptions = {}): (pod: Input<Pod>) => CheckedObject<Pod> {
+export function createPodReader(
+  options: PodReaderOptions = {},
+): (pod: Input<Pod>) => CheckedObject<Pod> {
   const { keepsLocalVolumes, keepsPlacement = keepsLocalVolumes, needsFeatures } = options;
   const [shared, sharedNodeName] = [createInterner(), createInterner()];
   const withLocalVolumes = (kept: Volumes, pod: Pod = {}): Volumes => {
@@ -83,18 +88,25 @@ export function createPodReader(options: PodReaderOptions = {}): (pod: Input<Pod
     const { metadata = {}, spec = {}, status: trimmed } = trimPod(checked);
     const whole = keepsPlacement ? checked.value : undefined;
     const failure = whole && schedulingFailure(whole);
-    const status = failure ? { ...trimmed, conditions: [...(trimmed?.conditions ?? []), failure] } : trimmed;
+    const status = failure
+      ? { ...trimmed, conditions: [...(trimmed?.conditions ?? []), failure] }
+      : trimmed;
     const affinity: object | undefined = Reflect.get(spec, 'affinity');
     const isNeedy = pod !== undefined && needsFeatures?.(pod) === true;
-    const extraNodeAllocatableResources = isNeedy ? pod.status?.extraNodeAllocatableResources : undefined;
-    const job = keepsLocalVolumes && checked.value && jobOf(checked.value) ? checked.value : undefined;
+    const extraNodeAllocatableResources = isNeedy
+      ? pod.status?.extraNodeAllocatableResources
+      : undefined;
+    const job =
+      keepsLocalVolumes && checked.value && jobOf(checked.value) ? checked.value : undefined;
     const value = {
       metadata: {
         ...metadata,
         namespace: shared(metadata.namespace),
         labels: shared(metadata.labels),
         annotations: shared(
-          keepsLocalVolumes ? withCheckedAnnotations(metadata.annotations, checked.metadata?.annotations) : metadata.annotations,
+          keepsLocalVolumes
+            ? withCheckedAnnotations(metadata.annotations, checked.metadata?.annotations)
+            : metadata.annotations,
         ),
         ownerReferences: shared(metadata.ownerReferences),
       },

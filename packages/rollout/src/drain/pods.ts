@@ -16,7 +16,12 @@ export type StayReason = 'mirror' | 'daemon-set' | 'finished' | 'returned';
  */
 export function staysBecause(pod: Pod, cordonedSince?: string): StayReason | undefined {
   if (pod.metadata?.annotations?.[mirrorAnnotation] !== undefined) return 'mirror';
-  if (pod.metadata?.ownerReferences?.some(({ kind, controller }) => kind === 'DaemonSet' && controller === true)) return 'daemon-set';
+  if (
+    pod.metadata?.ownerReferences?.some(
+      ({ kind, controller }) => kind === 'DaemonSet' && controller === true,
+    )
+  )
+    return 'daemon-set';
   if (pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed') return 'finished';
   return cordonedSince !== undefined && hasReturned(pod, cordonedSince) ? 'returned' : undefined;
 }
@@ -26,13 +31,20 @@ export const clocksDifferByMilliseconds = 5000;
 
 /** Such a pod would come back after every eviction. */
 const hasReturned = (pod: Pod, cordonedSince: string): boolean =>
-  Date.parse(pod.metadata?.creationTimestamp ?? '') > Date.parse(cordonedSince) - clocksDifferByMilliseconds && toleratesCordon(pod);
+  Date.parse(pod.metadata?.creationTimestamp ?? '') >
+    Date.parse(cordonedSince) - clocksDifferByMilliseconds && toleratesCordon(pod);
 
-export const toleratesCordon = ({ spec }: Pod): boolean => spec?.tolerations?.some((each) => tolerates(each, cordonTaint)) === true;
+export const toleratesCordon = ({ spec }: Pod): boolean =>
+  spec?.tolerations?.some((each) => tolerates(each, cordonTaint)) === true;
 
-export const tolerates = ({ key = '', operator, value = '', effect = '' }: Toleration, taint: Taint): boolean =>
+export const tolerates = (
+  { key = '', operator, value = '', effect = '' }: Toleration,
+  taint: Taint,
+): boolean =>
   (effect === '' || effect === taint.effect) &&
-  (operator === 'Exists' ? key === '' || key === taint.key : key === taint.key && value === (taint.value ?? ''));
+  (operator === 'Exists'
+    ? key === '' || key === taint.key
+    : key === taint.key && value === (taint.value ?? ''));
 
 /**
  * The pods that must leave a node before its update, highest priority first, then by namespace and name. Includes terminating pods: the
@@ -55,7 +67,8 @@ const byPriority = (a: Pod, b: Pod): number => {
  * Whether the pod's own controller has started to move it. A refused eviction is expected meanwhile, and another eviction might start a
  * second move.
  */
-export const isMoving = ({ metadata }: Pod): boolean => metadata?.annotations?.[evictionInProgress] !== undefined;
+export const isMoving = ({ metadata }: Pod): boolean =>
+  metadata?.annotations?.[evictionInProgress] !== undefined;
 
 /** Pod annotation, set by you. `true` delays the drain of the pod's node, for at most the policy's `podHoldTimeout`. */
 const doNotDisturb = 'inplace.gardener.cloud/do-not-disturb';
@@ -87,7 +100,10 @@ export interface DoNotDisturbMark {
  * The pod's mark, unless it has ended at `time`. Karpenter's may be a duration, which begins when the pod starts (karpenter,
  * `IsDoNotDisruptActive`).
  */
-export function doNotDisturbMark({ metadata, status }: Pod, time = -Infinity): DoNotDisturbMark | undefined {
+export function doNotDisturbMark(
+  { metadata, status }: Pod,
+  time = -Infinity,
+): DoNotDisturbMark | undefined {
   const annotations = metadata?.annotations;
   const lasting = doNotDisturbAnnotations.find(([key, value]) => annotations?.[key] === value);
   if (lasting !== undefined) return { key: lasting[0], value: lasting[1], end: Infinity };
@@ -99,4 +115,5 @@ export function doNotDisturbMark({ metadata, status }: Pod, time = -Infinity): D
   return time < end ? { key: karpenterMark, value, end } : undefined;
 }
 
-export const hasOwnMark = ({ metadata }: Pod): boolean => metadata?.annotations?.[doNotDisturb] === 'true';
+export const hasOwnMark = ({ metadata }: Pod): boolean =>
+  metadata?.annotations?.[doNotDisturb] === 'true';

@@ -82,7 +82,9 @@ export interface DrainFacts {
   /** Whether the policy deletes the pod despite a budget that never lets it go. */
   readonly isOverridden: (pod: Pod) => boolean;
   /** Where the ready pods of the pod's workload run. Undefined if not all pods of the cluster are known. */
-  readonly replicasOf: (pod: Pod) => { readonly count: number; readonly nodes: ReadonlySet<string> } | undefined;
+  readonly replicasOf: (
+    pod: Pod,
+  ) => { readonly count: number; readonly nodes: ReadonlySet<string> } | undefined;
   /** The pod's claims whose volumes no other node can mount. */
   readonly localClaims: (pod: Pod) => readonly string[];
   /** The features that the pod needs, if no other available node declares all of them. */
@@ -111,7 +113,12 @@ const budget: Check = (pod, facts) => {
   const { code: kind, help } = blocker;
   const names = blocker.budgets.join(', ');
   if (kind === 'SEVERAL_BUDGETS')
-    return { kind, effect: 'blocks', detail: `is covered by several disruption budgets (${names}), so every eviction fails`, help };
+    return {
+      kind,
+      effect: 'blocks',
+      detail: `is covered by several disruption budgets (${names}), so every eviction fails`,
+      help,
+    };
   const refuses = `is covered by disruption budget ${names}, which allows no eviction`;
   const [lasting] = budgets.map(lastingRefusal);
   if (kind === 'IMPOSSIBLE_BUDGET' && end === '' && hasOperator(pod, facts))
@@ -121,7 +128,13 @@ const budget: Check = (pod, facts) => {
       detail: `${refuses} until its operator lets the pod go`,
       help: `most operators do so during the drain; if this one does not, ${openingHelp(pod, budgets[0]!)}`,
     };
-  if (lasting !== undefined) return { kind: 'IMPOSSIBLE_BUDGET', effect: 'blocks', detail: `${refuses} ${lasting}${end}`, help };
+  if (lasting !== undefined)
+    return {
+      kind: 'IMPOSSIBLE_BUDGET',
+      effect: 'blocks',
+      detail: `${refuses} ${lasting}${end}`,
+      help,
+    };
   return { kind, effect: 'delays', detail: `${refuses} right now`, help };
 };
 
@@ -184,19 +197,26 @@ const barePod: Check = (pod) => {
 /** Only a controller of finite work creates pods that are not restarted when they succeed. */
 export function runsToCompletion(pod: Pod): boolean {
   const kind = controllerOf(pod)?.kind;
-  return kind !== undefined && (String(kind).endsWith('Job') || (pod.spec?.restartPolicy ?? 'Always') !== 'Always');
+  return (
+    kind !== undefined &&
+    (String(kind).endsWith('Job') || (pod.spec?.restartPolicy ?? 'Always') !== 'Always')
+  );
 }
 
 const singleReplica: Check = (pod, { replicasOf }) => {
   const [owner, replicas] = [controllerOf(pod), replicasOf(pod)];
   if (owner === undefined || runsToCompletion(pod) || replicas?.nodes.size !== 1) return undefined;
   const isAlone = replicas.count === 1;
-  const role = isAlone ? 'is the only ready replica' : 'shares its node with every other ready replica';
+  const role = isAlone
+    ? 'is the only ready replica'
+    : 'shares its node with every other ready replica';
   return {
     kind: 'SINGLE_REPLICA',
     effect: 'disrupts',
     detail: `${role} of ${owner.kind} ${owner.name}, which ${isAlone ? 'is' : 'may be'} down until a replacement is ready`,
-    help: isAlone ? 'add a replica, or plan for the downtime' : 'spread the replicas over several nodes',
+    help: isAlone
+      ? 'add a replica, or plan for the downtime'
+      : 'spread the replicas over several nodes',
   };
 };
 
@@ -220,7 +240,10 @@ const scratch =
   (type: 'emptyDir' | 'ephemeral'): Check =>
   (pod) => {
     const isDisposable = disposableIn(pod);
-    const names = pod.spec?.volumes?.filter((volume) => volume[type] !== undefined && !isDisposable(volume)).map(({ name }) => name) ?? [];
+    const names =
+      pod.spec?.volumes
+        ?.filter((volume) => volume[type] !== undefined && !isDisposable(volume))
+        .map(({ name }) => name) ?? [];
     if (names.length === 0) return undefined;
     return {
       kind: 'LOCAL_DATA',
@@ -231,7 +254,9 @@ const scratch =
   };
 
 const hostPath: Check = ({ spec }) => {
-  const names = spec?.volumes?.filter((volume) => volume['hostPath'] !== undefined).map(({ name }) => name) ?? [];
+  const names =
+    spec?.volumes?.filter((volume) => volume['hostPath'] !== undefined).map(({ name }) => name) ??
+    [];
   if (names.length === 0) return undefined;
   return {
     kind: 'LOCAL_DATA',
@@ -264,7 +289,16 @@ const features: Check = (pod, { missingFeatures }) => {
 };
 
 const localData = [scratch('emptyDir'), scratch('ephemeral'), hostPath, localVolume];
-const allChecks = [budget, doNotDisturb, finalizer, gracePeriod, barePod, singleReplica, ...localData, features];
+const allChecks = [
+  budget,
+  doNotDisturb,
+  finalizer,
+  gracePeriod,
+  barePod,
+  singleReplica,
+  ...localData,
+  features,
+];
 
 /** A drain cannot harm a pod that is already terminating, but still has to wait for it. */
 export const checksFor = ({ metadata }: Pod): readonly Check[] =>

@@ -1,6 +1,14 @@
 import type { Condition, Pod } from '@gardener-inplace/api';
 import type { ObjectInput } from '@gardener-inplace/node-state';
-import { type ContainerStatus, type Exit, isDown, isRejected, landedAt, lastCrashOf, rejectionPrefix } from '../objects/pod-status.js';
+import {
+  type ContainerStatus,
+  type Exit,
+  isDown,
+  isRejected,
+  landedAt,
+  lastCrashOf,
+  rejectionPrefix,
+} from '../objects/pod-status.js';
 import { readablePod } from '../objects/read.js';
 import { priorityOf } from './critical-pods.js';
 import { kueueAnnotations } from './kueue.js';
@@ -20,7 +28,8 @@ export function trimPod(pod: ObjectInput<Pod>): Pod {
   // Each pod of a DaemonSet has an affinity of its own, and never needs another node.
   const moves = staysBecause({ metadata }) === undefined ? spec : undefined;
   const required = moves && requiredAffinity({ spec: moves });
-  const hasWaited = status !== undefined && landedAt({ metadata, status }) !== landedAt({ metadata });
+  const hasWaited =
+    status !== undefined && landedAt({ metadata, status }) !== landedAt({ metadata });
   // Absent fields are undefined rather than omitted, which gives all pods one compact layout in memory.
   return {
     metadata: {
@@ -43,21 +52,39 @@ export function trimPod(pod: ObjectInput<Pod>): Pod {
       terminationGracePeriodSeconds: spec?.terminationGracePeriodSeconds,
       tolerations: moves?.tolerations,
       nodeSelector: moves?.nodeSelector,
-      affinity: required && { nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: required } },
+      affinity: required && {
+        nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: required },
+      },
       volumes: only(spec?.volumes, isAttachable),
     },
     status: {
       phase: status?.phase,
-      conditions: only(status?.conditions, ({ type }) => type === 'Ready' || type === 'DisruptionTarget')?.map(trimCondition),
-      initContainerStatuses: troubled(status?.initContainerStatuses, ({ state }) => state?.waiting !== undefined),
+      conditions: only(
+        status?.conditions,
+        ({ type }) => type === 'Ready' || type === 'DisruptionTarget',
+      )?.map(trimCondition),
+      initContainerStatuses: troubled(
+        status?.initContainerStatuses,
+        ({ state }) => state?.waiting !== undefined,
+      ),
       containerStatuses: troubled(status?.containerStatuses, isDown),
-      ...((hasWaited || (mark !== undefined && mark.end < Infinity)) && { startTime: status?.startTime }),
-      ...(status && isRejected({ status }) && { reason: status.reason, message: rejectionPrefix, startTime: status.startTime }),
+      ...((hasWaited || (mark !== undefined && mark.end < Infinity)) && {
+        startTime: status?.startTime,
+      }),
+      ...(status &&
+        isRejected({ status }) && {
+          reason: status.reason,
+          message: rejectionPrefix,
+          startTime: status.startTime,
+        }),
     },
   } as Pod;
 }
 
-function only<T>(items: readonly T[] | undefined, isKept: (item: T) => boolean): readonly T[] | undefined {
+function only<T>(
+  items: readonly T[] | undefined,
+  isKept: (item: T) => boolean,
+): readonly T[] | undefined {
   const kept = items?.filter(isKept);
   // `filter` leaves room for more entries; the copy has the exact size.
   return kept?.length ? kept.slice() : undefined;
@@ -65,8 +92,14 @@ function only<T>(items: readonly T[] | undefined, isKept: (item: T) => boolean):
 
 const plannedAnnotations = new Set([mirrorAnnotation, evictionInProgress, ...kueueAnnotations]);
 
-function trimAnnotations(annotations: Readonly<Record<string, string>> = {}, mark?: string): Readonly<Record<string, string>> | undefined {
-  const kept = only(Object.entries(annotations), ([key]) => plannedAnnotations.has(key) || key === mark);
+function trimAnnotations(
+  annotations: Readonly<Record<string, string>> = {},
+  mark?: string,
+): Readonly<Record<string, string>> | undefined {
+  const kept = only(
+    Object.entries(annotations),
+    ([key]) => plannedAnnotations.has(key) || key === mark,
+  );
   return kept && Object.fromEntries(kept);
 }
 
@@ -77,17 +110,26 @@ function trimCondition({ type, status, reason, lastTransitionTime }: Condition) 
 }
 
 /** Only the reason tells a reboot from a crash with the same exit code. */
-const trimExit = ({ exitCode, reason }: Exit) => (exitCode === 255 ? { exitCode, reason } : { exitCode });
+const trimExit = ({ exitCode, reason }: Exit) =>
+  exitCode === 255 ? { exitCode, reason } : { exitCode };
 
-const troubled = (statuses: readonly ContainerStatus[] | undefined, isKept: (status: ContainerStatus) => boolean) =>
-  only(statuses, (status) => isKept(status) || lastCrashOf(status) !== undefined)?.map(({ ready, state, restartCount, lastState }) => ({
-    ready,
-    state: state && {
-      waiting: state.waiting && { reason: state.waiting.reason },
-      terminated: state.terminated && trimExit(state.terminated),
-    },
-    restartCount,
-    lastState: lastState?.terminated && {
-      terminated: { ...trimExit(lastState.terminated), finishedAt: lastState.terminated.finishedAt },
-    },
-  }));
+const troubled = (
+  statuses: readonly ContainerStatus[] | undefined,
+  isKept: (status: ContainerStatus) => boolean,
+) =>
+  only(statuses, (status) => isKept(status) || lastCrashOf(status) !== undefined)?.map(
+    ({ ready, state, restartCount, lastState }) => ({
+      ready,
+      state: state && {
+        waiting: state.waiting && { reason: state.waiting.reason },
+        terminated: state.terminated && trimExit(state.terminated),
+      },
+      restartCount,
+      lastState: lastState?.terminated && {
+        terminated: {
+          ...trimExit(lastState.terminated),
+          finishedAt: lastState.terminated.finishedAt,
+        },
+      },
+    }),
+  );

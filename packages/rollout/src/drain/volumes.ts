@@ -5,7 +5,9 @@ import { own, podName } from '../objects/helpers.js';
 export const claimsOf = (pod: Pod): readonly string[] => [
   ...new Set(
     (pod.spec?.volumes ?? []).flatMap(({ persistentVolumeClaim }) =>
-      persistentVolumeClaim === undefined ? [] : [`${pod.metadata?.namespace ?? ''}/${persistentVolumeClaim.claimName}`],
+      persistentVolumeClaim === undefined
+        ? []
+        : [`${pod.metadata?.namespace ?? ''}/${persistentVolumeClaim.claimName}`],
     ),
   ),
 ];
@@ -22,7 +24,9 @@ export function exclusiveClaims(pods: readonly Pod[]): ReadonlyMap<string, reado
   for (const claim of pods.flatMap(claimsOf)) users.set(claim, (users.get(claim) ?? 0) + 1);
   return new Map(
     pods
-      .map((pod) => [podName(pod), claimsOf(pod).filter((claim) => users.get(claim) === 1)] as const)
+      .map(
+        (pod) => [podName(pod), claimsOf(pod).filter((claim) => users.get(claim) === 1)] as const,
+      )
       .filter(([, claims]) => claims.length > 0),
   );
 }
@@ -31,10 +35,16 @@ export function exclusiveClaims(pods: readonly Pod[]): ReadonlyMap<string, reado
  * Volumes that are still attached to a node although none of its pods uses them. `attachedNames` maps a claim to the volume's name in the
  * node's status.
  */
-export function leftAttached(node: Node, pods: readonly Pod[], attachedNames: Readonly<Record<string, string>>): readonly string[] {
+export function leftAttached(
+  node: Node,
+  pods: readonly Pod[],
+  attachedNames: Readonly<Record<string, string>>,
+): readonly string[] {
   const used = new Set(pods.flatMap(claimsOf).map((claim) => own(attachedNames, claim)));
   const known = new Set(Object.values(attachedNames));
-  return (node.status?.volumesAttached ?? []).map(({ name }) => name).filter((name) => known.has(name) && !used.has(name));
+  return (node.status?.volumesAttached ?? [])
+    .map(({ name }) => name)
+    .filter((name) => known.has(name) && !used.has(name));
 }
 
 /** The volume sources that can appear in a node's `volumesInUse`. */
@@ -65,7 +75,9 @@ export function leftInUse(node: Node, pods: readonly Pod[]): readonly string[] {
   // The kubelet unmounts the volumes of finished pods.
   const mounts = pods
     .filter(({ status }) => status?.phase !== 'Succeeded' && status?.phase !== 'Failed')
-    .flatMap((pod) => (pod.spec?.volumes ?? []).filter(isAttachable).map((volume) => [pod, volume] as const));
+    .flatMap((pod) =>
+      (pod.spec?.volumes ?? []).filter(isAttachable).map((volume) => [pod, volume] as const),
+    );
   const claims = new Set(
     mounts.map(([pod, { name, persistentVolumeClaim }]) =>
       persistentVolumeClaim === undefined

@@ -34,15 +34,32 @@ export function drainWrites(
     writes: [
       ...evict.map((pod): Write => ({ ...about(pod), verb: 'evict' })),
       ...end.map((pod): Write => ({ ...about(pod), verb: 'delete', ...conditionFor(pod) })),
-      ...remove.map((pod): Write => ({ ...about(pod), verb: 'delete', gracePeriodSeconds: 0, ...conditionFor(pod) })),
+      ...remove.map((pod): Write => ({
+        ...about(pod),
+        verb: 'delete',
+        gracePeriodSeconds: 0,
+        ...conditionFor(pod),
+      })),
     ],
   };
 }
 
 /** Continues only if the node is still empty. The cached pods may predate the cordon. */
-export function checkDrained(name: string, cordonedSince: string, podSelector: string | undefined): readonly Write[] {
-  const check = { store: 'target', resource: resources.nodes, object: { name }, verb: 'check-drained', cordonedSince } as const;
-  return podSelector === 'none' ? [] : [podSelector === undefined ? check : { ...check, podSelector }];
+export function checkDrained(
+  name: string,
+  cordonedSince: string,
+  podSelector: string | undefined,
+): readonly Write[] {
+  const check = {
+    store: 'target',
+    resource: resources.nodes,
+    object: { name },
+    verb: 'check-drained',
+    cordonedSince,
+  } as const;
+  return podSelector === 'none'
+    ? []
+    : [podSelector === undefined ? check : { ...check, podSelector }];
 }
 
 const about = (pod: Pod) => ({

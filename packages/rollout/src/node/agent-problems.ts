@@ -14,7 +14,9 @@ export interface AgentProblem {
   readonly since?: string | undefined;
 }
 
-const shape = list(object({ code: text, place: text, detail: text, help: text, since: text }, ['code', 'detail']));
+const shape = list(
+  object({ code: text, place: text, detail: text, help: text, since: text }, ['code', 'detail']),
+);
 const maxProblems = 10;
 const maxLength = 1000;
 const checkLog = 'check the log of the node agent';
@@ -23,14 +25,29 @@ const checkLog = 'check the log of the node agent';
 export function agentProblemsOf({ metadata, status }: Node): readonly AgentProblem[] {
   const report = metadata?.annotations?.[marks.agentProblems];
   if (report !== undefined) return parseReport(report).slice(0, maxProblems).map(bounded);
-  const units = status?.conditions?.find((condition) => condition.type === 'SystemdUnitsReady' && condition.status === 'False');
+  const units = status?.conditions?.find(
+    (condition) => condition.type === 'SystemdUnitsReady' && condition.status === 'False',
+  );
   if (units === undefined) return [];
   const detail = units.message || 'systemd units are unhealthy';
-  return [bounded({ code: 'UNIT_FAILED', detail, help: 'check the units with systemctl status', since: units.lastTransitionTime })];
+  return [
+    bounded({
+      code: 'UNIT_FAILED',
+      detail,
+      help: 'check the units with systemctl status',
+      since: units.lastTransitionTime,
+    }),
+  ];
 }
 
 function parseReport(report: string): readonly AgentProblem[] {
-  const unreadable = [{ code: 'REPORT_UNREADABLE', detail: `the annotation ${marks.agentProblems} is malformed`, help: checkLog }];
+  const unreadable = [
+    {
+      code: 'REPORT_UNREADABLE',
+      detail: `the annotation ${marks.agentProblems} is malformed`,
+      help: checkLog,
+    },
+  ];
   try {
     const { value = [], problems } = readAs<readonly AgentProblem[]>(JSON.parse(report), shape);
     return problems.length > 0 ? [...value, ...unreadable] : value;

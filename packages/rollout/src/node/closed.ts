@@ -2,7 +2,8 @@
 // one that a person adds later, and makes operators move their pods hours before the drain.
 import { marks, type Node, type Taint } from '@gardener-inplace/api';
 
-const isClosing = ({ key, effect }: Taint): boolean => key === marks.closed && effect === 'NoSchedule';
+const isClosing = ({ key, effect }: Taint): boolean =>
+  key === marks.closed && effect === 'NoSchedule';
 
 /** The value of a taint has the syntax of a label's value. */
 const valueOf = (owner: string): string =>
@@ -25,12 +26,17 @@ export const isClosedBy = (node: Node, owner: string): boolean => {
 /** The merge patch that closes a node. Undefined if it is closed: the taint of another owner stays as it is. */
 export const closingPatch = (node: Node, owner: string): object | undefined =>
   closedBy(node) === undefined
-    ? taintsPatch(node, [...(node.spec?.taints ?? []), { key: marks.closed, value: valueOf(owner), effect: 'NoSchedule' }])
+    ? taintsPatch(node, [
+        ...(node.spec?.taints ?? []),
+        { key: marks.closed, value: valueOf(owner), effect: 'NoSchedule' },
+      ])
     : undefined;
 
 /** The merge patch that opens a node. Undefined unless this owner has closed it. */
 export const openingPatch = (node: Node, owner: string): object | undefined =>
-  isClosedBy(node, owner) ? taintsPatch(node, node.spec?.taints?.filter((taint) => !isClosing(taint)) ?? []) : undefined;
+  isClosedBy(node, owner)
+    ? taintsPatch(node, node.spec?.taints?.filter((taint) => !isClosing(taint)) ?? [])
+    : undefined;
 
 /** It replaces the whole list, so it must never apply without a version. No stored object has version 1. */
 const taintsPatch = ({ metadata }: Node, taints: readonly Taint[]): object => ({

@@ -28,7 +28,10 @@ interface NodeLease {
   readonly spec?: { readonly renewTime?: string | Date; readonly leaseDurationSeconds?: number };
 }
 
-const leaseShape = object({ metadata: object({ name: text }), spec: object({ leaseDurationSeconds: integer }) });
+const leaseShape = object({
+  metadata: object({ name: text }),
+  spec: object({ leaseDurationSeconds: integer }),
+});
 
 /** The kubelet's default. */
 const usualSeconds = 40;
@@ -56,21 +59,27 @@ export function observeLeases(
     const written = stated instanceof Date ? stated.toJSON() : stated;
     const renewTime = typeof written === 'string' && isMoment(written) ? written : '';
     const last = own(before, name);
-    const { seenAt = now, aliveAfter } = last?.renewTime === renewTime ? last : { seenAt: now, aliveAfter: last?.readAt };
+    const { seenAt = now, aliveAfter } =
+      last?.renewTime === renewTime ? last : { seenAt: now, aliveAfter: last?.readAt };
     const lifetime = Math.max(usualSeconds, spec?.leaseDurationSeconds ?? 0) * 1000;
-    const isNear = (a = '', b: string): boolean => Math.abs(Date.parse(a) - Date.parse(b)) <= lifetime;
+    const isNear = (a = '', b: string): boolean =>
+      Math.abs(Date.parse(a) - Date.parse(b)) <= lifetime;
     const isAlive = isNear(seenAt, now) && (isNear(aliveAfter, seenAt) || isNear(renewTime, now));
     return [[name, { renewTime, seenAt, readAt: now, aliveAfter, isSilent: !isAlive }] as const];
   });
   return Object.fromEntries(entries);
 }
 
-export const isSilent = (heartbeats: Heartbeats | undefined, node: string): boolean => own(heartbeats, node)?.isSilent === true;
+export const isSilent = (heartbeats: Heartbeats | undefined, node: string): boolean =>
+  own(heartbeats, node)?.isSilent === true;
 
 /** Silent, and not only because its clock is wrong and no renewal has been observed yet. Only that is held against an update. */
 export function isDead(heartbeats: Heartbeats | undefined, node: string): boolean {
   const { seenAt = '', readAt = '' } = own(heartbeats, node) ?? {};
-  return isSilent(heartbeats, node) && Date.parse(readAt) - Date.parse(seenAt) >= (usualSeconds / 2) * 1000;
+  return (
+    isSilent(heartbeats, node) &&
+    Date.parse(readAt) - Date.parse(seenAt) >= (usualSeconds / 2) * 1000
+  );
 }
 
 /** A Lease that is still being renewed cannot be this much older than an update, unless the host's clock was set back in between. */
@@ -80,13 +89,21 @@ const clockStep = 5 * minute;
  * Whether the kubelet is known to have run since the node's last update ended, or there is no Lease to tell. A boot ID other than the one
  * that the update began with shows that too, and saves waiting for a renewal.
  */
-export function hasShownLife(heartbeats: Heartbeats | undefined, node: Node, { attempt }: NodeMarks): boolean {
+export function hasShownLife(
+  heartbeats: Heartbeats | undefined,
+  node: Node,
+  { attempt }: NodeMarks,
+): boolean {
   const found = own(heartbeats, nameOf(node));
   if (found === undefined) return true;
   const { ended, bootID } = attempt ?? {};
   const hasBooted = (node.status?.nodeInfo?.bootID || bootID) !== bootID;
   const isLater = (time = ''): boolean => Date.parse(time) >= Date.parse(ended ?? '');
   // The host dates the end and the renewal. Our own clock would take the last renewal of a host that is behind for a new one.
-  const wasSetBack = Date.parse(ended ?? '') - Date.parse(found.renewTime) > clockStep && isLater(found.aliveAfter);
-  return !found.isSilent && (!isMoment(ended ?? '') || hasBooted || isLater(found.renewTime) || wasSetBack);
+  const wasSetBack =
+    Date.parse(ended ?? '') - Date.parse(found.renewTime) > clockStep && isLater(found.aliveAfter);
+  return (
+    !found.isSilent &&
+    (!isMoment(ended ?? '') || hasBooted || isLater(found.renewTime) || wasSetBack)
+  );
 }

@@ -14,29 +14,41 @@ export interface UpdateTimes {
  * When the update that was claimed at `since` began and ended; undefined if `since` is not a time. Gardener's agent records no end, so
  * the condition counts too. The latest time wins, because either may be left over from an earlier update.
  */
-export function updateTimes({ attempt, reason, reasonSince }: NodeMarks, since: string | undefined): UpdateTimes | undefined {
+export function updateTimes(
+  { attempt, reason, reasonSince }: NodeMarks,
+  since: string | undefined,
+): UpdateTimes | undefined {
   const begun = Date.parse(since ?? '');
   if (Number.isNaN(begun)) return undefined;
-  const ends = [attempt?.ended, reason === 'UpdateSuccessful' ? reasonSince : undefined].map((time) => Date.parse(time ?? '') || begun);
+  const ends = [attempt?.ended, reason === 'UpdateSuccessful' ? reasonSince : undefined].map(
+    (time) => Date.parse(time ?? '') || begun,
+  );
   return { begun, ended: Math.max(begun, ...ends) };
 }
 
 /** The same for the last update of a node that has been released. */
-export const lastUpdateTimes = (found: NodeMarks): UpdateTimes | undefined => updateTimes(found, found.lastUpdate?.split('@').at(-1));
+export const lastUpdateTimes = (found: NodeMarks): UpdateTimes | undefined =>
+  updateTimes(found, found.lastUpdate?.split('@').at(-1));
 
 /** When the last update of a released node ended. A slot that was given back has no end. Without a claim, only Gardener's condition does. */
 export function successTime(found: NodeMarks): number | undefined {
   // A request that was given back leaves the node with the update that it had.
   if (isRequestTarget(found.lastUpdate)) return Date.parse(found.attempt?.ended ?? '') || undefined;
   const { begun = 0, ended = 0 } = lastUpdateTimes(found) ?? {};
-  return ended > begun ? ended : (found.reason === 'UpdateSuccessful' && Date.parse(found.reasonSince ?? '')) || undefined;
+  return ended > begun
+    ? ended
+    : (found.reason === 'UpdateSuccessful' && Date.parse(found.reasonSince ?? '')) || undefined;
 }
 
 /** Whether the node's latest update was only due to a request, whatever the node waits for now. */
-export const wasUpdatedOnRequest = ({ attempt }: NodeMarks): boolean => isRequestTarget(attempt?.target);
+export const wasUpdatedOnRequest = ({ attempt }: NodeMarks): boolean =>
+  isRequestTarget(attempt?.target);
 
 /** Whether an update has failed on the node, or has begun and is waiting to be run again. Such a node must not return to service. */
-export const isHalfUpdated = ({ phase, marks: found }: Pick<NodeState, 'phase' | 'marks'>): boolean =>
+export const isHalfUpdated = ({
+  phase,
+  marks: found,
+}: Pick<NodeState, 'phase' | 'marks'>): boolean =>
   phase === 'Failed' || ((phase === 'Draining' || phase === 'Ready') && hasOpenAttempt(found));
 
 /**
@@ -72,8 +84,10 @@ export function refusalOf(node: Node | undefined): Refusal | undefined {
 }
 
 /** The text for the annotation `drain-refused` after so many abandoned drains. */
-export const formatRefusal = (count: number, reason: string): string => (count === 1 ? reason : `asked ${count} times: ${reason}`);
+export const formatRefusal = (count: number, reason: string): string =>
+  count === 1 ? reason : `asked ${count} times: ${reason}`;
 
 /** When the drain may be retried, in milliseconds since the epoch. The backoff doubles each time, from half an hour up to eight hours. */
 export const restsUntil = ({ at, count }: Refusal): number =>
-  Date.parse(at) + Math.min(longestPauseMilliseconds, shortestPauseMilliseconds * 2 ** (Math.min(count, 20) - 1));
+  Date.parse(at) +
+  Math.min(longestPauseMilliseconds, shortestPauseMilliseconds * 2 ** (Math.min(count, 20) - 1));

@@ -60,8 +60,12 @@ function parseHold(text: string): Hold | undefined {
 export function holdPatch(hold: Input<Hold> | undefined): {
   readonly metadata: { readonly annotations: Readonly<Record<string, string | null>> };
 } {
-  const until = hold?.until === undefined ? undefined : timestamp(requireTime(hold.until, 'holdPatch: until'));
-  const text = hold === undefined ? null : JSON.stringify({ until, reason: hold.reason, cancelDrain: hold.cancelDrain || undefined });
+  const until =
+    hold?.until === undefined ? undefined : timestamp(requireTime(hold.until, 'holdPatch: until'));
+  const text =
+    hold === undefined
+      ? null
+      : JSON.stringify({ until, reason: hold.reason, cancelDrain: hold.cancelDrain || undefined });
   return { metadata: { annotations: { [holdAnnotation]: text } } };
 }
 
@@ -69,12 +73,16 @@ export function holdPatch(hold: Input<Hold> | undefined): {
 const holdOn = (node: Node, now: string): Hold | undefined =>
   node.metadata?.annotations?.[holdAnnotation] === undefined ? undefined : holdOf(node, now);
 
-export const cancelsDrain = (node: Node, now: string): boolean => holdOn(node, now)?.cancelDrain === true;
+export const cancelsDrain = (node: Node, now: string): boolean =>
+  holdOn(node, now)?.cancelDrain === true;
 
 export function holdBlocker(node: Node, now: string): Blocker<'HELD'> | undefined {
   const hold = holdOn(node, now);
   if (hold === undefined) return undefined;
   const { until, reason } = hold;
   const cause = `held until ${until === undefined ? 'it is released' : shownTime(until)}${reason ? ` (${reason})` : ''}`;
-  return blocked('HELD', cause, { ...advice({ type: 'release', node: nameOf(node), intro: 'to end the hold,' }), until });
+  return blocked('HELD', cause, {
+    ...advice({ type: 'release', node: nameOf(node), intro: 'to end the hold,' }),
+    until,
+  });
 }

@@ -12,10 +12,15 @@ export function endOfDelay(node: Node): number | undefined {
 
 /** Whether load balancers can go on sending traffic to the node. */
 export const takesTraffic = (node: Node): boolean =>
-  isReady(node) && node.spec?.unschedulable !== true && exclusionOf(node) === undefined && whyBeingRemoved(node) === undefined;
+  isReady(node) &&
+  node.spec?.unschedulable !== true &&
+  exclusionOf(node) === undefined &&
+  whyBeingRemoved(node) === undefined;
 
 /** What to add to the measured update of a node that is back. One that has somebody else's label did not wait, but the next may. */
-export const skippedDelay = (node: Node, delay: number): number => (exclusionOf(node) === undefined ? 0 : delay);
+export const skippedDelay = (node: Node, delay: number): number =>
+  exclusionOf(node) === undefined ? 0 : delay;
 
 /** Whether another program or a person has returned the node to service, and left our exclusion on it. */
-export const isExclusionLeftOver = (node: Node): boolean => node.spec?.unschedulable !== true && hasExclusionMarks(node);
+export const isExclusionLeftOver = (node: Node): boolean =>
+  node.spec?.unschedulable !== true && hasExclusionMarks(node);

@@ -55,7 +55,8 @@ export function poolNodeOf(node: Node, pods: readonly Pod[] = []): PoolNode {
 /** The phase of an update that the labels do not show. */
 function phaseByOthers(node: Node, found: NodeMarks): Phase | undefined {
   const ofGardenlet = found.candidate ? undefined : phaseUnderGardenlet(node);
-  const isDrainedAgain = ofGardenlet === 'Draining' && found.reason === 'UpdateFailed' && found.results.length === 0;
+  const isDrainedAgain =
+    ofGardenlet === 'Draining' && found.reason === 'UpdateFailed' && found.results.length === 0;
   if (isDrainedAgain) return 'Draining';
   return phaseByCondition(found) ?? (conductedSince(node) === undefined ? ofGardenlet : 'Draining');
 }
@@ -63,13 +64,18 @@ function phaseByOthers(node: Node, found: NodeMarks): Phase | undefined {
 /** Removing the labels does not stop an update: the machine controller and the agent go by the condition (`inPlaceUpdate`, machine_util.go). */
 function phaseByCondition({ reason, results, candidate }: NodeMarks): Phase | undefined {
   if (reason === 'SelectedForUpdate' || reason === 'DrainSuccessful') return 'Draining';
-  if (reason === 'UpdateSuccessful') return candidate && results.includes('successful') ? 'Succeeded' : undefined;
+  if (reason === 'UpdateSuccessful')
+    return candidate && results.includes('successful') ? 'Succeeded' : undefined;
   if (reason !== 'ReadyForUpdate' && reason !== 'UpdateFailed') return undefined;
   if (results.length > 0) return results.includes('failed') ? 'Failed' : 'Succeeded';
   return reason === 'ReadyForUpdate' ? 'Ready' : 'Failed';
 }
 
-function awayReason(node: Node, phase: Phase, { selected, cordoned }: NodeMarks): AwayReason | undefined {
+function awayReason(
+  node: Node,
+  phase: Phase,
+  { selected, cordoned }: NodeMarks,
+): AwayReason | undefined {
   if (phase === 'Failed') return 'failed';
   if (holdsSlot(phase)) return 'updating';
   if (selected) return 'selected';
@@ -80,7 +86,8 @@ function awayReason(node: Node, phase: Phase, { selected, cordoned }: NodeMarks)
 
 /** The GEP-0031 vocabulary has no condition; there, the annotations of our controller give the time. */
 function lastSuccess(found: NodeMarks): string | undefined {
-  if (found.reason !== undefined) return found.reason === 'UpdateSuccessful' ? found.reasonSince : undefined;
+  if (found.reason !== undefined)
+    return found.reason === 'UpdateSuccessful' ? found.reasonSince : undefined;
   const times = lastUpdateTimes(found);
   return times !== undefined && times.ended > times.begun ? found.attempt?.ended : undefined;
 }

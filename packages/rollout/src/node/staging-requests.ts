@@ -6,11 +6,17 @@ import { minute } from '../objects/time.js';
 
 /** When the agent was asked to stage the config that it reports on, in milliseconds. */
 export const askedAt = ({ report, request }: Staging): number | undefined =>
-  request !== undefined && request.checksum === report?.checksum ? Date.parse(request.since) : undefined;
+  request !== undefined && request.checksum === report?.checksum
+    ? Date.parse(request.since)
+    : undefined;
 
 /** The request for the config that the node reports on. */
-export const requestText = (node: Node, owner: string, since: string, checksum = stagingOf(node).report?.checksum ?? ''): string =>
-  JSON.stringify({ owner, checksum, since } satisfies Staging['request']);
+export const requestText = (
+  node: Node,
+  owner: string,
+  since: string,
+  checksum = stagingOf(node).report?.checksum ?? '',
+): string => JSON.stringify({ owner, checksum, since } satisfies Staging['request']);
 
 /** In place of a checksum. An agent removes a request for another config, and so shows that it is alive again. */
 export const withdrawn = 'withdrawn';

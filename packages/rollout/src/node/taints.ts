@@ -5,7 +5,11 @@ import { findCondition, isReady, isTerminating } from '../objects/helpers.js';
 import { updateTimes } from './history.js';
 
 /** Set by autoscalers on nodes that they are about to delete. */
-export const removalTaints: readonly string[] = ['ToBeDeletedByClusterAutoscaler', 'karpenter.sh/disrupted', 'karpenter.sh/disruption'];
+export const removalTaints: readonly string[] = [
+  'ToBeDeletedByClusterAutoscaler',
+  'karpenter.sh/disrupted',
+  'karpenter.sh/disruption',
+];
 
 /**
  * Startup taints, which a component removes once it is running: those of Gardener's critical components, Cilium, CSI drivers, cloud
@@ -24,13 +28,19 @@ export const startingTaint = (node: Node): string | undefined =>
 const timeoutMilliseconds = 60 * 60_000;
 
 /** When that wait ends, in milliseconds. NaN if the time of the update is not known. */
-export const taintWaitEnd = (found: NodeMarks): number => (updateTimes(found, found.claim?.since)?.ended ?? NaN) + timeoutMilliseconds;
+export const taintWaitEnd = (found: NodeMarks): number =>
+  (updateTimes(found, found.claim?.since)?.ended ?? NaN) + timeoutMilliseconds;
 
 /**
  * A taint that appeared during the node's update and is not among the `wanted`. No pod can run there yet, so the next node has to wait,
  * for an hour at most.
  */
-export function taintOfUpdate(node: Node, found: NodeMarks, wanted: unknown, now: string): string | undefined {
+export function taintOfUpdate(
+  node: Node,
+  found: NodeMarks,
+  wanted: unknown,
+  now: string,
+): string | undefined {
   if (!(Date.parse(now) < taintWaitEnd(found))) return undefined;
   // Earlier releases did not record the taints. Then only startup taints count as new.
   const before = node.metadata?.annotations?.[marks.taintsBefore];
@@ -38,7 +48,10 @@ export function taintOfUpdate(node: Node, found: NodeMarks, wanted: unknown, now
     ...(before ?? '').split(','),
     ...(Array.isArray(wanted) ? wanted.map((taint: Partial<Taint> | null) => taint?.key) : []),
   ]);
-  return node.spec?.taints?.find((taint) => isHard(taint) && !known.has(taint.key) && (before !== undefined || isStartupTaint(taint)))?.key;
+  return node.spec?.taints?.find(
+    (taint) =>
+      isHard(taint) && !known.has(taint.key) && (before !== undefined || isStartupTaint(taint)),
+  )?.key;
 }
 
 /** What shows that the node is being removed. machine-controller-manager sets the condition before it drains a deleted machine. */
@@ -46,11 +59,18 @@ export function whyBeingRemoved(node: Node): string | undefined {
   const taint = node.spec?.taints?.find(({ key }) => removalTaints.includes(key));
   if (taint !== undefined) return `its taint ${taint.key} says that the node is being removed`;
   const { status, reason } = findCondition(node, 'Terminating') ?? {};
-  return isTerminating(node) || (status === 'True' && reason !== 'Unhealthy') ? 'the node is being deleted' : undefined;
+  return isTerminating(node) || (status === 'True' && reason !== 'Unhealthy')
+    ? 'the node is being deleted'
+    : undefined;
 }
 
 /** @source machine-controller-manager, machine_util.go */
-const usualProblems: readonly string[] = ['KernelDeadlock', 'ReadonlyFilesystem', 'DiskPressure', 'NetworkUnavailable'];
+const usualProblems: readonly string[] = [
+  'KernelDeadlock',
+  'ReadonlyFilesystem',
+  'DiskPressure',
+  'NetworkUnavailable',
+];
 
 /** The conditions that make a node unhealthy when they are true, from a list that is separated by commas. */
 export const problemConditionsOf = (stated: string | undefined): readonly string[] =>
@@ -59,7 +79,9 @@ export const problemConditionsOf = (stated: string | undefined): readonly string
 export const isHealthyNode = (node: Node, problemConditions: string | undefined): boolean =>
   !isTerminating(node) &&
   isReady(node) &&
-  problemConditionsOf(problemConditions).every((type) => (findCondition(node, type)?.status ?? 'False') === 'False');
+  problemConditionsOf(problemConditions).every(
+    (type) => (findCondition(node, type)?.status ?? 'False') === 'False',
+  );
 
 /** Why a node that holds no slot takes no pods. */
 export function outageOf(node: Node): string {

@@ -56,29 +56,44 @@ export interface Cause<Code extends string = BlockerCode> {
   readonly action?: BlockerAction | undefined;
 }
 
-export const blockerOf = <Code extends string>({ code, shownAs, cause, help, until, action }: Cause<Code>): Blocker<Code> => ({
+export const blockerOf = <Code extends string>({
+  code,
+  shownAs,
+  cause,
+  help,
+  until,
+  action,
+}: Cause<Code>): Blocker<Code> => ({
   code,
   ...(shownAs !== undefined && { shownAs }),
   cause,
-  help: help ?? own<BlockerCodeEntry>(blockerCodes, shownAs ?? code)?.help ?? blockerCodes.BLOCKED.help,
+  help:
+    help ?? own<BlockerCodeEntry>(blockerCodes, shownAs ?? code)?.help ?? blockerCodes.BLOCKED.help,
   ...(until !== undefined && { until }),
   ...(action !== undefined && { action }),
   detail: help === undefined ? cause : `${cause}; ${help}`,
 });
 
 /** The blocker with one of our codes. */
-export const blocked = <Code extends BlockerCode>(code: Code, cause: string, more?: Omit<Cause, 'code' | 'cause'>): Blocker<Code> =>
-  blockerOf({ ...more, code, cause });
+export const blocked = <Code extends BlockerCode>(
+  code: Code,
+  cause: string,
+  more?: Omit<Cause, 'code' | 'cause'>,
+): Blocker<Code> => blockerOf({ ...more, code, cause });
 
 /** A blocker that follows from another one, and keeps its advice. */
 export const because = <Code extends BlockerCode>(
   code: Code,
   cause: string,
   { shownAs, cause: stated, help, detail, action }: Blocker,
-): Blocker<Code> => blockerOf({ code, shownAs, cause, help: detail === stated ? undefined : help, action });
+): Blocker<Code> =>
+  blockerOf({ code, shownAs, cause, help: detail === stated ? undefined : help, action });
 
 /** The blocker with more to say about its cause. */
-export function withFacts<Code extends string>(blocker: Blocker<Code>, facts: readonly string[]): Blocker<Code> {
+export function withFacts<Code extends string>(
+  blocker: Blocker<Code>,
+  facts: readonly string[],
+): Blocker<Code> {
   if (facts.length === 0) return blocker;
   const cause = [blocker.cause, ...facts].join('; ');
   return { ...blocker, cause, detail: cause + blocker.detail.slice(blocker.cause.length) };
@@ -87,10 +102,12 @@ export function withFacts<Code extends string>(blocker: Blocker<Code>, facts: re
 /** Cause and help in one sentence. */
 export const sentenceOf = ({ cause, help }: Blocker): string => `${cause}; ${help}`;
 
-export const needsPerson = ({ code }: Blocker): boolean => own<BlockerCodeEntry>(blockerCodes, code)?.needs === 'person';
+export const needsPerson = ({ code }: Blocker): boolean =>
+  own<BlockerCodeEntry>(blockerCodes, code)?.needs === 'person';
 
 export const hasTrait = (blocker: Blocker | undefined, trait: Trait): boolean =>
-  blocker !== undefined && own<BlockerCodeEntry>(blockerCodes, blocker.code)?.traits?.includes(trait) === true;
+  blocker !== undefined &&
+  own<BlockerCodeEntry>(blockerCodes, blocker.code)?.traits?.includes(trait) === true;
 
 const actions: Readonly<Record<BlockerAction['type'], string>> = {
   retry: 'retry the update',
@@ -106,10 +123,17 @@ const actions: Readonly<Record<BlockerAction['type'], string>> = {
 };
 
 /** An action, and the help that asks for it. */
-export function advice(action: BlockerAction): { readonly help: string; readonly action: BlockerAction } {
-  const request = action.workload === undefined ? actions[action.type] : `set ${action.workload} aside as accepted`;
+export function advice(action: BlockerAction): {
+  readonly help: string;
+  readonly action: BlockerAction;
+} {
+  const request =
+    action.workload === undefined
+      ? actions[action.type]
+      : `set ${action.workload} aside as accepted`;
   return { help: action.intro === undefined ? request : `${action.intro} ${request}`, action };
 }
 
 /** The advice for an update that failed. */
-export const retryAdvice = (node?: string) => advice({ type: 'retry', ...(node !== undefined && { node }), intro: 'fix the cause, then' });
+export const retryAdvice = (node?: string) =>
+  advice({ type: 'retry', ...(node !== undefined && { node }), intro: 'fix the cause, then' });

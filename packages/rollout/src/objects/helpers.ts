@@ -1,19 +1,31 @@
 import { marks, type Node, type ObjectMeta, type Pod } from '@gardener-inplace/api';
 import { groupBy as groupByKey, nameOf } from '@gardener-inplace/api/helpers';
 
-export { controllerOf, findCondition, isReady, listed, nameOf, own, parseJson } from '@gardener-inplace/api/helpers';
+export {
+  controllerOf,
+  findCondition,
+  isReady,
+  listed,
+  nameOf,
+  own,
+  parseJson,
+} from '@gardener-inplace/api/helpers';
 
 /** As `namespace/name`. */
 export const podName = (pod: Pod): string => `${pod.metadata?.namespace ?? ''}/${nameOf(pod)}`;
 
 /** Empty if the node has no zone label. It goes into the records, so it is cut to the length that a label may have. */
-export const zoneOf = (node: Node): string => node.metadata?.labels?.[marks.zone]?.slice(0, 63) ?? '';
+export const zoneOf = (node: Node): string =>
+  node.metadata?.labels?.[marks.zone]?.slice(0, 63) ?? '';
 
-export const isTerminating = (object: { readonly metadata?: ObjectMeta }): boolean => object.metadata?.deletionTimestamp !== undefined;
+export const isTerminating = (object: { readonly metadata?: ObjectMeta }): boolean =>
+  object.metadata?.deletionTimestamp !== undefined;
 
-export const byName = (a: { readonly name: string }, b: { readonly name: string }): number => (a.name < b.name ? -1 : 1);
+export const byName = (a: { readonly name: string }, b: { readonly name: string }): number =>
+  a.name < b.name ? -1 : 1;
 
-export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
+export const counted = (count: number, noun: string): string =>
+  `${count} ${noun}${count === 1 ? '' : 's'}`;
 
 export function countOf<T>(items: readonly T[], isCounted: (item: T) => boolean): number {
   let found = 0;
@@ -22,8 +34,10 @@ export function countOf<T>(items: readonly T[], isCounted: (item: T) => boolean)
 }
 
 /** Items whose key is missing or empty are left out. */
-export const groupBy = <T>(items: readonly T[], keyOf: (item: T) => string | undefined): ReadonlyMap<string, readonly T[]> =>
-  groupByKey(items, (item) => keyOf(item) || undefined);
+export const groupBy = <T>(
+  items: readonly T[],
+  keyOf: (item: T) => string | undefined,
+): ReadonlyMap<string, readonly T[]> => groupByKey(items, (item) => keyOf(item) || undefined);
 
 /** Returns a function that computes its value when it is first called. */
 export function lazy<T>(compute: () => T): () => T {

@@ -6,7 +6,9 @@ export { mergePatch };
 type SameScalar = (before: unknown, after: unknown, within: string) => boolean;
 
 const isEmpty = (value: unknown): boolean =>
-  value === undefined || value === null || (typeof value === 'object' && Object.values(value).every(isEmpty));
+  value === undefined ||
+  value === null ||
+  (typeof value === 'object' && Object.values(value).every(isEmpty));
 
 /**
  * The merge patch that turns one value into the other. Undefined if they are equal. Absent, null and empty fields are equal, the order of
@@ -14,11 +16,18 @@ const isEmpty = (value: unknown): boolean =>
  *
  * @param same compares two values that are not objects. It also gets the name of the object that contains them.
  */
-export function patchBetween(before: unknown, after: unknown, same: SameScalar = Object.is, name = '', within = ''): unknown {
+export function patchBetween(
+  before: unknown,
+  after: unknown,
+  same: SameScalar = Object.is,
+  name = '',
+  within = '',
+): unknown {
   if (isEmpty(before) && isEmpty(after)) return undefined;
   if (Array.isArray(before) && Array.isArray(after)) {
     const isSame =
-      before.length === after.length && before.every((item, at) => patchBetween(item, after[at], same, name, within) === undefined);
+      before.length === after.length &&
+      before.every((item, at) => patchBetween(item, after[at], same, name, within) === undefined);
     return isSame ? undefined : after;
   }
   if (!isRecord(after)) return same(before, after, within) ? undefined : (after ?? null);

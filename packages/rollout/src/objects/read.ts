@@ -12,7 +12,12 @@ import {
 } from '@gardener-inplace/api';
 import { warnOfDroppedFields, warnOfKind } from '@gardener-inplace/api/helpers';
 import type { CheckedObject, ObjectInput } from '@gardener-inplace/node-state';
-import { checkedAs, readableMetadata, readAs, readingOf } from '@gardener-inplace/node-state/internal';
+import {
+  checkedAs,
+  readableMetadata,
+  readAs,
+  readingOf,
+} from '@gardener-inplace/node-state/internal';
 import { shapes, template } from './shapes.js';
 
 /** A part of an object that has the wrong type and was left out. */
@@ -41,10 +46,19 @@ export interface Kinds {
  *
  * @example informer.on('update', (node) => nodes.set(node.metadata.name, readObject('Node', node)));
  */
-export function readObject<Kind extends keyof Kinds>(kind: Kind, found: ObjectInput<Kinds[Kind]>): CheckedObject<Kinds[Kind]> {
-  if (!Object.hasOwn(shapes, kind)) throw new TypeError(`readObject: kind must be one of ${Object.keys(shapes).join(', ')}`);
+export function readObject<Kind extends keyof Kinds>(
+  kind: Kind,
+  found: ObjectInput<Kinds[Kind]>,
+): CheckedObject<Kinds[Kind]> {
+  if (!Object.hasOwn(shapes, kind))
+    throw new TypeError(`readObject: kind must be one of ${Object.keys(shapes).join(', ')}`);
   const { value, problems } = readingOf<Kinds[Kind]>(kind, shapes[kind], found);
-  return { value, problems, metadata: value?.metadata ?? readableMetadata(found), [checkedAs]: kind };
+  return {
+    value,
+    problems,
+    metadata: value?.metadata ?? readableMetadata(found),
+    [checkedAs]: kind,
+  };
 }
 
 /** Warns of a promise, text or a Kubernetes list in place of an array. It would read as "there are none". */
@@ -60,7 +74,8 @@ export function readList<Kind extends keyof Kinds>(
   found: readonly ObjectInput<Kinds[Kind]>[] | undefined = [],
   name: string = kind,
 ): { readonly objects: readonly Kinds[Kind][]; readonly unreadable: readonly Unreadable[] } {
-  if (!isList(found)) return { objects: [], unreadable: [{ object: name, path: '', detail: 'expected a list' }] };
+  if (!isList(found))
+    return { objects: [], unreadable: [{ object: name, path: '', detail: 'expected a list' }] };
   const objects: Kinds[Kind][] = [];
   const unreadable: Unreadable[] = [];
   for (let index = 0; index < found.length; index += 1) {
@@ -77,10 +92,14 @@ export function readList<Kind extends keyof Kinds>(
 const readableOr =
   <Kind extends keyof Kinds>(kind: Kind, empty: Kinds[Kind]) =>
   (found: ObjectInput<Kinds[Kind]>): Kinds[Kind] =>
-    readingOf<Kinds[Kind]>(kind, shapes[kind], found).value ?? { ...empty, metadata: readableMetadata(found) };
+    readingOf<Kinds[Kind]>(kind, shapes[kind], found).value ?? {
+      ...empty,
+      metadata: readableMetadata(found),
+    };
 
 /** For functions that read a node's declared features. Call it with the caller's own object: a checked copy has lost its class. */
-export const warnOfDroppedFeatures = (node: ObjectInput<Node>): void => warnOfDroppedFields(node, [['status', 'declaredFeatures']]);
+export const warnOfDroppedFeatures = (node: ObjectInput<Node>): void =>
+  warnOfDroppedFields(node, [['status', 'declaredFeatures']]);
 
 const emptyTemplate: MachineTemplate = { spec: { class: {} } };
 
@@ -88,13 +107,20 @@ export const readablePod = readableOr('Pod', {});
 export const readableBudget = readableOr('PodDisruptionBudget', {});
 export const readableMachine = readableOr('Machine', { spec: { class: {} } });
 export const readableSet = readableOr('MachineSet', { spec: {} });
-export const readableDeployment = readableOr('MachineDeployment', { spec: { template: emptyTemplate } });
+export const readableDeployment = readableOr('MachineDeployment', {
+  spec: { template: emptyTemplate },
+});
 export const readableTemplate = (found: Input<MachineTemplate>): MachineTemplate =>
   readAs<MachineTemplate>(found, template).value ?? emptyTemplate;
 
 /** Objects that are returned to the caller: Dates become strings, and unreadable parts stay so that a later plan reports them. */
-export const plainList = <T>(kind: keyof Kinds, objects: readonly Input<T>[] | undefined): readonly T[] =>
-  isList(objects) ? objects.map((each: Input<T>) => (shapes[kind].fits(each) ? (each as T) : toPlain<T>(each))) : [];
+export const plainList = <T>(
+  kind: keyof Kinds,
+  objects: readonly Input<T>[] | undefined,
+): readonly T[] =>
+  isList(objects)
+    ? objects.map((each: Input<T>) => (shapes[kind].fits(each) ? (each as T) : toPlain<T>(each)))
+    : [];
 
 type Named = { readonly metadata?: ObjectMeta };
 
@@ -104,11 +130,18 @@ const byNamespaceAndName = (a: ObjectMeta | undefined, b: ObjectMeta | undefined
 
 /** Sorted as the API server lists them. A cache has another order, and that must not change a plan. */
 export function inOrder<T extends Named>(objects: readonly T[]): readonly T[] {
-  const isSorted = objects.every((each, index) => index === 0 || byNamespaceAndName(objects[index - 1]!.metadata, each.metadata) <= 0);
+  const isSorted = objects.every(
+    (each, index) =>
+      index === 0 || byNamespaceAndName(objects[index - 1]!.metadata, each.metadata) <= 0,
+  );
   if (isSorted) return objects;
   // The keys are copied, because thousands of objects lie too far apart for the processor's cache.
   return objects
-    .map((object) => ({ object, namespace: object.metadata?.namespace ?? '', name: object.metadata?.name ?? '' }))
+    .map((object) => ({
+      object,
+      namespace: object.metadata?.namespace ?? '',
+      name: object.metadata?.name ?? '',
+    }))
     .sort(byNamespaceAndName)
     .map(({ object }) => object);
 }

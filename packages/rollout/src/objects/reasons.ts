@@ -23,9 +23,14 @@ export const reasons = {
 };
 
 /** @param unwritable the cause by node name */
-export function refusedWrites(unwritable: Readonly<Record<string, string>> | undefined, name: string) {
+export function refusedWrites(
+  unwritable: Readonly<Record<string, string>> | undefined,
+  name: string,
+) {
   const cause = own(unwritable, name);
-  return cause === undefined ? undefined : blocked('NODES_SKIPPED', cause, { help: 'the write is tried again until it succeeds' });
+  return cause === undefined
+    ? undefined
+    : blocked('NODES_SKIPPED', cause, { help: 'the write is tried again until it succeeds' });
 }
 
 /** @param place where the record is stored, such as "the annotation x of the Lease y" */

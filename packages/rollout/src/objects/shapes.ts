@@ -16,9 +16,13 @@ import {
   time,
 } from '@gardener-inplace/node-state/internal';
 
-const requirements = list(object({ key: text, operator: text, values: list(text) }, ['key', 'operator']));
+const requirements = list(
+  object({ key: text, operator: text, values: list(text) }, ['key', 'operator']),
+);
 export const selector = object({ matchLabels: map(text), matchExpressions: requirements });
-export const nodeSelector = object({ nodeSelectorTerms: list(object({ matchExpressions: requirements, matchFields: requirements })) });
+export const nodeSelector = object({
+  nodeSelectorTerms: list(object({ matchExpressions: requirements, matchFields: requirements })),
+});
 
 const containerStatuses = list(
   object({
@@ -46,7 +50,10 @@ const machineSpec = {
 };
 
 export const template = objectOfData(
-  { metadata: object({ labels: map(text), annotations: map(text), finalizers: list(text) }), spec: object(machineSpec, ['class']) },
+  {
+    metadata: object({ labels: map(text), annotations: map(text), finalizers: list(text) }),
+    spec: object(machineSpec, ['class']),
+  },
   ['spec'],
 );
 const limits = object({ maxSurge: limit, maxUnavailable: limit, orchestrationType: text });
@@ -113,7 +120,9 @@ export const shapes = {
     spec: object({
       nodeName: text,
       nodeSelector: map(text),
-      affinity: object({ nodeAffinity: object({ requiredDuringSchedulingIgnoredDuringExecution: nodeSelector }) }),
+      affinity: object({
+        nodeAffinity: object({ requiredDuringSchedulingIgnoredDuringExecution: nodeSelector }),
+      }),
       priority: integer,
       restartPolicy: text,
       terminationGracePeriodSeconds: integer,
@@ -143,22 +152,41 @@ export const shapes = {
       conditions,
     }),
   }),
-  Lease: object({ metadata, spec: object({ holderIdentity: text, renewTime: text, leaseDurationSeconds: integer }) }),
+  Lease: object({
+    metadata,
+    spec: object({ holderIdentity: text, renewTime: text, leaseDurationSeconds: integer }),
+  }),
 } as const satisfies Readonly<Record<string, Shape>>;
 
 const device = object({ taints: list(object({ key: text, effect: text })) });
 
 /** What a caller has found out beside the objects. */
 export const factShapes = {
-  evictions: map(object({ outcome: text, retryAt: text, detail: text, attempts: integer }, ['outcome', 'retryAt', 'detail'])),
+  evictions: map(
+    object({ outcome: text, retryAt: text, detail: text, attempts: integer }, [
+      'outcome',
+      'retryAt',
+      'detail',
+    ]),
+  ),
   shootInfo: map(text),
   answers: map(object({ isOk: flag, detail: text, at: text }, ['isOk', 'detail', 'at'])),
   replicas: map(integer),
   unwritable: map(text),
-  heartbeats: map(object({ renewTime: text, seenAt: text, readAt: text, aliveAfter: text, isSilent: flag }, ['renewTime', 'isSilent'])),
+  heartbeats: map(
+    object({ renewTime: text, seenAt: text, readAt: text, aliveAfter: text, isSilent: flag }, [
+      'renewTime',
+      'isSilent',
+    ]),
+  ),
   resourceSlices: list(
     object({
-      spec: object({ nodeName: text, driver: text, pool: object({ name: text, generation: integer }), devices: list(device) }),
+      spec: object({
+        nodeName: text,
+        driver: text,
+        pool: object({ name: text, generation: integer }),
+        devices: list(device),
+      }),
     }),
   ),
 } as const satisfies Readonly<Record<string, Shape>>;

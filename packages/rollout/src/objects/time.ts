@@ -13,7 +13,8 @@ export interface Interval {
 }
 
 /** RFC 3339. Milliseconds are left out if they are 0. */
-export const timestamp = (time: number): string => new Date(time).toISOString().replace('.000Z', 'Z');
+export const timestamp = (time: number): string =>
+  new Date(time).toISOString().replace('.000Z', 'Z');
 
 /** Milliseconds. Undefined if the time is absent or malformed. */
 export function timeOf(text: string | undefined): number | undefined {
@@ -30,10 +31,12 @@ export function shownTime(time: string | number): string {
 const lastTime = 8.64e15;
 
 /** RFC 3339 with milliseconds. Caps the time, because a deadline counted from an absurd timestamp may not fit into a Date. */
-export const isoTime = (milliseconds: number): string => new Date(Math.min(milliseconds, lastTime)).toISOString();
+export const isoTime = (milliseconds: number): string =>
+  new Date(Math.min(milliseconds, lastTime)).toISOString();
 
 /** Whether a duration is set and valid. */
-export const isTimeoutStated = (stated: string | undefined): boolean => stated !== undefined && durationMilliseconds(stated).ok;
+export const isTimeoutStated = (stated: string | undefined): boolean =>
+  stated !== undefined && durationMilliseconds(stated).ok;
 
 /** A duration in milliseconds, or the fallback if it is missing or malformed. */
 export const timeoutOf = (stated: string | undefined, fallback: number): number => {

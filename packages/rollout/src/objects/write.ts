@@ -20,7 +20,11 @@ export type Write =
   /** Read the object from the server, and continue only if none with this UID exists. */
   | (Addressed & { readonly verb: 'check-gone'; readonly uid: string })
   /** List the node's pods from the server, and continue only if `podsToDrain` returns none for this time and selector. */
-  | (Addressed & { readonly verb: 'check-drained'; readonly cordonedSince?: string; readonly podSelector?: string });
+  | (Addressed & {
+      readonly verb: 'check-drained';
+      readonly cordonedSince?: string;
+      readonly podSelector?: string;
+    });
 
 /** The step of a rollout that a decision takes, such as `select` or `drain`. */
 export type DecisionKind =
@@ -61,11 +65,18 @@ export interface Decision {
 }
 
 /** Makes a decision, unless there is nothing to write. */
-export const decide = (kind: Decision['kind'], subject: string, why: string, writes: Decision['writes']): Decision | undefined =>
-  writes.length === 0 ? undefined : { kind, subject, why, writes };
+export const decide = (
+  kind: Decision['kind'],
+  subject: string,
+  why: string,
+  writes: Decision['writes'],
+): Decision | undefined => (writes.length === 0 ? undefined : { kind, subject, why, writes });
 
 /** Collects at most one decision per item. */
-export function decideEach<T>(items: readonly T[], decideOn: (item: T) => Decision | undefined): readonly Decision[] {
+export function decideEach<T>(
+  items: readonly T[],
+  decideOn: (item: T) => Decision | undefined,
+): readonly Decision[] {
   const decisions: Decision[] = [];
   for (const item of items) {
     const decision = decideOn(item);
@@ -75,7 +86,10 @@ export function decideEach<T>(items: readonly T[], decideOn: (item: T) => Decisi
 }
 
 /** Sets or removes annotations, if the node is still what was decided on. */
-export function annotateNode(node: Node, annotations: Readonly<Record<string, string | null>>): Write {
+export function annotateNode(
+  node: Node,
+  annotations: Readonly<Record<string, string | null>>,
+): Write {
   const { resourceVersion } = node.metadata ?? {};
   return nodePatch(node, {
     subresource: undefined,

@@ -28,5 +28,7 @@ export function joinSpans(spans: readonly Span[]): readonly Span[] {
 export function subtractSpans([from, to]: Span, gaps: readonly Span[]): readonly Span[] {
   const inside = gaps.filter(([start, end]) => start < to && end > from);
   const starts = [from, ...inside.map(([, end]) => end)];
-  return starts.map((start, index): Span => [start, inside[index]?.[0] ?? to]).filter(([start, end]) => start < end);
+  return starts
+    .map((start, index): Span => [start, inside[index]?.[0] ?? to])
+    .filter(([start, end]) => start < end);
 }

@@ -20,9 +20,13 @@ import {
 
 export type { DriverName, Key } from './key-row.js';
 
-const managerReleases = 'machine-controller-manager releases the nodes that kubectl inplace roll selects';
+const managerReleases =
+  'machine-controller-manager releases the nodes that kubectl inplace roll selects';
 const personChooses = { 'by-hand': 'you choose the nodes and when they are updated' };
-const noMachines = { manual: 'kubectl inplace roll does not see machines', nodes: 'these nodes have no machines' };
+const noMachines = {
+  manual: 'kubectl inplace roll does not see machines',
+  nodes: 'these nodes have no machines',
+};
 
 const inMilliseconds = (key: string): Key => ({
   value: count(),
@@ -107,12 +111,26 @@ export const scheduleKeys = {
     default: '30m',
   },
   mayChange: {
-    value: listOf(100, 'names', matching('^[\\w./-]{1,320}\\*?$', 'a name such as nvidia.com/gpu, or a prefix such as example.com/*')),
+    value: listOf(
+      100,
+      'names',
+      matching(
+        '^[\\w./-]{1,320}\\*?$',
+        'a name such as nvidia.com/gpu, or a prefix such as example.com/*',
+      ),
+    ),
     help: 'Resources, taint keys, condition types and workloads (`namespace/name` of a Deployment, StatefulSet or DaemonSet) that an update may change. A name that ends with `*` is a prefix.',
     otherwise: 'none',
   },
   workloadNamespaces: {
-    value: listOf(100, 'namespaces', matching('^([a-z0-9-]{1,63}\\*?|\\*)$', 'a namespace such as shop, or a prefix such as prod-*')),
+    value: listOf(
+      100,
+      'namespaces',
+      matching(
+        '^([a-z0-9-]{1,63}\\*?|\\*)$',
+        'a namespace such as shop, or a prefix such as prod-*',
+      ),
+    ),
     help: 'The namespaces whose workloads can stop the rollout. A name that ends with `*` is a prefix, and an empty list means none. The checks of the node itself, and PodDisruptionBudgets, apply regardless.',
     otherwise: 'all namespaces',
     agentLevel: 2,
@@ -155,7 +173,8 @@ export const policyKeys = {
     value: share,
     help: 'No update starts while more than this many nodes have failed.',
     otherwise: 'no limit',
-    deprecated: 'Use `stopAfterFailures`, with a number that is higher by one. Only `failureBudget` takes a percentage.',
+    deprecated:
+      'Use `stopAfterFailures`, with a number that is higher by one. Only `failureBudget` takes a percentage.',
     ignoredBy: personChooses,
   },
   manualMaximumParallel: {
@@ -170,7 +189,9 @@ export const policyKeys = {
     default: 'shipped',
     otherwise: 'in an InPlacePool `gep`, elsewhere `shipped`',
     isResolved: true,
-    ignoredBy: { manual: 'kubectl inplace roll writes neither ready-for-update nor the result of an update' },
+    ignoredBy: {
+      manual: 'kubectl inplace roll writes neither ready-for-update nor the result of an update',
+    },
   },
   owner: {
     value: matching('[\\s\\S]', 'a non-empty string'),
@@ -186,7 +207,8 @@ export const policyKeys = {
     isResolved: true,
     ignoredBy: {
       ...personChooses,
-      manual: 'kubectl inplace roll always skips cordoned nodes, because machine-controller-manager uncordons every node that it updates',
+      manual:
+        'kubectl inplace roll always skips cordoned nodes, because machine-controller-manager uncordons every node that it updates',
     },
   },
   drainDespiteImpossibleBudgets: {

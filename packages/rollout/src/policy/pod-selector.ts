@@ -3,18 +3,29 @@ import { matches } from '@gardener-inplace/api/helpers';
 
 const word = String.raw`[A-Za-z\d](?:[\w.-]{0,61}[A-Za-z\d])?`;
 const key = String.raw`(?:[a-z\d.-]{1,253}/)?${word}`;
-const term = new RegExp(String.raw`^(?:! *(${key})|(${key})(?: *(!=|==?) *(${word})?| +(in|notin) *\( *(${word}(?: *, *${word})*) *\))?)$`);
+const term = new RegExp(
+  String.raw`^(?:! *(${key})|(${key})(?: *(!=|==?) *(${word})?| +(in|notin) *\( *(${word}(?: *, *${word})*) *\))?)$`,
+);
 
 /** Reads a selector as kubectl does, such as `app!=etcd,tier in (web,api)`, but without `<` and `>`. Undefined if it is malformed. */
 export function parsePodSelector(text: string): LabelSelector | undefined {
-  const terms = text.length > 2000 ? [null] : text.split(/,(?![^()]*\))/).map((each) => term.exec(each.trim()));
+  const terms =
+    text.length > 2000 ? [null] : text.split(/,(?![^()]*\))/).map((each) => term.exec(each.trim()));
   if (!terms.every((each) => each !== null)) return undefined;
   return {
-    matchExpressions: terms.map(([, absent, name = '', sign, value = '', operator = sign, values = value]) => {
-      if (operator === undefined)
-        return absent === undefined ? { key: name, operator: 'Exists' } : { key: absent, operator: 'DoesNotExist' };
-      return { key: name, operator: operator === '!=' || operator === 'notin' ? 'NotIn' : 'In', values: values.split(/ *, */) };
-    }),
+    matchExpressions: terms.map(
+      ([, absent, name = '', sign, value = '', operator = sign, values = value]) => {
+        if (operator === undefined)
+          return absent === undefined
+            ? { key: name, operator: 'Exists' }
+            : { key: absent, operator: 'DoesNotExist' };
+        return {
+          key: name,
+          operator: operator === '!=' || operator === 'notin' ? 'NotIn' : 'In',
+          values: values.split(/ *, */),
+        };
+      },
+    ),
   };
 }
 
@@ -23,5 +34,7 @@ export function selectedPods(pods: readonly Pod[], text: string | undefined): re
   if (text === undefined) return pods;
   const selector = parsePodSelector(text);
   if (selector === undefined) throw new TypeError(`${JSON.stringify(text)} is not a pod selector.`);
-  return text === 'none' ? [] : pods.filter(({ metadata }) => matches(selector, metadata?.labels ?? {}));
+  return text === 'none'
+    ? []
+    : pods.filter(({ metadata }) => matches(selector, metadata?.labels ?? {}));
 }

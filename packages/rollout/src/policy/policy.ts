@@ -6,7 +6,12 @@ import { matchesEntry } from './patterns.js';
 import { canonicalPolicy } from './spellings.js';
 import type { CanonicalPolicy, PoolPolicy, ResolvedPolicy } from './types.generated.js';
 
-export type { CanonicalPolicy, PoolPolicy, ResolvedPolicy, RolloutSchedule } from './types.generated.js';
+export type {
+  CanonicalPolicy,
+  PoolPolicy,
+  ResolvedPolicy,
+  RolloutSchedule,
+} from './types.generated.js';
 export type { CandidateView, TimeWindow } from './values.js';
 
 type KeyWithDefault<Type = unknown> = {
@@ -14,13 +19,20 @@ type KeyWithDefault<Type = unknown> = {
 }[KeyName];
 
 /** The value of a key, or its default. */
-export const settingOf = <Name extends KeyWithDefault>(policy: PoolPolicy, name: Name): NonNullable<PoolPolicy[Name]> =>
+export const settingOf = <Name extends KeyWithDefault>(
+  policy: PoolPolicy,
+  name: Name,
+): NonNullable<PoolPolicy[Name]> =>
   policy[name] ?? (policyKeys[name].default as NonNullable<PoolPolicy[Name]>);
 
 /** The value of a duration, or its default, in milliseconds. */
-export function millisecondsOf(policy: PoolPolicy, name: KeyWithDefault<`${number}${string}`>): number {
+export function millisecondsOf(
+  policy: PoolPolicy,
+  name: KeyWithDefault<`${number}${string}`>,
+): number {
   const milliseconds = readDuration(String(settingOf(policy, name)));
-  if (milliseconds === undefined) throw new TypeError(`policy.${name} must be ${policyKeys[name].value.schema.title}`);
+  if (milliseconds === undefined)
+    throw new TypeError(`policy.${name} must be ${policyKeys[name].value.schema.title}`);
   return milliseconds;
 }
 
@@ -28,13 +40,18 @@ type Duration = Parameters<typeof millisecondsOf>[1];
 
 /** The durations that have a second key in milliseconds, with that key. */
 export const twoSpellings: ReadonlyMap<KeyName, KeyName> = new Map(
-  keyRows.flatMap(([name, key]) => (key.millisecondsOf === undefined ? [] : [[key.millisecondsOf as KeyName, name]])),
+  keyRows.flatMap(([name, key]) =>
+    key.millisecondsOf === undefined ? [] : [[key.millisecondsOf as KeyName, name]],
+  ),
 );
 
 const defaults: Partial<ResolvedPolicy> = Object.fromEntries(
   keyRows
     .filter(([, { isResolved }]) => isResolved)
-    .map(([name, key]) => [name, key.default ?? millisecondsOf({}, key.millisecondsOf as Duration)]),
+    .map(([name, key]) => [
+      name,
+      key.default ?? millisecondsOf({}, key.millisecondsOf as Duration),
+    ]),
 );
 
 /**
@@ -50,8 +67,10 @@ export function withParsedWindow(policy: PoolPolicy): CanonicalPolicy {
 /** Fills in the defaults, and converts the timeouts to milliseconds. */
 export function resolvePolicy(policy: PoolPolicy): ResolvedPolicy {
   const resolved: Record<string, unknown> = Object.assign({}, defaults);
-  for (const [name, other] of twoSpellings) if (policy[name] !== undefined) resolved[other] = millisecondsOf(policy, name as Duration);
-  resolved['isDrainTimeoutStated'] = policy.drainTimeoutMilliseconds !== undefined || policy.drainTimeout !== undefined;
+  for (const [name, other] of twoSpellings)
+    if (policy[name] !== undefined) resolved[other] = millisecondsOf(policy, name as Duration);
+  resolved['isDrainTimeoutStated'] =
+    policy.drainTimeoutMilliseconds !== undefined || policy.drainTimeout !== undefined;
   // An option that is undefined keeps its default.
   const stated = toPlain<PoolPolicy>(policy);
   return { ...resolved, ...withParsedWindow(stated) } as ResolvedPolicy;
@@ -77,7 +96,11 @@ export function ignoredKeys(policy: PoolPolicy, driver: DriverName): readonly Ig
 
 /** The policy without the keys that the driver cannot honour. */
 export const withoutIgnored = (policy: PoolPolicy, driver: DriverName): PoolPolicy =>
-  Object.fromEntries(Object.entries(policy).filter(([name]) => own<Key>(policyKeys, name)?.ignoredBy?.[driver] === undefined));
+  Object.fromEntries(
+    Object.entries(policy).filter(
+      ([name]) => own<Key>(policyKeys, name)?.ignoredBy?.[driver] === undefined,
+    ),
+  );
 
 const drivers: readonly DriverName[] = ['machines', 'manual', 'nodes', 'by-hand'];
 
@@ -86,15 +109,30 @@ function deletionWarnings(policy: PoolPolicy): ReturnType<typeof policyWarnings>
   if (policy.onDrainTimeout !== undefined || policy.drainPodSelector === 'none') return [];
   const { isDrainTimeoutStated, drainDespiteImpossibleBudgets } = resolvePolicy(policy);
   const deletes = 'lets a drain delete protected pods';
-  const ofTimeout = policy.drainTimeout === undefined ? `drainTimeoutMilliseconds ${deletes}` : `drainTimeout ${deletes} (deprecated)`;
+  const ofTimeout =
+    policy.drainTimeout === undefined
+      ? `drainTimeoutMilliseconds ${deletes}`
+      : `drainTimeout ${deletes} (deprecated)`;
   const overridesBudgets = [drainDespiteImpossibleBudgets].flat().some(Boolean);
-  const details = [...(isDrainTimeoutStated ? [ofTimeout] : []), ...(overridesBudgets ? [`drainDespiteImpossibleBudgets ${deletes}`] : [])];
-  return details.map((detail) => ({ code: 'DELETES_PROTECTED_PODS', detail, help: 'set onDrainTimeout to give-back or force' }));
+  const details = [
+    ...(isDrainTimeoutStated ? [ofTimeout] : []),
+    ...(overridesBudgets ? [`drainDespiteImpossibleBudgets ${deletes}`] : []),
+  ];
+  return details.map((detail) => ({
+    code: 'DELETES_PROTECTED_PODS',
+    detail,
+    help: 'set onDrainTimeout to give-back or force',
+  }));
 }
 
 /** A mistyped entry would let a bad version pass every check. */
-function namespaceWarnings({ workloadNamespaces = [] }: PoolPolicy, podNamespaces: readonly string[]): ReturnType<typeof policyWarnings> {
-  const unmatched = [...new Set(workloadNamespaces)].filter((entry) => !podNamespaces.some((name) => matchesEntry(entry, name)));
+function namespaceWarnings(
+  { workloadNamespaces = [] }: PoolPolicy,
+  podNamespaces: readonly string[],
+): ReturnType<typeof policyWarnings> {
+  const unmatched = [...new Set(workloadNamespaces)].filter(
+    (entry) => !podNamespaces.some((name) => matchesEntry(entry, name)),
+  );
   return unmatched.map((entry) => ({
     code: 'NAMESPACE_UNMATCHED',
     detail: `workloadNamespaces has "${entry}", which matches no pod`,
@@ -122,22 +160,35 @@ export function policyWarnings(
   readonly detail: string;
   readonly help: string;
 }[] {
-  if (!drivers.includes(driver)) throw new TypeError(`policyWarnings: driver must be one of ${drivers.join(', ')}`);
+  if (!drivers.includes(driver))
+    throw new TypeError(`policyWarnings: driver must be one of ${drivers.join(', ')}`);
   const unused = (keys: readonly IgnoredKey[]): ReturnType<typeof policyWarnings> =>
-    keys.map(({ key, why }) => ({ code: 'KEY_IGNORED', detail: `${key} has no effect: ${why}`, help: 'remove it from the policy' }));
+    keys.map(({ key, why }) => ({
+      code: 'KEY_IGNORED',
+      detail: `${key} has no effect: ${why}`,
+      help: 'remove it from the policy',
+    }));
   const ignored = ignoredKeys(policy, driver);
   if (driver === 'by-hand') return unused(ignored);
   const unmatched = podNamespaces === undefined ? [] : namespaceWarnings(policy, podNamespaces);
-  if (orchestrationType !== 'Manual') return [...deletionWarnings(policy), ...unused(ignored), ...unmatched];
-  const inManualPool = [...ignored.filter(({ key }) => key !== 'manualMaximumParallel'), ...ignoredKeys(policy, 'by-hand')];
+  if (orchestrationType !== 'Manual')
+    return [...deletionWarnings(policy), ...unused(ignored), ...unmatched];
+  const inManualPool = [
+    ...ignored.filter(({ key }) => key !== 'manualMaximumParallel'),
+    ...ignoredKeys(policy, 'by-hand'),
+  ];
   return [...deletionWarnings(policy), ...unused(inManualPool), ...unmatched];
 }
 
 /** Without what `resolvePolicy` derives, which a stored policy may not contain. A default drain timeout would read as one that was set. */
 export function statedEntries(policy: object): readonly [string, unknown][] {
   function isDerived(key: string): boolean {
-    if (key === 'drainTimeoutMilliseconds' && Reflect.get(policy, 'isDrainTimeoutStated') === false) return true;
-    return key === 'isDrainTimeoutStated' || (key.endsWith('Milliseconds') && Boolean(Reflect.get(policy, key.slice(0, -12))));
+    if (key === 'drainTimeoutMilliseconds' && Reflect.get(policy, 'isDrainTimeoutStated') === false)
+      return true;
+    return (
+      key === 'isDrainTimeoutStated' ||
+      (key.endsWith('Milliseconds') && Boolean(Reflect.get(policy, key.slice(0, -12))))
+    );
   }
   return Object.entries(policy).filter(([key, value]) => value !== undefined && !isDerived(key));
 }

@@ -28,12 +28,19 @@ export interface Rules {
 }
 
 /** Conductors and InPlacePools respect the autoscalers' marks on pods by default. The other kinds did not in their first release. */
-export const withPodHold = (policy: PoolPolicy): PoolPolicy => ({ ...policy, podHoldTimeout: settingOf(policy, 'podHoldTimeout') });
+export const withPodHold = (policy: PoolPolicy): PoolPolicy => ({
+  ...policy,
+  podHoldTimeout: settingOf(policy, 'podHoldTimeout'),
+});
 
 /** A kubelet renews its Lease for half a minute after its container runtime has died, and only then reports that. */
 const shortestSoak = minute;
 
-const scheduleNames = [...Object.keys(scheduleKeys), 'maxUnavailablePer', 'loadBalancerDelay'] as readonly KeyName[];
+const scheduleNames = [
+  ...Object.keys(scheduleKeys),
+  'maxUnavailablePer',
+  'loadBalancerDelay',
+] as readonly KeyName[];
 
 function matcherOf(patterns: readonly string[]) {
   return (name = ''): boolean => patterns.some((each) => matchesEntry(each, name));
@@ -42,10 +49,19 @@ function matcherOf(patterns: readonly string[]) {
 /** @throws TypeError if the schedule is invalid: ignoring a misspelt window would update nodes at the wrong time. */
 export function rulesOf(written: PoolPolicy): Rules {
   const stated = scheduleNames.filter((key) => written[key] !== undefined);
-  const checked = stated.length === 0 ? undefined : checkPolicyInUse(Object.fromEntries(stated.map((key) => [key, written[key]])));
-  if (checked?.ok === false) throw new TypeError(checked.errors.map(({ field, detail }) => `policy.${field} ${detail}`).join('; '));
+  const checked =
+    stated.length === 0
+      ? undefined
+      : checkPolicyInUse(Object.fromEntries(stated.map((key) => [key, written[key]])));
+  if (checked?.ok === false)
+    throw new TypeError(
+      checked.errors.map(({ field, detail }) => `policy.${field} ${detail}`).join('; '),
+    );
   const policy = canonicalPolicy(written) as CanonicalPolicy;
-  const soak = policy.soak === undefined && policy.canary ? shortestSoak : Math.ceil(millisecondsOf(policy, 'soak'));
+  const soak =
+    policy.soak === undefined && policy.canary
+      ? shortestSoak
+      : Math.ceil(millisecondsOf(policy, 'soak'));
   const pause = Math.ceil(millisecondsOf(policy, 'pauseBetweenWaves'));
   const loadBalancerDelay = Math.ceil(millisecondsOf(policy, 'loadBalancerDelay'));
   return {
@@ -67,4 +83,9 @@ export function rulesOf(written: PoolPolicy): Rules {
 
 /** Whether the policy depends on what happened earlier in the rollout. */
 export const needsHistory = ({ policy, canary, hasWaves, hasCalls }: Rules): boolean =>
-  canary > 0 || hasWaves || hasCalls || policy.order === 'zone-by-zone' || policy.window !== undefined || policy.excludedDays !== undefined;
+  canary > 0 ||
+  hasWaves ||
+  hasCalls ||
+  policy.order === 'zone-by-zone' ||
+  policy.window !== undefined ||
+  policy.excludedDays !== undefined;

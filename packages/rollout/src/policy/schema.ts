@@ -1,19 +1,29 @@
 import { type Key, type KeyName, keyRows } from './keys.js';
 
 /** A key's default as the manual writes it. */
-const defaultText = (key: Key): string | undefined => key.otherwise ?? (key.default === undefined ? undefined : `\`${key.default}\``);
+const defaultText = (key: Key): string | undefined =>
+  key.otherwise ?? (key.default === undefined ? undefined : `\`${key.default}\``);
 
 /** A key's meaning and default. */
-export const helpText = (key: Key): string => (defaultText(key) === undefined ? key.help : `${key.help} Default: ${defaultText(key)}.`);
+export const helpText = (key: Key): string =>
+  defaultText(key) === undefined ? key.help : `${key.help} Default: ${defaultText(key)}.`;
 
 const propertyOf = (key: Key): object => ({
   ...key.value.schema,
   ...key.value.spelled,
   description: helpText(key),
-  ...(key.deprecated !== undefined && { description: `${helpText(key)} Deprecated. ${key.deprecated}`, deprecated: true }),
+  ...(key.deprecated !== undefined && {
+    description: `${helpText(key)} Deprecated. ${key.deprecated}`,
+    deprecated: true,
+  }),
 });
 
-type Properties = Readonly<Record<KeyName, { readonly title: string; readonly description: string; readonly deprecated?: boolean }>>;
+type Properties = Readonly<
+  Record<
+    KeyName,
+    { readonly title: string; readonly description: string; readonly deprecated?: boolean }
+  >
+>;
 
 /** JSON Schema of a policy, for editors and forms. `checkPolicy` also checks durations, days, dates and the time zone. */
 export const policySchema: {
@@ -25,5 +35,7 @@ export const policySchema: {
   type: 'object',
   title: 'an object',
   additionalProperties: false,
-  properties: Object.fromEntries(keyRows.map(([name, key]) => [name, propertyOf(key)])) as Properties,
+  properties: Object.fromEntries(
+    keyRows.map(([name, key]) => [name, propertyOf(key)]),
+  ) as Properties,
 };

@@ -15,8 +15,10 @@ const dash = /\s*(?:[-\u2010-\u2015\u2212]|\.\.|\bto\b)\s*/gi;
 const longestDuration = 99_999 * 3_600_000;
 
 // What is longer is left to the schema, which refuses it without searching it.
-const isText = (value: unknown): value is string => typeof value === 'string' && value.length <= 200;
-const isList = (value: unknown): value is readonly unknown[] => Array.isArray(value) && value.length <= 1000;
+const isText = (value: unknown): value is string =>
+  typeof value === 'string' && value.length <= 200;
+const isList = (value: unknown): value is readonly unknown[] =>
+  Array.isArray(value) && value.length <= 1000;
 
 const fits = ({ schema }: Value): ((text: string) => boolean) => {
   const pattern = new RegExp(schema['pattern'] as string);
@@ -26,14 +28,19 @@ const isDuration = fits(duration);
 const isTimeOfDay = fits(timeOfDay);
 const isDates = fits(days);
 
-const wrongPart = (part: string, what: string): string => `has ${JSON.stringify(part)}, which is not ${what}`;
+const wrongPart = (part: string, what: string): string =>
+  `has ${JSON.stringify(part)}, which is not ${what}`;
 
 const readDurationKey: Reader = (value, field, refuse) => {
   if (value === 0) return '0s';
-  const milliseconds = typeof value === 'string' && !isDuration(value) ? readDuration(value) : undefined;
+  const milliseconds =
+    typeof value === 'string' && !isDuration(value) ? readDuration(value) : undefined;
   if (milliseconds === undefined) return value;
   if (milliseconds > longestDuration) refuse(field, 'must be at most 99999h');
-  return formatDuration(BigInt(Math.round(milliseconds)) * 1_000_000n).replace(/(?<=[hm])0[ms]/g, '');
+  return formatDuration(BigInt(Math.round(milliseconds)) * 1_000_000n).replace(
+    /(?<=[hm])0[ms]/g,
+    '',
+  );
 };
 
 function dayNumber(name: string): number {
@@ -49,20 +56,25 @@ const readDays: Reader = (value, field, refuse) => {
   const found = parts.flatMap((part) => {
     const names = /^([^-]+)-([^-]+)$/.exec(part)?.slice(1) ?? [part];
     const wrong = names.find((name) => dayNumber(name) < 0);
-    if (wrong !== undefined) refuse(field, wrongPart(wrong, 'a day such as Sat or a range such as Mon-Fri'));
+    if (wrong !== undefined)
+      refuse(field, wrongPart(wrong, 'a day such as Sat or a range such as Mon-Fri'));
     const [first = 0, last = first] = wrong === undefined ? names.map(dayNumber) : [];
     return [...weekdays, ...weekdays].slice(first, last + (last < first ? 8 : 1));
   });
   return [...new Set(found)];
 };
 
-const readTime = (value: unknown): unknown => (isText(value) ? value.trim().replace(/(?<=^\d\d?:\d\d):00$/, '') : value);
+const readTime = (value: unknown): unknown =>
+  isText(value) ? value.trim().replace(/(?<=^\d\d?:\d\d):00$/, '') : value;
 
 /** An object, or a string such as `Mon-Fri 22:00-04:00`. */
 const readWindow: Reader = (value, field, refuse) => {
   if (isRecord(value))
     return Object.fromEntries(
-      Object.entries(value).map(([key, each]) => [key, key === 'days' ? readDays(each, `${field}.days`, refuse) : readTime(each)]),
+      Object.entries(value).map(([key, each]) => [
+        key,
+        key === 'days' ? readDays(each, `${field}.days`, refuse) : readTime(each),
+      ]),
     );
   if (!isText(value) || value === 'shoot') return value;
   const at = value.search(/\d/);
@@ -75,7 +87,11 @@ const readWindow: Reader = (value, field, refuse) => {
   const times = value.slice(at).split(dash).map(readTime) as string[];
   const wrong = times.find((time) => !isTimeOfDay(time));
   const [, zone] = /:\d\d\s+([A-Z]{3}\S*|[A-Z]\w+\/\S+)\s*$/.exec(value) ?? [];
-  if (zone !== undefined) refuse(field, `has ${JSON.stringify(zone)} after the time; give a time zone with timeZone or --time-zone`);
+  if (zone !== undefined)
+    refuse(
+      field,
+      `has ${JSON.stringify(zone)} after the time; give a time zone with timeZone or --time-zone`,
+    );
   else if (wrong !== undefined) refuse(field, wrongPart(wrong, timeOfDay.schema.title));
   else if (times.length === 2) return { ...opens, start: times[0], end: times[1] };
   else refuse(field, wrongPart(value.slice(at), 'a start and an end such as 22:00-04:00'));
@@ -83,17 +99,24 @@ const readWindow: Reader = (value, field, refuse) => {
 };
 
 const readWindows: Reader = (value, field, refuse) =>
-  isList(value) ? value.map((each, index) => readWindow(each, `${field}[${index}]`, refuse)) : readWindow(value, field, refuse);
+  isList(value)
+    ? value.map((each, index) => readWindow(each, `${field}[${index}]`, refuse))
+    : readWindow(value, field, refuse);
 
 const readDates = (value: unknown): unknown =>
-  isText(value) && !isDates(value) ? value.replace(/(?<=^[\d-]{10})\s*(?:[-/\u2010-\u2015]|\.\.|to)\s*/, '/') : value;
+  isText(value) && !isDates(value)
+    ? value.replace(/(?<=^[\d-]{10})\s*(?:[-/\u2010-\u2015]|\.\.|to)\s*/, '/')
+    : value;
 
-const readExcludedDays: Reader = (value) => (isText(value) ? [readDates(value)] : isList(value) ? value.map(readDates) : value);
+const readExcludedDays: Reader = (value) =>
+  isText(value) ? [readDates(value)] : isList(value) ? value.map(readDates) : value;
 
 const readers: readonly (readonly [key: string, read: Reader])[] = [
   ['excludedDays', readExcludedDays],
   ...keyRows.flatMap(([name, { value }]) =>
-    value === duration || value === windows ? [[name, value === duration ? readDurationKey : readWindows] as const] : [],
+    value === duration || value === windows
+      ? [[name, value === duration ? readDurationKey : readWindows] as const]
+      : [],
   ),
 ];
 
@@ -106,7 +129,8 @@ export function canonicalPolicy<Policy>(policy: Policy, refuse: Refuse = () => {
   let canonical = policy;
   for (const [key, read] of readers) {
     const value = policy[key] === undefined ? undefined : read(policy[key], key, refuse);
-    if (value !== policy[key] && !sameContent(value, policy[key])) canonical = { ...canonical, [key]: value };
+    if (value !== policy[key] && !sameContent(value, policy[key]))
+      canonical = { ...canonical, [key]: value };
   }
   return canonical;
 }

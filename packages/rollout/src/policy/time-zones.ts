@@ -59,7 +59,16 @@ const meanings: Readonly<Record<string, string>> = Object.fromEntries(
   }).flatMap(([names, zones]) => names.split(' ').map((name) => [name, zones])),
 );
 
-const regions = ['Europe', 'America', 'Asia', 'Africa', 'Australia', 'Pacific', 'Atlantic', 'Indian'];
+const regions = [
+  'Europe',
+  'America',
+  'Asia',
+  'Africa',
+  'Australia',
+  'Pacific',
+  'Atlantic',
+  'Indian',
+];
 
 /** What to write instead of a name that is refused. */
 export function zoneAdvice(name: string): string {
@@ -72,7 +81,9 @@ export function zoneAdvice(name: string): string {
     own(meanings, name.toUpperCase()) ??
     regions.map((region) => `${region}/${city}`).find(isKnownZone) ??
     nearestName(name, Intl.supportedValuesOf('timeZone'));
-  return meant === undefined ? 'name a region and a city of the tz database' : `did you mean ${meant}?`;
+  return meant === undefined
+    ? 'name a region and a city of the tz database'
+    : `did you mean ${meant}?`;
 }
 
 /** How far the clocks of a zone are ahead of UTC at a time. */
@@ -103,7 +114,10 @@ export function timeZoneNamed(name: string): TimeZone {
 export const timestampAt = (time: number, offset: number): string =>
   offset === 0
     ? shownTime(time)
-    : shownTime(time + offset).replace('Z', (offset < 0 ? '-' : '+') + timestamp(Math.abs(offset)).slice(11, 16));
+    : shownTime(time + offset).replace(
+        'Z',
+        (offset < 0 ? '-' : '+') + timestamp(Math.abs(offset)).slice(11, 16),
+      );
 
 /**
  * A time for people to read: RFC 3339 with the offset of a zone, followed by the zone's name. It is in UTC if there is no zone, or if
@@ -114,6 +128,7 @@ export const timestampAt = (time: number, offset: number): string =>
  */
 export function timeText(time: string | Date, timeZone = 'UTC'): string {
   const at = requireTime(time, 'timeText: time');
-  if (timeZone === 'UTC' || isAmbiguousZone(timeZone) || !isKnownZone(timeZone)) return shownTime(at);
+  if (timeZone === 'UTC' || isAmbiguousZone(timeZone) || !isKnownZone(timeZone))
+    return shownTime(at);
   return `${timestampAt(at, offsetsIn(timeZone)(at))} (${timeZone})`;
 }

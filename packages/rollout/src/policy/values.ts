@@ -76,20 +76,39 @@ export const count = (minimum = 0, maximum?: number): Value => ({
     type: 'integer',
     minimum,
     maximum: maximum ?? Number.MAX_SAFE_INTEGER,
-    title: maximum === undefined ? `a whole number, ${minimum} or more` : `a whole number from ${minimum} to ${maximum}`,
+    title:
+      maximum === undefined
+        ? `a whole number, ${minimum} or more`
+        : `a whole number from ${minimum} to ${maximum}`,
   },
 });
 
 export const share: Value = {
   type: 'IntOrString',
-  schema: { ...count().schema, type: ['integer', 'string'], pattern: '^\\d{1,9}%$', title: 'a whole number or a percentage such as 25%' },
+  schema: {
+    ...count().schema,
+    type: ['integer', 'string'],
+    pattern: '^\\d{1,9}%$',
+    title: 'a whole number or a percentage such as 25%',
+  },
 };
 
-export const matching = (pattern: string, title: string): Value => ({ type: 'string', schema: { type: 'string', pattern, title } });
+export const matching = (pattern: string, title: string): Value => ({
+  type: 'string',
+  schema: { type: 'string', pattern, title },
+});
 
 export const duration: Value = {
-  ...matching('^(0|(\\d{1,5}(\\.\\d{1,6})?(ms|s|m|h)){1,4})$', 'a duration such as 90s, 1h30m or 2d'),
-  spelled: { type: ['string', 'integer'], minimum: 0, maximum: 0, pattern: '^ *[+]?(0|([\\d.]+ ?[a-zµμ]+ ?)+) *$' },
+  ...matching(
+    '^(0|(\\d{1,5}(\\.\\d{1,6})?(ms|s|m|h)){1,4})$',
+    'a duration such as 90s, 1h30m or 2d',
+  ),
+  spelled: {
+    type: ['string', 'integer'],
+    minimum: 0,
+    maximum: 0,
+    pattern: '^ *[+]?(0|([\\d.]+ ?[a-zµμ]+ ?)+) *$',
+  },
 };
 
 export const oneOf = (...names: readonly string[]): Value => ({
@@ -99,7 +118,12 @@ export const oneOf = (...names: readonly string[]): Value => ({
 
 export const listOf = (maxItems: number, noun: string, item: Value): Value => ({
   type: `readonly ${item.type}[]`,
-  schema: { type: 'array', maxItems, items: item.schema, title: `a list of at most ${maxItems} ${noun}` },
+  schema: {
+    type: 'array',
+    maxItems,
+    items: item.schema,
+    title: `a list of at most ${maxItems} ${noun}`,
+  },
 });
 
 export const byLabel = (maxProperties: number, noun: string, { type, schema }: Value): Value => ({
@@ -132,9 +156,15 @@ const hookFields = {
     matching('^[A-Za-z0-9][\\w.-]{0,62}$', 'a name of up to 63 letters, digits, dots and dashes'),
     'The name that is shown in reports.',
   ),
-  when: field(oneOf('before', 'after', 'both'), 'Whether it runs before the update of a node, after it, or both. Default: `both`.'),
+  when: field(
+    oneOf('before', 'after', 'both'),
+    'Whether it runs before the update of a node, after it, or both. Default: `both`.',
+  ),
   url: field(
-    matching('^https?://[^\\s/?#@\\\\]{1,300}([/?]\\S{0,2000})?$', 'an http or https address without user and password'),
+    matching(
+      '^https?://[^\\s/?#@\\\\]{1,300}([/?]\\S{0,2000})?$',
+      'an http or https address without user and password',
+    ),
     'The address to request. Variables such as `$(NODE_NAME)` are replaced. Default: the key `url` of the Secret.',
   ),
   headers: {
@@ -148,14 +178,21 @@ const hookFields = {
     ...listOf(100, 'strings', matching('^[^\\0]{1,10000}$', 'a non-empty string')).schema,
     minItems: 1,
     title: 'a program and its arguments as a list, such as [ceph, health]',
-    description: 'Runs instead of a request, without a shell, and only under `kubectl inplace roll`.',
+    description:
+      'Runs instead of a request, without a shell, and only under `kubectl inplace roll`.',
   },
   secret: field(
     matching('^[a-z0-9-]{1,63}/[a-z0-9][a-z0-9.-]{0,252}$', 'a Secret as namespace/name'),
     "The Secret with the request's credentials.",
   ),
-  secretDirectory: field(matching('^[^\\0]{1,1000}$', 'a path'), 'A directory with one file for each key of such a Secret.'),
-  timeout: field(duration, 'How long it may take: at most `2m` for a check and `30m` for a hook. Default: `10s`.'),
+  secretDirectory: field(
+    matching('^[^\\0]{1,1000}$', 'a path'),
+    'A directory with one file for each key of such a Secret.',
+  ),
+  timeout: field(
+    duration,
+    'How long it may take: at most `2m` for a check and `30m` for a hook. Default: `10s`.',
+  ),
 };
 
 const actions = (type: string, properties: object): Value =>
@@ -193,14 +230,23 @@ export const checkList = actions('Check', {
 
 const date = '\\d{4}-\\d\\d-\\d\\d';
 
-export const days = matching(`^${date}(/${date})?$`, 'a date such as 2026-12-24, or a range such as 2026-12-24/2027-01-01');
+export const days = matching(
+  `^${date}(/${date})?$`,
+  'a date such as 2026-12-24, or a range such as 2026-12-24/2027-01-01',
+);
 
 export const dayList: Value = {
   ...listOf(1000, 'dates', days),
-  spelled: { type: ['array', 'string'], items: { ...days.schema, pattern: `^${date}(.+${date})?$` } },
+  spelled: {
+    type: ['array', 'string'],
+    items: { ...days.schema, pattern: `^${date}(.+${date})?$` },
+  },
 };
 
-export const timeOfDay = matching('^(([01]?\\d|2[0-3]):[0-5]\\d|24:00)$', 'a time of day such as "22:00"');
+export const timeOfDay = matching(
+  '^(([01]?\\d|2[0-3]):[0-5]\\d|24:00)$',
+  'a time of day such as "22:00"',
+);
 
 const timeWindow = {
   type: 'object',
@@ -217,7 +263,10 @@ const timeWindow = {
       description: 'Days on which the window opens. Default: every day.',
     },
     start: { ...timeOfDay.schema, description: 'When the window opens.' },
-    end: { ...timeOfDay.schema, description: 'When the window closes: on the next day, unless it is later than `start`.' },
+    end: {
+      ...timeOfDay.schema,
+      description: 'When the window closes: on the next day, unless it is later than `start`.',
+    },
   },
 };
 
@@ -253,7 +302,12 @@ export const windows: Value = {
     items: timeWindow,
     minItems: 1,
     maxItems: 50,
-    title: '"shoot", a window such as "Mon-Fri 22:00-04:00", an object with start and end, or a list of 1 to 50 windows',
+    title:
+      '"shoot", a window such as "Mon-Fri 22:00-04:00", an object with start and end, or a list of 1 to 50 windows',
   },
-  spelled: { pattern: `^shoot$|${spelledWindow.pattern}`, properties: spelledWindow.properties, items: spelledWindow },
+  spelled: {
+    pattern: `^shoot$|${spelledWindow.pattern}`,
+    properties: spelledWindow.properties,
+    items: spelledWindow,
+  },
 };

@@ -5,7 +5,15 @@ import { day, type Interval, minute, timestamp } from '../objects/time.js';
 import { dayRange, joinSpans, type Span, subtractSpans } from './calendar.js';
 import { type RolloutSchedule, settingOf } from './policy.js';
 import { type Rules, rulesOf } from './rules.js';
-import { isAmbiguousZone, offsetOf, timestampAt, timeText, type TimeZone, timeZoneNamed, zoneAdvice } from './time-zones.js';
+import {
+  isAmbiguousZone,
+  offsetOf,
+  timestampAt,
+  timeText,
+  type TimeZone,
+  timeZoneNamed,
+  zoneAdvice,
+} from './time-zones.js';
 import { type TimeWindow, weekdays } from './values.js';
 
 /** The `data` of the ConfigMap `kube-system/shoot-info`. */
@@ -43,16 +51,26 @@ export function windowIntervals(
   shootInfo?: ShootInfo,
 ): readonly Interval[] {
   const zone = settingOf(policy, 'timeZone');
-  if (isAmbiguousZone(zone)) throw new TypeError(`windowIntervals: policy.timeZone ${zone} is ambiguous; ${zoneAdvice(zone)}`);
+  if (isAmbiguousZone(zone))
+    throw new TypeError(
+      `windowIntervals: policy.timeZone ${zone} is ambiguous; ${zoneAdvice(zone)}`,
+    );
   return openIntervals(rulesOf(policy), range, shootInfo);
 }
 
 /** The same for a policy that is in use. Empty if its time zone is ambiguous. */
-export function openIntervals({ policy }: Rules, range: Parameters<typeof windowIntervals>[1], shootInfo: ShootInfo): readonly Interval[] {
+export function openIntervals(
+  { policy }: Rules,
+  range: Parameters<typeof windowIntervals>[1],
+  shootInfo: ShootInfo,
+): readonly Interval[] {
   const start = requireTime(range?.from, 'windowIntervals: from');
   const end = Math.min(requireTime(range.to, 'windowIntervals: to'), start + longestRange);
   if (isAlwaysOpen(policy) || isAmbiguousZone(settingOf(policy, 'timeZone'))) return [];
-  return (openSpans(policy, shootInfo)?.([start, end]) ?? []).map(([from, to]) => ({ from: timestamp(from), to: timestamp(to) }));
+  return (openSpans(policy, shootInfo)?.([start, end]) ?? []).map(([from, to]) => ({
+    from: timestamp(from),
+    to: timestamp(to),
+  }));
 }
 
 interface Calendar {
@@ -68,9 +86,15 @@ export const windowTime = ({ rules: { policy }, shootInfo }: Calendar, at: numbe
     : timeText(new Date(at), settingOf(policy, 'timeZone'));
 
 /** The open spans between two offsets from now. Undefined if the windows are unknown. */
-function spansAround({ rules, shootInfo, now }: Calendar, [from, to]: Span, policy = rules.policy): readonly Span[] | undefined {
+function spansAround(
+  { rules, shootInfo, now }: Calendar,
+  [from, to]: Span,
+  policy = rules.policy,
+): readonly Span[] | undefined {
   const time = Date.parse(now);
-  return isAmbiguousZone(settingOf(policy, 'timeZone')) ? undefined : openSpans(policy, shootInfo)?.([time + from, time + to]);
+  return isAmbiguousZone(settingOf(policy, 'timeZone'))
+    ? undefined
+    : openSpans(policy, shootInfo)?.([time + from, time + to]);
 }
 
 /**
@@ -80,7 +104,9 @@ function spansAround({ rules, shootInfo, now }: Calendar, [from, to]: Span, poli
 export function longestWindow(calendar: Calendar): number {
   const weekly = { ...calendar.rules.policy, excludedDays: [] };
   const longestIn = (range: Span): number =>
-    Math.max(...(spansAround(calendar, range, weekly)?.map(([from, to]) => to - from) ?? [Infinity]));
+    Math.max(
+      ...(spansAround(calendar, range, weekly)?.map(([from, to]) => to - from) ?? [Infinity]),
+    );
   return Math.min(longestIn([0, 14 * day]), longestIn([14 * day, 28 * day]));
 }
 
@@ -91,7 +117,9 @@ export const openSince = (calendar: Calendar): number | undefined =>
 /** When the last window since that time closed. Undefined if one is open now, or none has been. */
 export function closedSince(calendar: Calendar, since: number): number | undefined {
   const time = Date.parse(calendar.now);
-  const end = isAlwaysOpen(calendar.rules.policy) ? undefined : spansAround(calendar, [Math.max(since - time, -366 * day), 1])?.at(-1)?.[1];
+  const end = isAlwaysOpen(calendar.rules.policy)
+    ? undefined
+    : spansAround(calendar, [Math.max(since - time, -366 * day), 1])?.at(-1)?.[1];
   return end !== undefined && end <= time ? end : undefined;
 }
 
@@ -118,12 +146,18 @@ export function windowBlocker(
   if (isAlwaysOpen(policy)) return undefined;
   const zone = settingOf(policy, 'timeZone');
   if (isAmbiguousZone(zone))
-    return blocked('WINDOW_UNKNOWN', `the time zone ${zone} is ambiguous`, { help: `change the policy's timeZone: ${zoneAdvice(zone)}` });
+    return blocked('WINDOW_UNKNOWN', `the time zone ${zone} is ambiguous`, {
+      help: `change the policy's timeZone: ${zoneAdvice(zone)}`,
+    });
   const within = openSpans(policy, shootInfo);
   if (within === undefined)
-    return blocked('WINDOW_UNKNOWN', 'no maintenance window could be read from the ConfigMap kube-system/shoot-info', {
-      help: 'provide it, or write the window into the policy',
-    });
+    return blocked(
+      'WINDOW_UNKNOWN',
+      'no maintenance window could be read from the ConfigMap kube-system/shoot-info',
+      {
+        help: 'provide it, or write the window into the policy',
+      },
+    );
   const time = Date.parse(now);
   const shown = (at: number): string => windowTime(calendar, at);
   const estimate = `a node is expected to take ${durationText(needed)}`;
@@ -134,18 +168,30 @@ export function windowBlocker(
     if (next === undefined) continue;
     if (next[0] === time) return undefined;
     const [from, to] = spans[0] ?? next;
-    const cause = from === time ? `the window closes at ${shown(to)} and ${estimate}` : 'the window is closed';
-    return blocked('WINDOW_CLOSED', cause, { help: `the next node can start at ${shown(next[0])}`, until: timestamp(next[0]) });
+    const cause =
+      from === time ? `the window closes at ${shown(to)} and ${estimate}` : 'the window is closed';
+    return blocked('WINDOW_CLOSED', cause, {
+      help: `the next node can start at ${shown(next[0])}`,
+      until: timestamp(next[0]),
+    });
   }
   const withoutExclusions = openSpans(
     { ...policy, excludedDays: [] },
     shootInfo,
   )?.([time, time + Math.min(needed + 15 * day, longestRange)]);
   if (withoutExclusions?.some(([from, to]) => to - from > needed))
-    return blocked('WINDOW_TOO_SHORT', 'excludedDays leaves no time for an update in the next two years', { help: 'exclude fewer days' });
-  return blocked('WINDOW_TOO_SHORT', `${estimate}, and no window in the next two years is long enough`, {
-    help: 'widen the window or change expectedNodeDuration',
-  });
+    return blocked(
+      'WINDOW_TOO_SHORT',
+      'excludedDays leaves no time for an update in the next two years',
+      { help: 'exclude fewer days' },
+    );
+  return blocked(
+    'WINDOW_TOO_SHORT',
+    `${estimate}, and no window in the next two years is long enough`,
+    {
+      help: 'widen the window or change expectedNodeDuration',
+    },
+  );
 }
 
 function openSpans(schedule: Rules['policy'], shootInfo: ShootInfo): OpenSpans | undefined {
@@ -153,14 +199,24 @@ function openSpans(schedule: Rules['policy'], shootInfo: ShootInfo): OpenSpans |
   const recurrences =
     schedule.window === 'shoot'
       ? maintenanceWindow(shootInfo)
-      : [schedule.window ?? []].flat().map(({ days, start, end }) => ({ days, start: timeOfDay(start), end: timeOfDay(end), zone }));
+      : [schedule.window ?? []].flat().map(({ days, start, end }) => ({
+          days,
+          start: timeOfDay(start),
+          end: timeOfDay(end),
+          zone,
+        }));
   if (recurrences === undefined) return undefined;
   const excluded = (schedule.excludedDays ?? []).map(dayRange).filter((span) => span !== undefined);
   return (range) => {
     const nearby = excluded.filter(([from, to]) => from < range[1] + day && to > range[0] - day);
     const gaps = joinSpans(nearby.map(([from, to]) => [zone(from), zone(to)]));
-    const open = recurrences.length === 0 ? [range] : joinSpans(recurrences.flatMap((each) => occurrences(each, range)));
-    return open.flatMap(([from, to]) => subtractSpans([Math.max(from, range[0]), Math.min(to, range[1])], gaps));
+    const open =
+      recurrences.length === 0
+        ? [range]
+        : joinSpans(recurrences.flatMap((each) => occurrences(each, range)));
+    return open.flatMap(([from, to]) =>
+      subtractSpans([Math.max(from, range[0]), Math.min(to, range[1])], gaps),
+    );
   };
 }
 
@@ -182,9 +238,14 @@ function timeOfDay(text: string): number {
 
 /** gardenlet copies the Shoot's `spec.maintenance.timeWindow` into these keys, in the form `220000+0100`. */
 function maintenanceWindow(shootInfo: ShootInfo): readonly Recurrence[] | undefined {
-  const [start = Number.NaN, end = Number.NaN] = [shootInfo?.['maintenanceBegin'], shootInfo?.['maintenanceEnd']].map((text) => {
+  const [start = Number.NaN, end = Number.NaN] = [
+    shootInfo?.['maintenanceBegin'],
+    shootInfo?.['maintenanceEnd'],
+  ].map((text) => {
     const parts = typeof text === 'string' ? /^(\d\d)(\d\d)(\d\d[+-]\d\d)(\d\d)$/.exec(text) : null;
     return parts === null ? Number.NaN : Date.parse(`2000-01-01T${parts.slice(1).join(':')}`) % day;
   });
-  return Number.isNaN(start + end) ? undefined : [{ days: undefined, start, end, zone: timeZoneNamed('UTC') }];
+  return Number.isNaN(start + end)
+    ? undefined
+    : [{ days: undefined, start, end, zone: timeZoneNamed('UTC') }];
 }

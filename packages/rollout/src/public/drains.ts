@@ -34,7 +34,10 @@ function timestampOf(time: string | Date | undefined): string | undefined {
  *
  * @param cordonedSince if given, pods that tolerate the cordon and were created after it may stay.
  */
-export const staysBecause = (pod: ObjectInput<Pod>, cordonedSince?: string | Date): podRules.StayReason | undefined =>
+export const staysBecause = (
+  pod: ObjectInput<Pod>,
+  cordonedSince?: string | Date,
+): podRules.StayReason | undefined =>
   podRules.staysBecause(readablePod(pod), timestampOf(cordonedSince));
 
 /**
@@ -43,20 +46,29 @@ export const staysBecause = (pod: ObjectInput<Pod>, cordonedSince?: string | Dat
  * @param cordonedSince if given, pods that tolerate the cordon and were created after it are left out.
  * @param podSelector if given, only pods that it selects, as for the policy's `drainPodSelector`.
  */
-export const podsToDrain = (pods: Pods, cordonedSince?: string | Date, podSelector?: string): readonly Pod[] =>
+export const podsToDrain = (
+  pods: Pods,
+  cordonedSince?: string | Date,
+  podSelector?: string,
+): readonly Pod[] =>
   podRules.podsToDrain(
     selectedPods(pods.map(readablePod), typeof podSelector === 'string' ? podSelector : undefined),
     timestampOf(cordonedSince),
   );
 
 /** Whether a disruption budget selects a pod. An absent selector selects nothing, an empty one the whole namespace. */
-export const covers = (budget: Budget, pod: ObjectInput<Pod>): boolean => budgetRules.covers(readableBudget(budget), readablePod(pod));
+export const covers = (budget: Budget, pod: ObjectInput<Pod>): boolean =>
+  budgetRules.covers(readableBudget(budget), readablePod(pod));
 
 /** Whether a disruption budget allows no eviction even though all its pods are healthy, so that waiting does not help. */
-export const isImpossible = (budget: Budget): boolean => budgetRules.isImpossible(readableBudget(budget));
+export const isImpossible = (budget: Budget): boolean =>
+  budgetRules.isImpossible(readableBudget(budget));
 
 /** The pods that cannot be evicted until their disruption budgets are changed. `checkDrain` reports these too, with a remedy. */
-export const drainBlockers = (pods: Pods, budgets: readonly Budget[]): readonly budgetRules.DrainBlocker[] =>
+export const drainBlockers = (
+  pods: Pods,
+  budgets: readonly Budget[],
+): readonly budgetRules.DrainBlocker[] =>
   budgetRules.drainBlockers(pods.map(readablePod), budgets.map(readableBudget));
 
 /** What `forceReason` needs to know about a node and its drain. */
@@ -69,7 +81,12 @@ export interface ForceInput extends Omit<force.ForceFacts, 'isRequested'> {
  * minutes. An unreachable node is forced only on request. Undefined if the drain is not forced.
  */
 export function forceReason(input: Input<ForceInput>): force.ForceReason | undefined {
-  requireOptions('forceReason', input, ['timeoutMilliseconds', 'isMeltdown'], ['machine', 'node', 'since']);
+  requireOptions(
+    'forceReason',
+    input,
+    ['timeoutMilliseconds', 'isMeltdown'],
+    ['machine', 'node', 'since'],
+  );
   const now = requireTimestamp(input.now, 'forceReason: now');
   const since = timestampOf(input.since) ?? now;
   return force.forceReason({
@@ -85,11 +102,17 @@ export function forceReason(input: Input<ForceInput>): force.ForceReason | undef
  * The next step of a drain: which pods to evict, which to delete and which to wait for. `planPool` calls this for you. To see what a drain
  * would do before it starts, use `checkDrain`.
  */
-export function planDrain(options: InputOptions<plan.DrainInput, 'pods' | 'evictions' | 'now' | 'time'>): plan.DrainPlan {
+export function planDrain(
+  options: InputOptions<plan.DrainInput, 'pods' | 'evictions' | 'now' | 'time'>,
+): plan.DrainPlan {
   requireOptions('planDrain', options, ['pods', 'evictions', 'limits', 'maximumParallel']);
   const { pods, ...rest } = options;
   const now = requireTimestamp(options.now, 'planDrain: now');
-  return plan.planDrain({ ...toPlain<Omit<plan.DrainInput, 'pods'>>(rest), pods: pods.map(readablePod), now });
+  return plan.planDrain({
+    ...toPlain<Omit<plan.DrainInput, 'pods'>>(rest),
+    pods: pods.map(readablePod),
+    now,
+  });
 }
 
 /**
@@ -97,12 +120,17 @@ export function planDrain(options: InputOptions<plan.DrainInput, 'pods' | 'evict
  *
  * @example exclusiveClaims([web, database]) // Map { 'default/database' => ['default/data'] }
  */
-export const exclusiveClaims = (pods: Pods): ReadonlyMap<string, readonly string[]> => volumes.exclusiveClaims(pods.map(readablePod));
+export const exclusiveClaims = (pods: Pods): ReadonlyMap<string, readonly string[]> =>
+  volumes.exclusiveClaims(pods.map(readablePod));
 
 /**
  * Volumes that are still attached to a node although none of its pods uses them.
  *
  * @param attachedNames by claim (`namespace/name`), the volume's name in the node's `status.volumesAttached`.
  */
-export const leftAttached = (node: ObjectInput<Node>, pods: Pods, attachedNames: Readonly<Record<string, string>>): readonly string[] =>
+export const leftAttached = (
+  node: ObjectInput<Node>,
+  pods: Pods,
+  attachedNames: Readonly<Record<string, string>>,
+): readonly string[] =>
   volumes.leftAttached(readableNode(node), pods.map(readablePod), attachedNames);

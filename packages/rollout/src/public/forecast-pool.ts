@@ -15,7 +15,12 @@ import { forecastInPlacePool } from '../drivers/nodes/forecast.js';
 import type { InPlacePoolSnapshot, NodesOptions, NodesSnapshot } from '../drivers/nodes/types.js';
 import { readableBudget } from '../objects/read.js';
 import { timeoutOf } from '../objects/time.js';
-import { type CanonicalPolicy, type PoolPolicy, resolvePolicy, withParsedWindow } from '../policy/policy.js';
+import {
+  type CanonicalPolicy,
+  type PoolPolicy,
+  resolvePolicy,
+  withParsedWindow,
+} from '../policy/policy.js';
 import type { RolloutAssumptions } from '../core/forecast/assumptions.js';
 import { forecastInput } from '../core/forecast/input.js';
 import { simulate } from '../core/forecast/simulate.js';
@@ -23,7 +28,8 @@ import type { RolloutForecast } from '../core/forecast/types.js';
 import type { NamedPool } from './pool-snapshots.js';
 
 /** Options of `forecastPool`. */
-export interface ForecastPoolOptions extends ExplainNodePoolOptions, Omit<RolloutAssumptions, 'now'> {
+export interface ForecastPoolOptions
+  extends ExplainNodePoolOptions, Omit<RolloutAssumptions, 'now'> {
   /** Keys that override those of the given or recorded policy. Default: none. */
   readonly changes?: PoolPolicy | undefined;
   /** Whether to assume a conductor for a manual pool that has no Lease yet. Default: only if its machines are not visible. */
@@ -45,7 +51,13 @@ export interface PoolForecast {
   /** Undefined if neither machines nor the policy show it. */
   readonly drainTimeoutMilliseconds: number | undefined;
   /** Why the rollout may differ from the forecast, or from what was asked for. */
-  readonly caveats: readonly ('POLICY_IGNORED' | 'POLICY_UNKNOWN' | 'BUDGET_RAISED' | 'RECORD_UNREADABLE' | 'NOT_REPORTED')[];
+  readonly caveats: readonly (
+    | 'POLICY_IGNORED'
+    | 'POLICY_UNKNOWN'
+    | 'BUDGET_RAISED'
+    | 'RECORD_UNREADABLE'
+    | 'NOT_REPORTED'
+  )[];
 }
 
 /** The arguments of `planNodes`. */
@@ -63,69 +75,150 @@ interface NodesPool extends NodesSnapshot {
  *
  * @example nodePools({ nodes, pods, budgets }).map((pool) => forecastPool(pool, { now: new Date() }).rollout.endsAt)
  */
-export function forecastPool(pool: NamedPool | NodePool | InPlacePoolSnapshot | NodesPool, options: ForecastPoolOptions): PoolForecast {
+export function forecastPool(
+  pool: NamedPool | NodePool | InPlacePoolSnapshot | NodesPool,
+  options: ForecastPoolOptions,
+): PoolForecast {
   requireOptions('forecastPool', options, ['now']);
   const now = requireTimestamp(options.now, 'forecastPool: now');
   if ('review' in pool) return ofInPlacePool(pool, now, options);
   if ('target' in pool) return ofNodes(pool, now, options);
-  if (!('snapshot' in pool)) return conducted(pool.name, { ...pool.cluster, otherNodes: [] }, options);
+  if (!('snapshot' in pool))
+    return conducted(pool.name, { ...pool.cluster, otherNodes: [] }, options);
   const view = viewPool(pool.snapshot);
-  const { pods } = readNodeObjects('forecastPool', { nodes: [], pods: options.pods ?? view.snapshot.pods ?? [] });
+  const { pods } = readNodeObjects('forecastPool', {
+    nodes: [],
+    pods: options.pods ?? view.snapshot.pods ?? [],
+  });
   const budgets = (view.snapshot.budgets ?? []).map((budget) => withStatus(budget, pods));
   const drainTimeout = (policy: PoolPolicy): number =>
-    timeoutOf(view.members[0]?.machine.spec.drainTimeout, resolvePolicy(policy).drainTimeoutMilliseconds);
+    timeoutOf(
+      view.members[0]?.machine.spec.drainTimeout,
+      resolvePolicy(policy).drainTimeoutMilliseconds,
+    );
 
-  if ((options.assumeConductor || options.lease !== undefined) && !view.isAuto && !view.isPaused && !view.isUnclear) {
+  if (
+    (options.assumeConductor || options.lease !== undefined) &&
+    !view.isAuto &&
+    !view.isPaused &&
+    !view.isUnclear
+  ) {
     const forecast = conducted(
       pool.name,
-      { nodes: labelledNodes(pool.name, view), otherNodes: view.snapshot.otherNodes, pods, budgets, volumes: view.snapshot.volumes ?? [] },
+      {
+        nodes: labelledNodes(pool.name, view),
+        otherNodes: view.snapshot.otherNodes,
+        pods,
+        budgets,
+        volumes: view.snapshot.volumes ?? [],
+      },
       options,
     );
     return { ...forecast, drainTimeoutMilliseconds: drainTimeout(forecast.policy) };
   }
   const policy = withParsedWindow({ ...options.policy, ...options.changes });
   const rollout = planRollout({ ...pool.snapshot, budgets }, policy, { ...options, now });
-  return { rollout, isConducted: false, policy, drainTimeoutMilliseconds: drainTimeout(policy), caveats: caveatsOf(view, policy, options) };
+  return {
+    rollout,
+    isConducted: false,
+    policy,
+    drainTimeoutMilliseconds: drainTimeout(policy),
+    caveats: caveatsOf(view, policy, options),
+  };
 }
 
-function ofInPlacePool(snapshot: InPlacePoolSnapshot, now: string, options: ForecastPoolOptions): PoolForecast {
-  const { pods } = readNodeObjects('forecastPool', { nodes: [], pods: options.pods ?? snapshot.pods });
+function ofInPlacePool(
+  snapshot: InPlacePoolSnapshot,
+  now: string,
+  options: ForecastPoolOptions,
+): PoolForecast {
+  const { pods } = readNodeObjects('forecastPool', {
+    nodes: [],
+    pods: options.pods ?? snapshot.pods,
+  });
   const budgets = snapshot.budgets.map((budget) => withStatus(readableBudget(budget), pods));
-  const afterEndsAt = options.afterEndsAt === undefined ? undefined : requireTimestamp(options.afterEndsAt, 'forecastPool: afterEndsAt');
+  const afterEndsAt =
+    options.afterEndsAt === undefined
+      ? undefined
+      : requireTimestamp(options.afterEndsAt, 'forecastPool: afterEndsAt');
   const { spec } = snapshot.pool;
-  const pool = { ...snapshot.pool, spec: { ...spec, policy: { ...(options.policy ?? spec.policy), ...options.changes } } };
-  const { isAssumed, ...forecast } = forecastInPlacePool({ ...snapshot, pool, pods, budgets }, { ...options, now }, afterEndsAt);
+  const pool = {
+    ...snapshot.pool,
+    spec: { ...spec, policy: { ...(options.policy ?? spec.policy), ...options.changes } },
+  };
+  const { isAssumed, ...forecast } = forecastInPlacePool(
+    { ...snapshot, pool, pods, budgets },
+    { ...options, now },
+    afterEndsAt,
+  );
   return { ...forecast, isConducted: false, caveats: isAssumed ? ['NOT_REPORTED'] : [] };
 }
 
-function ofNodes({ policy: own, options: asked = {}, ...snapshot }: NodesPool, now: string, options: ForecastPoolOptions): PoolForecast {
-  const { pods } = readNodeObjects('forecastPool', { nodes: [], pods: options.pods ?? snapshot.pods });
+function ofNodes(
+  { policy: own, options: asked = {}, ...snapshot }: NodesPool,
+  now: string,
+  options: ForecastPoolOptions,
+): PoolForecast {
+  const { pods } = readNodeObjects('forecastPool', {
+    nodes: [],
+    pods: options.pods ?? snapshot.pods,
+  });
   const budgets = snapshot.budgets.map((budget) => withStatus(readableBudget(budget), pods));
   const policy = withParsedWindow({ ...(options.policy ?? own), ...options.changes });
-  const found = rolloutOfNodes({ ...snapshot, pods, budgets }, resolvePolicy(policy), now, asked).rollout;
+  const found = rolloutOfNodes(
+    { ...snapshot, pods, budgets },
+    resolvePolicy(policy),
+    now,
+    asked,
+  ).rollout;
   const rollout = simulate('forecastPool', forecastInput(found), { ...options, now });
-  return { rollout, isConducted: false, policy, drainTimeoutMilliseconds: found.policy.drainTimeoutMilliseconds, caveats: [] };
+  return {
+    rollout,
+    isConducted: false,
+    policy,
+    drainTimeoutMilliseconds: found.policy.drainTimeoutMilliseconds,
+    caveats: [],
+  };
 }
 
-function caveatsOf(view: PoolView, policy: PoolPolicy, options: ForecastPoolOptions): PoolForecast['caveats'] {
-  const raised = view.isAuto && isBudgetRaised(view, resolvePolicy(policy)) ? ['BUDGET_RAISED' as const] : [];
-  if (view.isAuto && view.snapshot.leader === 'machine-controller-manager') return ['POLICY_IGNORED', ...raised];
-  return view.record?.progress?.expected !== undefined && options.policy === undefined ? ['POLICY_UNKNOWN', ...raised] : raised;
+function caveatsOf(
+  view: PoolView,
+  policy: PoolPolicy,
+  options: ForecastPoolOptions,
+): PoolForecast['caveats'] {
+  const raised =
+    view.isAuto && isBudgetRaised(view, resolvePolicy(policy)) ? ['BUDGET_RAISED' as const] : [];
+  if (view.isAuto && view.snapshot.leader === 'machine-controller-manager')
+    return ['POLICY_IGNORED', ...raised];
+  return view.record?.progress?.expected !== undefined && options.policy === undefined
+    ? ['POLICY_UNKNOWN', ...raised]
+    : raised;
 }
 
 /** The machines show which nodes are about to become candidates. */
 const labelledNodes = (pool: string, { members }: PoolView): readonly Node[] =>
   members.flatMap(({ node, isUpdated }) => {
-    const labels = { ...node?.metadata?.labels, [marks.pool]: pool, ...(!isUpdated && { [marks.candidate]: 'true' }) };
+    const labels = {
+      ...node?.metadata?.labels,
+      [marks.pool]: pool,
+      ...(!isUpdated && { [marks.candidate]: 'true' }),
+    };
     return node === undefined ? [] : [{ ...node, metadata: { ...node.metadata, labels } }];
   });
 
-function conducted(pool: string, objects: Omit<ConductorSnapshot, 'pool' | 'lease'>, options: ForecastPoolOptions): PoolForecast {
+function conducted(
+  pool: string,
+  objects: Omit<ConductorSnapshot, 'pool' | 'lease'>,
+  options: ForecastPoolOptions,
+): PoolForecast {
   const { lease, shootInfo, changes } = options;
   const stored = readConductorRecord(lease);
-  const isReadable = stored.ok && (stored.value?.policyError === undefined || stored.value.endedAt !== undefined);
+  const isReadable =
+    stored.ok && (stored.value?.policyError === undefined || stored.value.endedAt !== undefined);
   const policy =
-    options.policy === undefined && isReadable ? runningPolicy(lease, changes) : withParsedWindow({ ...options.policy, ...changes });
+    options.policy === undefined && isReadable
+      ? runningPolicy(lease, changes)
+      : withParsedWindow({ ...options.policy, ...changes });
   const { isDrainTimeoutStated, drainTimeoutMilliseconds } = resolvePolicy(policy);
   return {
     rollout: forecastConductor({ ...objects, pool, lease, shootInfo }, policy, options),

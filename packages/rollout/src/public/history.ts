@@ -28,13 +28,24 @@ import type { Timeline, TimelineNode, TimelinePhase } from './timeline.js';
  *
  * @example nodePools({ nodes }).map((pool) => rolloutHistory(pool, { now: new Date() }))
  */
-export function rolloutHistory(pool: NamedPool | NodePool | InPlacePoolSnapshot, options: ExplainNodePoolOptions): Timeline {
+export function rolloutHistory(
+  pool: NamedPool | NodePool | InPlacePoolSnapshot,
+  options: ExplainNodePoolOptions,
+): Timeline {
   requireOptions('rolloutHistory', options, ['now']);
   const now = requireTimestamp(options.now, 'rolloutHistory: now');
-  const facts = 'review' in pool ? ofInPlacePool(pool, now) : 'snapshot' in pool ? withMachines(pool, options) : fromNodes(pool, options);
+  const facts =
+    'review' in pool
+      ? ofInPlacePool(pool, now)
+      : 'snapshot' in pool
+        ? withMachines(pool, options)
+        : fromNodes(pool, options);
   const stored = readConductorRecord('review' in pool ? undefined : options.lease);
-  const record = stored.ok && !hasStartedAfter(facts.members, stored.value?.endedAt) ? stored.value : undefined;
-  const updates = new Map([...(record?.finished ?? []), ...(record?.slots ?? [])].map((update) => [update.node, update]));
+  const record =
+    stored.ok && !hasStartedAfter(facts.members, stored.value?.endedAt) ? stored.value : undefined;
+  const updates = new Map(
+    [...(record?.finished ?? []), ...(record?.slots ?? [])].map((update) => [update.node, update]),
+  );
   const progress = facts.progress ?? parseProgress(record?.progress);
   const policy = facts.policy ?? options.policy ?? record?.policy ?? {};
 
@@ -43,7 +54,9 @@ export function rolloutHistory(pool: NamedPool | NodePool | InPlacePoolSnapshot,
     const row = rowOf(member, reports.get(member.name), updates.get(member.name), now);
     return progress?.canaries.includes(member.name) ? { ...row, isCanary: true } : row;
   });
-  const canaries = extentOf(nodes.filter(({ isCanary }) => isCanary).flatMap(({ phases }) => phases));
+  const canaries = extentOf(
+    nodes.filter(({ isCanary }) => isCanary).flatMap(({ phases }) => phases),
+  );
   const soak = progress && spanOfSoak(progress, now);
   const soaks = soak === undefined ? [] : [soak];
   const whole = extentOf([...nodes.flatMap(({ phases }) => phases), ...soaks]);
@@ -55,8 +68,13 @@ export function rolloutHistory(pool: NamedPool | NodePool | InPlacePoolSnapshot,
     ...labelled('canary', canaries),
     ...labelled('soak', soaks),
   ];
-  const untimed = nodes.filter(({ phases }) => phases[0]?.phase === 'Succeeded' && phases[0].from === phases[0].to).length;
-  const gap = untimed === 0 ? '' : ` For ${untimed} of them only the end is known, so they are not counted as unavailable.`;
+  const untimed = nodes.filter(
+    ({ phases }) => phases[0]?.phase === 'Succeeded' && phases[0].from === phases[0].to,
+  ).length;
+  const gap =
+    untimed === 0
+      ? ''
+      : ` For ${untimed} of them only the end is known, so they are not counted as unavailable.`;
   const note = `${facts.reports.filter(({ isUpdated }) => isUpdated).length} of ${facts.reports.length} up to date.${gap}`;
   const timeZone = isAmbiguousZone(policy.timeZone ?? '') ? undefined : policy.timeZone;
   const { limit = record?.maxUnavailable, versions } = facts;
@@ -89,7 +107,9 @@ interface PoolFacts {
 function ofInPlacePool(snapshot: InPlacePoolSnapshot, now: string): PoolFacts {
   const { rollout, leftAlone, record, policy = {} } = rolloutOfInPlacePool(snapshot, now);
   const { nodes, budget, versions } = planInPlacePool(snapshot, now);
-  const members = [...rollout.nodes.map(({ node }) => node), ...leftAlone].map((node) => poolNodeOf(node)).sort(byName);
+  const members = [...rollout.nodes.map(({ node }) => node), ...leftAlone]
+    .map((node) => poolNodeOf(node))
+    .sort(byName);
   return {
     members,
     reports: nodes,
@@ -100,17 +120,28 @@ function ofInPlacePool(snapshot: InPlacePoolSnapshot, now: string): PoolFacts {
   };
 }
 
-function withMachines({ snapshot }: NamedPool, { policy = {}, now }: ExplainNodePoolOptions): PoolFacts {
+function withMachines(
+  { snapshot }: NamedPool,
+  { policy = {}, now }: ExplainNodePoolOptions,
+): PoolFacts {
   const view = viewPool(snapshot);
   const { nodes, budget, versions } = explain(snapshot, policy, now);
   const members = view.members.flatMap(pastNode).sort(byName);
-  return { members, reports: nodes, versions, limit: view.isAuto ? budget.maxUnavailable : undefined, progress: view.record?.progress };
+  return {
+    members,
+    reports: nodes,
+    versions,
+    limit: view.isAuto ? budget.maxUnavailable : undefined,
+    progress: view.record?.progress,
+  };
 }
 
 function pastNode({ node, machine, phase }: Member): PastNode | [] {
   if (node === undefined) return [];
   const found = poolNodeOf(node);
-  return phase === 'Failed' && !found.isFailed ? { ...found, phase, timedOutAt: machine.status?.currentStatus?.lastUpdateTime } : found;
+  return phase === 'Failed' && !found.isFailed
+    ? { ...found, phase, timedOutAt: machine.status?.currentStatus?.lastUpdateTime }
+    : found;
 }
 
 function fromNodes(pool: NodePool, options: ExplainNodePoolOptions): PoolFacts {
@@ -123,19 +154,33 @@ const clockSkew = 60_000;
 
 /** The Lease outlives its rollout, and the next one may not be conducted. */
 const hasStartedAfter = (members: readonly PoolNode[], end: string | undefined): boolean =>
-  end !== undefined && members.some(({ phase, updatedAt = '' }) => phase !== 'Idle' || Date.parse(updatedAt) > Date.parse(end) + clockSkew);
+  end !== undefined &&
+  members.some(
+    ({ phase, updatedAt = '' }) =>
+      phase !== 'Idle' || Date.parse(updatedAt) > Date.parse(end) + clockSkew,
+  );
 
-const labelled = (kind: Timeline['bands'][number]['kind'], intervals: readonly Interval[]): Timeline['bands'] =>
-  intervals.map((interval) => ({ kind, ...interval }));
+const labelled = (
+  kind: Timeline['bands'][number]['kind'],
+  intervals: readonly Interval[],
+): Timeline['bands'] => intervals.map((interval) => ({ kind, ...interval }));
 
 function extentOf(intervals: readonly Interval[]): readonly Interval[] {
   if (intervals.length === 0) return [];
-  const first = intervals.reduce((earliest, { from }) => Math.min(earliest, Date.parse(from)), Infinity);
+  const first = intervals.reduce(
+    (earliest, { from }) => Math.min(earliest, Date.parse(from)),
+    Infinity,
+  );
   const last = intervals.reduce((latest, { to }) => Math.max(latest, Date.parse(to)), first);
   return [{ from: isoTime(first), to: isoTime(last) }];
 }
 
-function rowOf(member: PastNode, report: NodeReport | undefined, update: ConductedUpdate | undefined, now: string): TimelineNode {
+function rowOf(
+  member: PastNode,
+  report: NodeReport | undefined,
+  update: ConductedUpdate | undefined,
+  now: string,
+): TimelineNode {
   const { name, zone, phase, marks } = member;
   const isRunning = holdsSlot(phase) || phase === 'Selected';
   // The times on a waiting node belong to its previous update.
@@ -145,14 +190,23 @@ function rowOf(member: PastNode, report: NodeReport | undefined, update: Conduct
   return { name, zone, phases, isCanary: update?.isCanary, failure, note: report?.detail };
 }
 
-function runningPhases({ phase, marks, timedOutAt }: PastNode, update: ConductedUpdate | undefined, now: string): readonly TimelinePhase[] {
+function runningPhases(
+  { phase, marks, timedOutAt }: PastNode,
+  update: ConductedUpdate | undefined,
+  now: string,
+): readonly TimelinePhase[] {
   const { claim, attempt, reason, reasonSince } = marks;
-  const since = (...reasons: readonly string[]): string | undefined => (reasons.includes(reason ?? '') ? reasonSince : undefined);
+  const since = (...reasons: readonly string[]): string | undefined =>
+    reasons.includes(reason ?? '') ? reasonSince : undefined;
   const start = claim?.since ?? update?.startedAt ?? since('SelectedForUpdate', 'DrainSuccessful');
   const ready = marks.readySince ?? since('ReadyForUpdate');
-  if (phase === 'Selected' || phase === 'Draining') return phasesOf([['Draining', start ?? now]], now);
+  if (phase === 'Selected' || phase === 'Draining')
+    return phasesOf([['Draining', start ?? now]], now);
   const own = isAfter(attempt?.started, start ?? ready) ? attempt : undefined;
-  const result = timedOutAt ?? own?.ended ?? (phase === 'Failed' ? (since('UpdateFailed') ?? update?.failedAt) : since('UpdateSuccessful'));
+  const result =
+    timedOutAt ??
+    own?.ended ??
+    (phase === 'Failed' ? (since('UpdateFailed') ?? update?.failedAt) : since('UpdateSuccessful'));
   return phasesOf(
     [
       [(ready ?? own) ? 'Draining' : 'Away', start],
@@ -165,7 +219,10 @@ function runningPhases({ phase, marks, timedOutAt }: PastNode, update: Conducted
   );
 }
 
-function finishedPhases({ marks, updatedAt }: PoolNode, update: ConductedUpdate | undefined): readonly TimelinePhase[] {
+function finishedPhases(
+  { marks, updatedAt }: PoolNode,
+  update: ConductedUpdate | undefined,
+): readonly TimelinePhase[] {
   if (updatedAt === undefined) return [];
   const start = update?.startedAt ?? marks.lastUpdate?.split('@').at(-1);
   const begun = isAfter(marks.attempt?.started, start) ? marks.attempt?.started : undefined;
@@ -184,9 +241,18 @@ function finishedPhases({ marks, updatedAt }: PoolNode, update: ConductedUpdate 
 const isAfter = (time = '', other = ''): boolean => Date.parse(time) >= Date.parse(other);
 
 /** Each phase lasts until the next one starts. The times come from different clocks, so none may precede the one before it. */
-function phasesOf(starts: readonly (readonly [TimelinePhase['phase'], string | undefined])[], end: string): readonly TimelinePhase[] {
-  const known = starts.map(([phase, time = '']) => ({ phase, time: Date.parse(time) })).filter(({ time }) => !Number.isNaN(time));
+function phasesOf(
+  starts: readonly (readonly [TimelinePhase['phase'], string | undefined])[],
+  end: string,
+): readonly TimelinePhase[] {
+  const known = starts
+    .map(([phase, time = '']) => ({ phase, time: Date.parse(time) }))
+    .filter(({ time }) => !Number.isNaN(time));
   const times = [...known.map(({ time }) => time), Date.parse(end)];
   const boundary = (index: number): string => isoTime(Math.max(...times.slice(0, index + 1)));
-  return known.map(({ phase }, index) => ({ phase, from: boundary(index), to: boundary(index + 1) }));
+  return known.map(({ phase }, index) => ({
+    phase,
+    from: boundary(index),
+    to: boundary(index + 1),
+  }));
 }

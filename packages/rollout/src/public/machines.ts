@@ -16,15 +16,23 @@ import * as health from '../drivers/machines/health.js';
 import * as preserved from '../drivers/machines/preserved.js';
 import * as record from '../drivers/machines/record.js';
 import * as template from '../drivers/machines/template.js';
-import { plainList, readableDeployment, readableMachine, readableSet, readableTemplate } from '../objects/read.js';
+import {
+  plainList,
+  readableDeployment,
+  readableMachine,
+  readableSet,
+  readableTemplate,
+} from '../objects/read.js';
 import * as view from '../drivers/machines/view.js';
 import type { PoolRecord } from '../core/record/record.js';
 
 type Deployment = ObjectInput<MachineDeployment>;
 
 /** Whether a node is ready and has none of the conditions listed in its machine's `nodeConditions`. */
-export const isHealthy = (machine: ObjectInput<Machine>, node: ObjectInput<Node> | undefined): boolean =>
-  health.isHealthy(readableMachine(machine), readableNode(node ?? {}));
+export const isHealthy = (
+  machine: ObjectInput<Machine>,
+  node: ObjectInput<Node> | undefined,
+): boolean => health.isHealthy(readableMachine(machine), readableNode(node ?? {}));
 
 /**
  * What happens to a machine whose health timeout has expired; undefined until then. A machine that was updated but never became healthy
@@ -32,7 +40,12 @@ export const isHealthy = (machine: ObjectInput<Machine>, node: ObjectInput<Node>
  * meltdown.
  */
 export function judgeHealth(input: Input<health.HealthInput>): health.HealthVerdict | undefined {
-  requireOptions('judgeHealth', input, ['healthTimeoutMilliseconds', 'machines', 'missing', 'isMeltdown'], ['machine', 'node']);
+  requireOptions(
+    'judgeHealth',
+    input,
+    ['healthTimeoutMilliseconds', 'machines', 'missing', 'isMeltdown'],
+    ['machine', 'node'],
+  );
   return health.judgeHealth({
     ...input,
     now: requireTimestamp(input.now, 'judgeHealth: now'),
@@ -44,7 +57,10 @@ export function judgeHealth(input: Input<health.HealthInput>): health.HealthVerd
 
 /** Whether a machine is kept for inspection: its `preserveExpiryTime` has not passed yet. */
 export const isPreserved = (machine: Input<Machine>, now: string | Date): boolean =>
-  preserved.isPreserved(readableMachine({ spec: { class: {} }, status: machine?.status }), requireTimestamp(now, 'isPreserved: now'));
+  preserved.isPreserved(
+    readableMachine({ spec: { class: {} }, status: machine?.status }),
+    requireTimestamp(now, 'isPreserved: now'),
+  );
 
 /**
  * Sorts machines in the order in which a scale-down deletes them: not preserved, chosen by the cluster autoscaler, lowest priority, marked
@@ -52,17 +68,27 @@ export const isPreserved = (machine: Input<Machine>, now: string | Date): boolea
  *
  * @param deployment the machines' deployment, which lists the autoscaler's choices. Default: none were chosen.
  */
-export function deletionOrder(machines: readonly Input<Machine>[], time: string | Date, deployment?: Deployment): readonly Machine[] {
+export function deletionOrder(
+  machines: readonly Input<Machine>[],
+  time: string | Date,
+  deployment?: Deployment,
+): readonly Machine[] {
   const now = requireTimestamp(time, 'deletionOrder: now');
-  const originals = new Map(plainList<Machine>('Machine', machines).map((machine) => [readableMachine(machine), machine]));
+  const originals = new Map(
+    plainList<Machine>('Machine', machines).map((machine) => [readableMachine(machine), machine]),
+  );
   const chosenBy = deployment === undefined ? undefined : readableDeployment(deployment);
-  return deletion.deletionOrder([...originals.keys()], now, chosenBy).map((machine) => originals.get(machine)!);
+  return deletion
+    .deletionOrder([...originals.keys()], now, chosenBy)
+    .map((machine) => originals.get(machine)!);
 }
 
 /** The name of a deployment's worker pool: the pool label of the deployment or its template, or else its own name. */
 export function poolNameOf(deployment: Input<MachineDeployment>): string {
   // Only the labels are read, so that a deployment with an unreadable spec still belongs to its pool.
-  const spec = { template: { metadata: readableMetadata(deployment?.spec?.template), spec: { class: {} } } };
+  const spec = {
+    template: { metadata: readableMetadata(deployment?.spec?.template), spec: { class: {} } },
+  };
   return template.poolNameOf({ metadata: readableMetadata(deployment), spec });
 }
 
@@ -71,19 +97,25 @@ export const isSameTemplate = (a: Input<MachineTemplate>, b: Input<MachineTempla
   template.isSameTemplate(readableTemplate(a), readableTemplate(b));
 
 /** The hash of a deployment's current template. */
-export const templateHashOf = (deployment: Deployment): string => template.templateHashOf(readableDeployment(deployment));
+export const templateHashOf = (deployment: Deployment): string =>
+  template.templateHashOf(readableDeployment(deployment));
 
 /** The name of the MachineSet for a deployment's current template. */
-export const setNameOf = (deployment: Deployment): string => template.setNameOf(readableDeployment(deployment));
+export const setNameOf = (deployment: Deployment): string =>
+  template.setNameOf(readableDeployment(deployment));
 
 /** The name of a set's nth machine. It is deterministic, so a repeated create fails instead of making a second machine. */
-export const machineNameOf = (set: ObjectInput<MachineSet>, ordinal: number): string => template.machineNameOf(readableSet(set), ordinal);
+export const machineNameOf = (set: ObjectInput<MachineSet>, ordinal: number): string =>
+  template.machineNameOf(readableSet(set), ordinal);
 
 /** The template hash of a MachineSet. */
-export const hashOfSet = (set: ObjectInput<MachineSet>): string => template.hashOfSet(readableSet(set));
+export const hashOfSet = (set: ObjectInput<MachineSet>): string =>
+  template.hashOfSet(readableSet(set));
 
 /** The deployment that holds the pool record: the first by name among those that are not being deleted. */
-export function recordHolder(deployments: readonly Input<MachineDeployment>[]): MachineDeployment | undefined {
+export function recordHolder(
+  deployments: readonly Input<MachineDeployment>[],
+): MachineDeployment | undefined {
   const originals = plainList<MachineDeployment>('MachineDeployment', deployments);
   const checked = originals.map(readableDeployment);
   const holder = record.recordHolder(checked);
@@ -91,7 +123,8 @@ export function recordHolder(deployments: readonly Input<MachineDeployment>[]): 
 }
 
 /** Reads the pool record of one deployment. Undefined if it is missing or malformed. For a pool, use `poolRecordOf`. */
-export const readRecord = (deployment: Deployment): PoolRecord | undefined => record.readRecord(readableDeployment(deployment));
+export const readRecord = (deployment: Deployment): PoolRecord | undefined =>
+  record.readRecord(readableDeployment(deployment));
 
 /** Merges the records of a pool's deployments. If two name the same node, the current holder's entry wins. */
 export const poolRecordOf = (deployments: readonly Deployment[]): PoolRecord | undefined =>

@@ -1,5 +1,12 @@
 // The Lease of a pool under `planNodes`. Beside the record it describes the pool, so that a reader can plan as the program does.
-import { type Input, isRecord, marks, type Node, type ObjectMeta, type Result } from '@gardener-inplace/api';
+import {
+  type Input,
+  isRecord,
+  marks,
+  type Node,
+  type ObjectMeta,
+  type Result,
+} from '@gardener-inplace/api';
 import { fnv32a, isMoment } from '@gardener-inplace/api/helpers';
 import { decodeNode, readableMetadata, readableNode } from '@gardener-inplace/node-state/internal';
 import type { NodesOptions, NodesSnapshot } from '../drivers/nodes/types.js';
@@ -13,7 +20,10 @@ import { setAsideKinds } from '../core/record/set-aside.js';
 type Refusal = NonNullable<ReturnType<Gate>>;
 
 /** A pool under `planNodes`, as its Lease describes it. */
-export interface LeasedPool extends Pick<NodesSnapshot, 'target' | 'record' | 'setAside' | 'steering'> {
+export interface LeasedPool extends Pick<
+  NodesSnapshot,
+  'target' | 'record' | 'setAside' | 'steering'
+> {
   /** A node with all of these labels belongs to the pool. */
   readonly labels: Readonly<Record<string, string>>;
   /** The nodes with these labels, without those that Gardener updates. */
@@ -52,11 +62,15 @@ const hashOf = (nodes: readonly Node[]): number => fnv32a(nodes.map(nameOf).sort
 /** A program makes every outdated node a candidate. */
 function looksUpdated(node: Node, target: string): boolean {
   const { phase } = decodeNode(node);
-  return phase === 'Idle' || (phase === 'Succeeded' && node.metadata?.annotations?.[marks.reachedTarget] === target);
+  return (
+    phase === 'Idle' ||
+    (phase === 'Succeeded' && node.metadata?.annotations?.[marks.reachedTarget] === target)
+  );
 }
 
 /** JSON drops a comparator. */
-const statedPolicy = (policy: PoolPolicy): object => Object.fromEntries(statedEntries(withoutDefinitions(policy)));
+const statedPolicy = (policy: PoolPolicy): object =>
+  Object.fromEntries(statedEntries(withoutDefinitions(policy)));
 
 /**
  * The label and annotation with which a Lease describes a pool under `planNodes`, so that `kubectl inplace` shows it. `runNodeRollout`
@@ -67,23 +81,42 @@ const statedPolicy = (policy: PoolPolicy): object => Object.fromEntries(statedEn
 export function describeNodesLease(
   lease: { readonly metadata?: Input<ObjectMeta> | undefined } | undefined,
   pool: Omit<LeasedPool, 'record' | 'doubt'> & { readonly refusals: ReadonlyMap<string, Refusal> },
-): { readonly labels: Readonly<Record<string, string>>; readonly annotations: Readonly<Record<string, string>> } | undefined {
+):
+  | {
+      readonly labels: Readonly<Record<string, string>>;
+      readonly annotations: Readonly<Record<string, string>>;
+    }
+  | undefined {
   const { labels, target, setAside, options } = pool;
   const nodes = options.isUpdated && pool.nodes.map(readableNode);
-  const outdated = nodes?.filter((node) => looksUpdated(node, target) && !options.isUpdated!(node)).map(nameOf);
+  const outdated = nodes
+    ?.filter((node) => looksUpdated(node, target) && !options.isUpdated!(node))
+    .map(nameOf);
   const refused = [...pool.refusals].sort(([a], [b]) => (a < b ? -1 : 1));
-  const refusals = [...groupBy(refused, ([, { code, cause }]) => `${code} ${cause}`).values()].map((same) => {
-    const { code, cause, help, until } = same[0]![1];
-    return { code, cause, help, until, nodes: same.map(([name]) => name) };
-  });
+  const refusals = [...groupBy(refused, ([, { code, cause }]) => `${code} ${cause}`).values()].map(
+    (same) => {
+      const { code, cause, help, until } = same[0]![1];
+      return { code, cause, help, until, nodes: same.map(([name]) => name) };
+    },
+  );
   const answers = { asked: nodes && hashOf(nodes), outdated: outdated?.sort(), refusals };
   const isManual = options.updateStrategy === 'ManualInPlaceUpdate' || undefined;
   const least = { labels, target, isSteered: pool.steering && true, isManual };
-  const whole = JSON.stringify({ ...least, policy: statedPolicy(pool.policy), setAside, ...answers });
+  const whole = JSON.stringify({
+    ...least,
+    policy: statedPolicy(pool.policy),
+    setAside,
+    ...answers,
+  });
   // A character outside ASCII takes up to three bytes.
-  const text = whole.replace(/[^ -~]/g, '...').length <= maximumBytes ? whole : JSON.stringify(least);
+  const text =
+    whole.replace(/[^ -~]/g, '...').length <= maximumBytes ? whole : JSON.stringify(least);
   const stored = readableMetadata(lease);
-  if (stored.labels?.[marks.nodesPool] !== undefined && gistOf(stored.annotations?.[marks.nodesPool]) === gistOf(text)) return undefined;
+  if (
+    stored.labels?.[marks.nodesPool] !== undefined &&
+    gistOf(stored.annotations?.[marks.nodesPool]) === gistOf(text)
+  )
+    return undefined;
   return { labels: { [marks.nodesPool]: 'true' }, annotations: { [marks.nodesPool]: text } };
 }
 
@@ -91,26 +124,50 @@ export function describeNodesLease(
 function gistOf(text: string | undefined): string | undefined {
   const found = parseJson(text ?? '');
   if (!isDescription(found)) return undefined;
-  const refusals = found.refusals?.flatMap(({ code, nodes }) => nodes.map((name) => `${name} ${code}`)).sort();
+  const refusals = found.refusals
+    ?.flatMap(({ code, nodes }) => nodes.map((name) => `${name} ${code}`))
+    .sort();
   return JSON.stringify({ ...found, refusals });
 }
 
 const isText = (value: unknown): value is string => typeof value === 'string';
 const isTexts = (value: unknown): boolean => Array.isArray(value) && value.every(isText);
-const isMapOf = (value: unknown, fits: (entry: unknown) => boolean): boolean => isRecord(value) && Object.values(value).every(fits);
+const isMapOf = (value: unknown, fits: (entry: unknown) => boolean): boolean =>
+  isRecord(value) && Object.values(value).every(fits);
 const isSetAside = (entry: unknown): boolean =>
-  isRecord(entry) && Object.hasOwn(setAsideKinds, String(entry['as'])) && isText(entry['reason'] ?? '');
+  isRecord(entry) &&
+  Object.hasOwn(setAsideKinds, String(entry['as'])) &&
+  isText(entry['reason'] ?? '');
 const isTarget = (value: unknown): value is string => isText(value) && /^[!-~]{1,200}$/.test(value);
 
 function isRefusal(value: unknown): boolean {
   const { code, cause, help = '', until, nodes } = isRecord(value) ? value : {};
-  return isTexts([code, cause, help]) && isTexts(nodes) && (until === undefined || (isText(until) && isMoment(until)));
+  return (
+    isTexts([code, cause, help]) &&
+    isTexts(nodes) &&
+    (until === undefined || (isText(until) && isMoment(until)))
+  );
 }
 
 function isDescription(value: unknown): value is Description {
-  const { labels, target, setAside = {}, outdated = [], refusals = [] } = isRecord(value) ? value : {};
-  const hasAnswers = isMapOf(setAside, isSetAside) && isTexts(outdated) && Array.isArray(refusals) && refusals.every(isRefusal);
-  return isMapOf(labels, isText) && Object.keys(labels as object).length > 0 && isTarget(target) && hasAnswers;
+  const {
+    labels,
+    target,
+    setAside = {},
+    outdated = [],
+    refusals = [],
+  } = isRecord(value) ? value : {};
+  const hasAnswers =
+    isMapOf(setAside, isSetAside) &&
+    isTexts(outdated) &&
+    Array.isArray(refusals) &&
+    refusals.every(isRefusal);
+  return (
+    isMapOf(labels, isText) &&
+    Object.keys(labels as object).length > 0 &&
+    isTarget(target) &&
+    hasAnswers
+  );
 }
 
 /**
@@ -127,28 +184,60 @@ export function readNodesLease(
   const found = parseJson(annotations[marks.nodesPool] ?? '');
   const target = annotations[targetAnnotation] ?? (isRecord(found) && found['target']);
   if (!isDescription(found) || !isTarget(target))
-    return { ok: false, error: { code: 'LEASE_UNREADABLE', value: name, detail: 'its description of the pool is damaged' } };
+    return {
+      ok: false,
+      error: {
+        code: 'LEASE_UNREADABLE',
+        value: name,
+        detail: 'its description of the pool is damaged',
+      },
+    };
   const { labels, setAside, asked, outdated = [], refusals = [] } = found;
   const nodes = allNodes.map(readableNode).filter(({ metadata }) => {
     const has = metadata?.labels ?? {};
-    return has[marks.pool] === undefined && Object.entries(labels).every(([key, value]) => has[key] === value);
+    return (
+      has[marks.pool] === undefined &&
+      Object.entries(labels).every(([key, value]) => has[key] === value)
+    );
   });
   const policy = checkPolicyInUse(found.policy ?? {});
   const isAnswered = asked === hashOf(nodes) && found.target === target;
-  const refused = new Map(refusals.flatMap(({ nodes: names, ...refusal }) => names.map((each) => [each, refusal] as const)));
+  const refused = new Map(
+    refusals.flatMap(({ nodes: names, ...refusal }) =>
+      names.map((each) => [each, refusal] as const),
+    ),
+  );
   const options: NodesOptions = {
     gates: [(node) => refused.get(nameOf(node))],
     updateStrategy: found.isManual === true ? 'ManualInPlaceUpdate' : undefined,
-    isUpdated: isAnswered ? (node) => looksUpdated(node, target) && !outdated.includes(nameOf(node)) : undefined,
+    isUpdated: isAnswered
+      ? (node) => looksUpdated(node, target) && !outdated.includes(nameOf(node))
+      : undefined,
   };
   const doubt = [
     found.policy === undefined && "the program's policy and answers are too large for its Lease",
     found.target !== target && 'the program no longer describes the pool in its Lease',
-    !policy.ok && `the program's policy cannot be read: ${policy.errors[0]?.field} ${policy.errors[0]?.detail.split('; ')[0]}`,
+    !policy.ok &&
+      `the program's policy cannot be read: ${policy.errors[0]?.field} ${policy.errors[0]?.detail.split('; ')[0]}`,
     asked !== undefined &&
       !isAnswered &&
       'the program has not seen the last change of nodes, so only those that it updated count as updated',
   ].find((each) => each !== false);
-  const stored = { record: annotations[recordAnnotation], steering: found.isSteered === true ? annotations : undefined };
-  return { ok: true, value: { labels, target, ...stored, setAside, nodes, policy: policy.ok ? policy.value : {}, options, doubt } };
+  const stored = {
+    record: annotations[recordAnnotation],
+    steering: found.isSteered === true ? annotations : undefined,
+  };
+  return {
+    ok: true,
+    value: {
+      labels,
+      target,
+      ...stored,
+      setAside,
+      nodes,
+      policy: policy.ok ? policy.value : {},
+      options,
+      doubt,
+    },
+  };
 }

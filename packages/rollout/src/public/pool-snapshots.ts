@@ -13,7 +13,13 @@ import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { readableMetadata, readableNode } from '@gardener-inplace/node-state/internal';
 import { controllerUidOf, mayAdopt } from '../drivers/machines/ownership.js';
 import { type PoolSnapshot, requireLists } from '../drivers/machines/snapshot.js';
-import { plainList, readableDeployment, readableMachine, readablePod, readableSet } from '../objects/read.js';
+import {
+  plainList,
+  readableDeployment,
+  readableMachine,
+  readablePod,
+  readableSet,
+} from '../objects/read.js';
 import { indexTwins } from '../core/status/evidence.js';
 import { namespacesWithVerdicts } from '../core/record/failed-workload.js';
 import { workloadOf } from '../core/observe/pods.js';
@@ -64,12 +70,20 @@ export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[]
   const budgets = plainList<PodDisruptionBudget>('PodDisruptionBudget', objects.budgets);
   const machineSets = plainList<MachineSet>('MachineSet', objects.machineSets);
   const setsByOwner = byKeys(machineSets, ownersOf);
-  const [unownedSets, unownedMachines] = [machineSets.filter(isUnowned), machines.filter(isUnowned)];
+  const [unownedSets, unownedMachines] = [
+    machineSets.filter(isUnowned),
+    machines.filter(isUnowned),
+  ];
   const machinesByOwner = byKeys(machines, ownersOf);
   const nodesByName = byKeys(nodes, (node) => [nameOf(node)]);
   const pods = plainList<Pod>('Pod', objects.pods).map((pod) => {
     const read = readablePod(pod);
-    return { pod, node: read.spec?.nodeName ?? '', namespace: read.metadata?.namespace ?? '', workload: workloadOf(read) };
+    return {
+      pod,
+      node: read.spec?.nodeName ?? '',
+      namespace: read.metadata?.namespace ?? '',
+      workload: workloadOf(read),
+    };
   });
   const podsByNode = byKeys(pods, ({ node }) => node);
   const podsByWorkload = byKeys(pods, ({ workload }) => workload ?? []);
@@ -77,12 +91,16 @@ export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[]
   const volumes = objects.volumes as PoolObjects['volumes'];
   const named = new Set(machines.map(nodeNameOf));
   const machinesByNode = byKeys(machines, nodeNameOf);
-  const away = nodes.filter((node) => isAwayForUpdate(node, machinesByNode.get(nameOf(node))?.[0])).map(nameOf);
+  const away = nodes
+    .filter((node) => isAwayForUpdate(node, machinesByNode.get(nameOf(node))?.[0]))
+    .map(nameOf);
   const orphansByPool = byKeys(
     nodes.filter((node) => !named.has(nameOf(node))),
     (node) => readableMetadata(node).labels?.[marks.pool] ?? [],
   );
-  const controlPlane = nodes.filter((node) => isControlPlaneNode({ metadata: readableMetadata(node) }));
+  const controlPlane = nodes.filter((node) =>
+    isControlPlaneNode({ metadata: readableMetadata(node) }),
+  );
   const guarded = new Set(budgets.map((budget) => readableMetadata(budget).namespace));
   const twinOf = indexTwins(nodes.map(readableNode));
   const pools = byKeys(
@@ -93,14 +111,24 @@ export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[]
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([key, own]) => {
       const [namespace = '', name = ''] = key.split('/');
-      const ownSets = own.flatMap((deployment) => setsByOwner.get(readableMetadata(deployment).uid ?? '') ?? []);
-      const ownMachines = ownSets.flatMap((set) => machinesByOwner.get(readableMetadata(set).uid ?? '') ?? []);
-      const names = new Set([...ownMachines.map(nodeNameOf), ...recordedNodes(own), ...(orphansByPool.get(name) ?? []).map(nameOf)]);
+      const ownSets = own.flatMap(
+        (deployment) => setsByOwner.get(readableMetadata(deployment).uid ?? '') ?? [],
+      );
+      const ownMachines = ownSets.flatMap(
+        (set) => machinesByOwner.get(readableMetadata(set).uid ?? '') ?? [],
+      );
+      const names = new Set([
+        ...ownMachines.map(nodeNameOf),
+        ...recordedNodes(own),
+        ...(orphansByPool.get(name) ?? []).map(nameOf),
+      ]);
       const ownNodes = [...names].flatMap((node) => nodesByName.get(node) ?? []);
       // A machine that comes back under another name may lack the pool's label. `explain` names that node.
       const twins = ownMachines.flatMap((machine) => {
         const [name, { providerID = '' }] = [nodeNameOf(machine), readableMachine(machine).spec];
-        const twin = twinOf(readableNode(nodesByName.get(name)?.[0] ?? { metadata: { name }, spec: { providerID } }));
+        const twin = twinOf(
+          readableNode(nodesByName.get(name)?.[0] ?? { metadata: { name }, spec: { providerID } }),
+        );
         const other = twin && nameOf(twin.node);
         return other === undefined || named.has(other) ? [] : (nodesByName.get(other) ?? []);
       });
@@ -109,20 +137,30 @@ export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[]
       const evicted = progress?.workloads.map(([uid]) => uid) ?? [];
       const workloads = new Set([...evicted, ...ownPods.flatMap(({ workload }) => workload ?? [])]);
       const awayElsewhere = away.filter((node) => !names.has(node));
-      const awaited = namespacesWithVerdicts(progress?.failedWorkloads).flatMap((each) => pods.filter((pod) => pod.namespace === each));
-      const related = [...[...workloads].flatMap((uid) => podsByWorkload.get(uid) ?? []), ...awaited];
+      const awaited = namespacesWithVerdicts(progress?.failedWorkloads).flatMap((each) =>
+        pods.filter((pod) => pod.namespace === each),
+      );
+      const related = [
+        ...[...workloads].flatMap((uid) => podsByWorkload.get(uid) ?? []),
+        ...awaited,
+      ];
       const siblings = related.filter(({ node }) => node === '' || !names.has(node));
       const hasControlPlane = controlPlane.some((node) => names.has(nameOf(node)));
       const peers = hasControlPlane ? controlPlane.filter((node) => !names.has(nameOf(node))) : [];
       // Pods need another node only for the sake of a budget.
       const isCovered = ownPods.some(({ pod }) => guarded.has(readableMetadata(pod).namespace));
       // A drain also asks whether another node takes traffic.
-      const isClaimed = ownNodes.some((node) => readableMetadata(node).annotations?.[marks.target] !== undefined);
-      const otherRecords = (hasControlPlane ? [...pools.values()].filter((each) => each !== own).flat() : []).flatMap(
-        (deployment) => readableMetadata(deployment).annotations?.[marks.poolRecord] ?? [],
+      const isClaimed = ownNodes.some(
+        (node) => readableMetadata(node).annotations?.[marks.target] !== undefined,
       );
+      const otherRecords = (
+        hasControlPlane ? [...pools.values()].filter((each) => each !== own).flat() : []
+      ).flatMap((deployment) => readableMetadata(deployment).annotations?.[marks.poolRecord] ?? []);
       const otherPods = [
-        ...new Set([...siblings, ...[...awayElsewhere, ...peers.map(nameOf)].flatMap((node) => podsByNode.get(node) ?? [])]),
+        ...new Set([
+          ...siblings,
+          ...[...awayElsewhere, ...peers.map(nameOf)].flatMap((node) => podsByNode.get(node) ?? []),
+        ]),
       ];
       return {
         namespace,
@@ -132,13 +170,19 @@ export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[]
           machineSets: [
             ...new Set([
               ...ownSets,
-              ...unownedSets.filter((set) => own.some((deployment) => mayAdopt(readableDeployment(deployment), readableSet(set)))),
+              ...unownedSets.filter((set) =>
+                own.some((deployment) =>
+                  mayAdopt(readableDeployment(deployment), readableSet(set)),
+                ),
+              ),
             ]),
           ],
           machines: [
             ...new Set([
               ...ownMachines,
-              ...unownedMachines.filter((machine) => ownSets.some((set) => mayAdopt(readableSet(set), readableMachine(machine)))),
+              ...unownedMachines.filter((machine) =>
+                ownSets.some((set) => mayAdopt(readableSet(set), readableMachine(machine))),
+              ),
             ]),
           ],
           nodes: [...new Set([...ownNodes, ...twins])],
@@ -149,7 +193,9 @@ export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[]
           ...(volumes !== undefined && volumes.length > 0 && { volumes }),
           ...(awayElsewhere.length === 0 ? {} : { awayElsewhere }),
           ...(hasControlPlane && { otherNodes: peers, otherRecords }),
-          ...((isCovered || isClaimed) && { otherNodes: nodes.filter((node) => !names.has(nameOf(node))) }),
+          ...((isCovered || isClaimed) && {
+            otherNodes: nodes.filter((node) => !names.has(nameOf(node))),
+          }),
         },
       };
     });
@@ -158,13 +204,19 @@ export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[]
 const ownersOf = (object: Machine | MachineSet): readonly string[] =>
   (readableMetadata(object).ownerReferences ?? []).flatMap(({ uid }) => uid ?? []);
 
-const isUnowned = (object: Machine | MachineSet): boolean => controllerUidOf({ metadata: readableMetadata(object) }) === undefined;
+const isUnowned = (object: Machine | MachineSet): boolean =>
+  controllerUidOf({ metadata: readableMetadata(object) }) === undefined;
 
-const nameOf = (object: { readonly metadata?: ObjectMeta }): string => readableMetadata(object).name ?? '';
+const nameOf = (object: { readonly metadata?: ObjectMeta }): string =>
+  readableMetadata(object).name ?? '';
 
-const nodeNameOf = (machine: Machine): string => readableMetadata(machine).labels?.[marks.machineNode] ?? '';
+const nodeNameOf = (machine: Machine): string =>
+  readableMetadata(machine).labels?.[marks.machineNode] ?? '';
 
-function byKeys<T>(items: readonly T[], keys: (item: T) => string | readonly string[]): ReadonlyMap<string, readonly T[]> {
+function byKeys<T>(
+  items: readonly T[],
+  keys: (item: T) => string | readonly string[],
+): ReadonlyMap<string, readonly T[]> {
   const groups = new Map<string, T[]>();
   for (const item of items) {
     for (const key of [keys(item)].flat()) {

@@ -39,7 +39,9 @@ export function conductorProgress(lease: ConductorSnapshot['lease']): RolloutPro
   return stored.ok ? parseProgress(stored.value?.progress) : undefined;
 }
 
-const storedProgress = (pool: Pick<ConductorSnapshot, 'lease'> | Pick<NodesSnapshot, 'record'>): RolloutProgress | undefined =>
+const storedProgress = (
+  pool: Pick<ConductorSnapshot, 'lease'> | Pick<NodesSnapshot, 'record'>,
+): RolloutProgress | undefined =>
   'lease' in pool ? conductorProgress(pool.lease) : parseNodesRecord(pool.record ?? '')?.progress;
 
 /**
@@ -48,8 +50,9 @@ const storedProgress = (pool: Pick<ConductorSnapshot, 'lease'> | Pick<NodesSnaps
  *
  * @example evictedWorkloads({ lease }) // for planConductor; pass { record } for planNodes
  */
-export const evictedWorkloads = (pool: Pick<ConductorSnapshot, 'lease'> | Pick<NodesSnapshot, 'record'>): readonly string[] =>
-  storedProgress(pool)?.workloads.map(([uid]) => uid) ?? [];
+export const evictedWorkloads = (
+  pool: Pick<ConductorSnapshot, 'lease'> | Pick<NodesSnapshot, 'record'>,
+): readonly string[] => storedProgress(pool)?.workloads.map(([uid]) => uid) ?? [];
 
 /**
  * The namespaces of the workloads that have stopped a rollout. A snapshot that leaves out pods of other nodes must keep all pods of these
@@ -63,8 +66,10 @@ export function awaitedNamespaces(
     | Pick<NodesSnapshot, 'record'>
     | { readonly deployments: readonly ObjectInput<MachineDeployment>[] },
 ): readonly string[] {
-  if ('deployments' in pool) return namespacesWithVerdicts(poolRecordOf(pool.deployments)?.progress?.failedWorkloads);
-  if ('lease' in pool) return namespacesWithVerdicts(conductorProgress(pool.lease)?.failedWorkloads);
+  if ('deployments' in pool)
+    return namespacesWithVerdicts(poolRecordOf(pool.deployments)?.progress?.failedWorkloads);
+  if ('lease' in pool)
+    return namespacesWithVerdicts(conductorProgress(pool.lease)?.failedWorkloads);
   const { memory, progress } = parseNodesRecord(pool.record ?? '') ?? {};
   return namespacesWithVerdicts((progress ?? memory)?.failedWorkloads);
 }
@@ -77,7 +82,10 @@ export function awaitedNamespaces(
  */
 export function nodesInRecord(pool: Pick<NodesSnapshot, 'record'>): ReadonlySet<string> {
   const { selected = {}, memory, progress } = parseNodesRecord(pool.record ?? '') ?? {};
-  return new Set([...Object.keys(selected), ...followedNodes({ ...noProgress, ...memory, ...progress })]);
+  return new Set([
+    ...Object.keys(selected),
+    ...followedNodes({ ...noProgress, ...memory, ...progress }),
+  ]);
 }
 
 /**
@@ -88,15 +96,22 @@ export function nodesInRecord(pool: Pick<NodesSnapshot, 'record'>): ReadonlySet<
  * @example planConductor({ ...snapshot, replicas: await readReplicas(client, awaitedWorkloads(snapshot)) }, policy, new Date())
  */
 export function awaitedWorkloads(
-  pool: SnapshotInput | Pick<ConductorSnapshot, 'lease' | 'pods'> | Pick<NodesSnapshot, 'record' | 'pods'>,
+  pool:
+    | SnapshotInput
+    | Pick<ConductorSnapshot, 'lease' | 'pods'>
+    | Pick<NodesSnapshot, 'record' | 'pods'>,
 ): readonly AwaitedWorkload[] {
   if ('lease' in pool || 'record' in pool) {
     const progress = storedProgress(pool);
-    return progress?.workloadFacts === undefined ? [] : workloadsToRead(progress, pool.pods.map(readablePod));
+    return progress?.workloadFacts === undefined
+      ? []
+      : workloadsToRead(progress, pool.pods.map(readablePod));
   }
   const { deployments, pods = [], otherPods = [] } = readSnapshot(pool).snapshot;
   const progress = poolRecordOf(deployments)?.progress;
-  return progress?.workloadFacts === undefined ? [] : workloadsToRead(progress, [...pods, ...otherPods]);
+  return progress?.workloadFacts === undefined
+    ? []
+    : workloadsToRead(progress, [...pods, ...otherPods]);
 }
 
 /** These keep the annotation small enough to share an object with a record. */
@@ -114,13 +129,21 @@ interface Place {
   readonly write: (annotations: Readonly<Record<string, string>>) => Write;
 }
 
-const decidedOn = (holder: ObjectMeta | undefined, nodes: Place['nodes'], progress: Place['progress']) => ({
+const decidedOn = (
+  holder: ObjectMeta | undefined,
+  nodes: Place['nodes'],
+  progress: Place['progress'],
+) => ({
   entries: aside.setAsideNodes([holder], nodes, progress),
   progress,
 });
 
 /** A manual pool with Machines has two places: the Lease for a conductor, and then a MachineDeployment for our controller. */
-function placesOf(pool: NamedPool | NodePool, name: string, lease: ConductorSnapshot['lease']): readonly Place[] {
+function placesOf(
+  pool: NamedPool | NodePool,
+  name: string,
+  lease: ConductorSnapshot['lease'],
+): readonly Place[] {
   const view = 'snapshot' in pool ? viewPool(pool.snapshot) : undefined;
   const nodes = 'snapshot' in pool ? view!.snapshot.nodes : pool.members.map(({ node }) => node);
   const known = { nodes, names: [...nodes.map(nameOf), ...(view?.members.map(nodeNameOf) ?? [])] };
@@ -131,12 +154,21 @@ function placesOf(pool: NamedPool | NodePool, name: string, lease: ConductorSnap
     write: (each) => leaseWrite(pool.name, metadata, each),
   };
   if (view?.holder === undefined) return [ofLease];
-  const noted = view.snapshot.deployments.find((deployment) => aside.readSetAside(deployment.metadata).some(([each]) => each === name));
+  const noted = view.snapshot.deployments.find((deployment) =>
+    aside.readSetAside(deployment.metadata).some(([each]) => each === name),
+  );
   const holder = noted ?? view.holder;
-  const write: Place['write'] = (annotations) => deploymentPatch(holder, { metadata: { annotations } });
-  const ofDeployment = { ...known, ...decidedOn(holder.metadata, nodes, view.record?.progress), write };
+  const write: Place['write'] = (annotations) =>
+    deploymentPatch(holder, { metadata: { annotations } });
+  const ofDeployment = {
+    ...known,
+    ...decidedOn(holder.metadata, nodes, view.record?.progress),
+    write,
+  };
   if (view.isAuto) return [ofDeployment];
-  return noted === undefined && view.snapshot.leader === 'machine-controller-manager' ? [ofLease] : [ofLease, ofDeployment];
+  return noted === undefined && view.snapshot.leader === 'machine-controller-manager'
+    ? [ofLease]
+    : [ofLease, ofDeployment];
 }
 
 /** A node that two pools select keeps both from completing, so either may set it aside. */
@@ -155,18 +187,36 @@ function placeOfInPlacePool({ pool, nodes: given }: InPlacePoolSnapshot): Place 
   return { nodes, names: nodes.map(nameOf), entries: setAsideOf(pool, all), progress, write };
 }
 
-function placeOfLeasedPool({ nodes: given, record }: LeasedPool, lease: ConductorSnapshot['lease']): Place {
+function placeOfLeasedPool(
+  { nodes: given, record }: LeasedPool,
+  lease: ConductorSnapshot['lease'],
+): Place {
   const [nodes, metadata] = [given.map(readableNode), readableMetadata(lease)];
   const { namespace = '', name = '', uid, resourceVersion } = metadata;
-  const address = { store: 'target', resource: resources.leases, object: { namespace, name } } as const;
-  const write: Place['write'] = (annotations) => ({ ...address, ...annotating({ uid, resourceVersion }, annotations) });
-  return { nodes, names: nodes.map(nameOf), ...decidedOn(metadata, nodes, storedProgress({ record })), write };
+  const address = {
+    store: 'target',
+    resource: resources.leases,
+    object: { namespace, name },
+  } as const;
+  const write: Place['write'] = (annotations) => ({
+    ...address,
+    ...annotating({ uid, resourceVersion }, annotations),
+  });
+  return {
+    nodes,
+    names: nodes.map(nameOf),
+    ...decidedOn(metadata, nodes, storedProgress({ record })),
+    write,
+  };
 }
 
 const annotating = (precondition: object, annotations: object) =>
   ({ verb: 'patch', type: 'merge', body: { metadata: { ...precondition, annotations } } }) as const;
 
-const refused = (code: string, value: string, detail: string): Result<never> => ({ ok: false, error: { code, value, detail } });
+const refused = (code: string, value: string, detail: string): Result<never> => ({
+  ok: false,
+  error: { code, value, detail },
+});
 
 /**
  * The write that sets a node aside, or takes that back if `decision` is undefined. Rollouts then go on without the node: it is not
@@ -187,54 +237,117 @@ export function setAsideWrite(
   options: Partial<Pick<ConductorSnapshot, 'lease'>> & { readonly now: string | Date },
 ): Result<Write | undefined> {
   requireOptions('setAsideWrite', options, ['now']);
-  const at = timestamp(Math.floor(Date.parse(requireTimestamp(options.now, 'setAsideWrite: now')) / 1000) * 1000);
+  const at = timestamp(
+    Math.floor(Date.parse(requireTimestamp(options.now, 'setAsideWrite: now')) / 1000) * 1000,
+  );
   if (decision !== undefined && !Object.hasOwn(aside.setAsideKinds, decision.as))
-    throw new TypeError(`setAsideWrite: "as" must be one of ${Object.keys(aside.setAsideKinds).join(', ')}`);
+    throw new TypeError(
+      `setAsideWrite: "as" must be one of ${Object.keys(aside.setAsideKinds).join(', ')}`,
+    );
   const places =
     'review' in pool
       ? [placeOfInPlacePool(pool)]
       : 'labels' in pool
         ? [placeOfLeasedPool(pool, options.lease)]
         : placesOf(pool, name, options.lease);
-  const results = places.map((place) => (aside.isWorkloadName(name) ? acceptAt : writeAt)(place, name, decision, at));
+  const results = places.map((place) =>
+    (aside.isWorkloadName(name) ? acceptAt : writeAt)(place, name, decision, at),
+  );
   const known = results.filter((result) => result.ok || result.error.code !== 'NODE_UNKNOWN');
-  return known.find((result) => !result.ok) ?? known.find((result) => result.ok && result.value !== undefined) ?? known[0] ?? results[0]!;
+  return (
+    known.find((result) => !result.ok) ??
+    known.find((result) => result.ok && result.value !== undefined) ??
+    known[0] ??
+    results[0]!
+  );
 }
 
-function acceptAt(place: Place, name: string, decision: aside.SetAside | undefined, at: string): Result<Write | undefined> {
+function acceptAt(
+  place: Place,
+  name: string,
+  decision: aside.SetAside | undefined,
+  at: string,
+): Result<Write | undefined> {
   const failed = place.progress?.failedWorkloads?.find((each) => each.name === name);
-  if (failed === undefined) return refused('NODE_UNKNOWN', name, 'no such workload has failed on an updated node of the pool');
-  if (decision !== undefined && decision.as !== 'accepted') return refused('NOT_A_NODE', name, 'a workload can only be accepted');
+  if (failed === undefined)
+    return refused(
+      'NODE_UNKNOWN',
+      name,
+      'no such workload has failed on an updated node of the pool',
+    );
+  if (decision !== undefined && decision.as !== 'accepted')
+    return refused('NOT_A_NODE', name, 'a workload can only be accepted');
   const { entries } = place;
   const reason = decision?.reason?.slice(0, longestReason) || undefined;
-  if (entries.get(name)?.as === decision?.as && entries.get(name)?.reason === reason) return { ok: true, value: undefined };
-  return writeWith(place, entries, name, decision && { as: decision.as, reason, at, updatedAt: failed.seenAt });
+  if (entries.get(name)?.as === decision?.as && entries.get(name)?.reason === reason)
+    return { ok: true, value: undefined };
+  return writeWith(
+    place,
+    entries,
+    name,
+    decision && { as: decision.as, reason, at, updatedAt: failed.seenAt },
+  );
 }
 
-function writeWith({ write }: Place, before: ReadonlyMap<string, aside.StoredSetAside>, name: string, entry?: aside.StoredSetAside) {
+function writeWith(
+  { write }: Place,
+  before: ReadonlyMap<string, aside.StoredSetAside>,
+  name: string,
+  entry?: aside.StoredSetAside,
+) {
   const entries = new Map(before);
   if (entry === undefined) entries.delete(name);
   else entries.set(name, entry);
   if (entry !== undefined && entries.size > maximumSetAside)
-    return refused('TOO_MANY_SET_ASIDE', name, `${maximumSetAside} nodes of the pool are set aside already`);
-  return { ok: true, value: write({ [aside.setAsideAnnotation]: JSON.stringify(Object.fromEntries(entries)) }) } as const;
+    return refused(
+      'TOO_MANY_SET_ASIDE',
+      name,
+      `${maximumSetAside} nodes of the pool are set aside already`,
+    );
+  return {
+    ok: true,
+    value: write({ [aside.setAsideAnnotation]: JSON.stringify(Object.fromEntries(entries)) }),
+  } as const;
 }
 
-function writeAt(place: Place, name: string, decision: aside.SetAside | undefined, at: string): Result<Write | undefined> {
+function writeAt(
+  place: Place,
+  name: string,
+  decision: aside.SetAside | undefined,
+  at: string,
+): Result<Write | undefined> {
   const { entries, nodes, names, progress } = place;
   const before = entries.get(name);
   const node = nodes.find((each) => nameOf(each) === name);
   const uid = aside.knownUid(name, node, progress) ?? before?.uid;
-  if (before === undefined && uid === undefined && !names.includes(name)) return refused('NODE_UNKNOWN', name, 'the pool has no such node');
+  if (before === undefined && uid === undefined && !names.includes(name))
+    return refused('NODE_UNKNOWN', name, 'the pool has no such node');
   const reason = decision?.reason?.slice(0, longestReason) || undefined;
-  if (before?.as === decision?.as && before?.reason === reason) return { ok: true, value: undefined };
+  if (before?.as === decision?.as && before?.reason === reason)
+    return { ok: true, value: undefined };
   const found = node && poolNodeOf(node);
   if (decision?.as === 'accepted' && (found?.phase !== 'Idle' || found.away !== undefined))
-    return refused('NOT_IN_SERVICE', name, 'only a node that is in service and needs no update can be accepted as it is');
+    return refused(
+      'NOT_IN_SERVICE',
+      name,
+      'only a node that is in service and needs no update can be accepted as it is',
+    );
   const track = progress?.tracked?.find((each) => each.name === name);
-  const isAtWork = found !== undefined && isReady(found.node) && ['Selected', 'Draining', 'Ready', 'Updating'].includes(found.phase);
+  const isAtWork =
+    found !== undefined &&
+    isReady(found.node) &&
+    ['Selected', 'Draining', 'Ready', 'Updating'].includes(found.phase);
   if (decision !== undefined && isAtWork && track?.state === 'updating' && track.hasFailed !== true)
-    return refused('UPDATE_RUNNING', name, 'its update is still running, and would no longer count against maxUnavailable');
+    return refused(
+      'UPDATE_RUNNING',
+      name,
+      'its update is still running, and would no longer count against maxUnavailable',
+    );
   const updatedAt = decision?.as === 'accepted' ? found?.updatedAt : undefined;
-  return writeWith(place, entries, name, decision && { as: decision.as, reason, at, uid, updatedAt });
+  return writeWith(
+    place,
+    entries,
+    name,
+    decision && { as: decision.as, reason, at, uid, updatedAt },
+  );
 }

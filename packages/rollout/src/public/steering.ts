@@ -1,6 +1,20 @@
 // What a person decides about one node: to select it, or to retry its update.
-import { marks, nearMisses, type Node, requireOptions, requireTimestamp, type Result } from '@gardener-inplace/api';
-import { type Leader, type NodeMarks, type ObjectInput, type PatchWrite, type Phase, transitionFor } from '@gardener-inplace/node-state';
+import {
+  marks,
+  nearMisses,
+  type Node,
+  requireOptions,
+  requireTimestamp,
+  type Result,
+} from '@gardener-inplace/api';
+import {
+  type Leader,
+  type NodeMarks,
+  type ObjectInput,
+  type PatchWrite,
+  type Phase,
+  transitionFor,
+} from '@gardener-inplace/node-state';
 import { encodeEffects, nodePatch, readableNode } from '@gardener-inplace/node-state/internal';
 import type { NodePatch } from '@gardener-inplace/node-state/marks';
 import { strategyMistakes } from '../drivers/nodes/input.js';
@@ -40,12 +54,24 @@ function readArguments(caller: string, given: ObjectInput<Node>, options: Steeri
   const { node, name, phase, marks: found } = poolNodeOf(readableNode(given));
   if (name === '') throw new TypeError(`${caller}: the first argument must be a Node with a name`);
   const isAuto = options.updateStrategy === 'AutoInPlaceUpdate';
-  return { node, found, isAuto, phase: options.phase ?? phase, now: requireTimestamp(options.now, `${caller}: now`) };
+  return {
+    node,
+    found,
+    isAuto,
+    phase: options.phase ?? phase,
+    now: requireTimestamp(options.now, `${caller}: now`),
+  };
 }
 
-const refusal = (node: Node, code: string, detail: string): Result<never> => ({ ok: false, error: { code, value: nameOf(node), detail } });
+const refusal = (node: Node, code: string, detail: string): Result<never> => ({
+  ok: false,
+  error: { code, value: nameOf(node), detail },
+});
 
-const writeOf = (node: Node, patch?: NodePatch): Result<PatchWrite | undefined> => ({ ok: true, value: patch && nodePatch(node, patch) });
+const writeOf = (node: Node, patch?: NodePatch): Result<PatchWrite | undefined> => ({
+  ok: true,
+  value: patch && nodePatch(node, patch),
+});
 
 /**
  * The write that selects a node of a manual pool, as `kubectl inplace select` does. The value is undefined if the node is selected already,
@@ -54,23 +80,39 @@ const writeOf = (node: Node, patch?: NodePatch): Result<PatchWrite | undefined> 
  * @returns the error `NOT_MANUAL`, `FAILED`, `NO_CANDIDATE` or `HELD`
  * @example selectWrite(node, { now: new Date() })
  */
-export function selectWrite(given: ObjectInput<Node>, options: SelectOptions): Result<PatchWrite | undefined> {
+export function selectWrite(
+  given: ObjectInput<Node>,
+  options: SelectOptions,
+): Result<PatchWrite | undefined> {
   const { node, found, isAuto, phase, now } = readArguments('selectWrite', given, options);
   const { pool } = options;
   if (isAuto) return refusal(node, 'NOT_MANUAL', 'the pool selects its nodes automatically');
   if (phase === 'Failed') return refusal(node, 'FAILED', 'its update failed');
-  const isLeftToGardenlet = (phase === 'Candidate' || phase === 'Draining') && isGardenlets(node, found);
-  if (phase === 'Idle' || isLeftToGardenlet) return refusal(node, 'NO_CANDIDATE', 'the node is not a candidate');
+  const isLeftToGardenlet =
+    (phase === 'Candidate' || phase === 'Draining') && isGardenlets(node, found);
+  if (phase === 'Idle' || isLeftToGardenlet)
+    return refusal(node, 'NO_CANDIDATE', 'the node is not a candidate');
   const { labels = {}, annotations = {}, resourceVersion } = node.metadata ?? {};
-  const isRedirected = pool !== undefined && phase === 'Selected' && annotations[marks.selectedFor] !== pool;
+  const isRedirected =
+    pool !== undefined && phase === 'Selected' && annotations[marks.selectedFor] !== pool;
   // A conductor drains a node before it selects it.
-  const isWaiting = phase === 'Candidate' || (phase === 'Draining' && labels[marks.selected] === undefined);
+  const isWaiting =
+    phase === 'Candidate' || (phase === 'Draining' && labels[marks.selected] === undefined);
   if (!isRedirected && !isWaiting) return writeOf(node);
   // machine-controller-manager knows nothing of holds, and would drain the node.
   const hold = holdOf(node, now);
-  if (hold !== undefined) return refusal(node, 'HELD', `the node is held${hold.reason ? `: ${hold.reason}` : ''}`);
-  if (pool === undefined) return writeOf(node, encodeEffects(node, found, ['add selected'], { vocabulary: 'shipped', now, owner: '' }));
-  const metadata = { resourceVersion, labels: { [marks.selected]: 'true' }, annotations: { [marks.selectedFor]: pool } };
+  if (hold !== undefined)
+    return refusal(node, 'HELD', `the node is held${hold.reason ? `: ${hold.reason}` : ''}`);
+  if (pool === undefined)
+    return writeOf(
+      node,
+      encodeEffects(node, found, ['add selected'], { vocabulary: 'shipped', now, owner: '' }),
+    );
+  const metadata = {
+    resourceVersion,
+    labels: { [marks.selected]: 'true' },
+    annotations: { [marks.selectedFor]: pool },
+  };
   return writeOf(node, { subresource: undefined, body: { metadata } });
 }
 
@@ -81,30 +123,51 @@ export function selectWrite(given: ObjectInput<Node>, options: SelectOptions): R
  * @returns the error `NOT_FAILED`. The value is undefined if nothing changes.
  * @example retryWrite(node, { now: new Date() })
  */
-export function retryWrite(given: ObjectInput<Node>, options: RetryOptions): Result<PatchWrite | undefined> {
+export function retryWrite(
+  given: ObjectInput<Node>,
+  options: RetryOptions,
+): Result<PatchWrite | undefined> {
   const { node, found, isAuto, phase, now } = readArguments('retryWrite', given, options);
   if (options.target === '' || typeof (options.target ?? '') !== 'string')
     throw new TypeError('retryWrite: "target" must be a non-empty string');
-  const target = options.leader === 'machine-controller-manager' ? undefined : (options.target ?? found.claim?.target);
+  const target =
+    options.leader === 'machine-controller-manager'
+      ? undefined
+      : (options.target ?? found.claim?.target);
   const isManaged = target === undefined;
   const row = transitionFor(phase, isManaged ? 'drain-requested' : 'retry-requested', 'user');
-  if (row === undefined) return refusal(node, 'NOT_FAILED', `its update did not fail: it is ${phase}`);
+  if (row === undefined)
+    return refusal(node, 'NOT_FAILED', `its update did not fail: it is ${phase}`);
   // machine-controller-manager drains only a selected node, and the label may have been removed since the failure.
-  const patch = encodeEffects(node, found, isManaged && found.candidate ? [...row.then, 'add selected'] : row.then, {
-    // This vocabulary resets the condition as well as the labels of GEP-0031.
-    vocabulary: 'shipped',
-    now,
-    owner: '',
-    ...(target !== undefined && { claim: { target, since: now } }),
-    keepsSelection: isManaged || !isAuto || found.claim === undefined,
-  });
-  return writeOf(node, patch && isGardenlets(node, found) ? withDrainRequest(patch, found, now) : patch);
+  const patch = encodeEffects(
+    node,
+    found,
+    isManaged && found.candidate ? [...row.then, 'add selected'] : row.then,
+    {
+      // This vocabulary resets the condition as well as the labels of GEP-0031.
+      vocabulary: 'shipped',
+      now,
+      owner: '',
+      ...(target !== undefined && { claim: { target, since: now } }),
+      keepsSelection: isManaged || !isAuto || found.claim === undefined,
+    },
+  );
+  return writeOf(
+    node,
+    patch && isGardenlets(node, found) ? withDrainRequest(patch, found, now) : patch,
+  );
 }
 
 /** In a self-hosted Shoot, gardenlet updates the control plane nodes that have no Machine. It uses neither candidates nor claims. */
 function isGardenlets({ metadata }: Node, { candidate, claim }: NodeMarks): boolean {
   const has = (label: string): boolean => metadata?.labels?.[label] !== undefined;
-  return has(marks.pool) && has(marks.controlPlane) && !has(marks.nodeMachineName) && !candidate && claim === undefined;
+  return (
+    has(marks.pool) &&
+    has(marks.controlPlane) &&
+    !has(marks.nodeMachineName) &&
+    !candidate &&
+    claim === undefined
+  );
 }
 
 /**
@@ -113,7 +176,11 @@ function isGardenlets({ metadata }: Node, { candidate, claim }: NodeMarks): bool
  *
  * @source gardener v1.155, pkg/gardenlet/controller/shoot/inplaceupdate/reconciler.go
  */
-function withDrainRequest({ subresource, body }: NodePatch, { cordoned }: NodeMarks, now: string): NodePatch {
+function withDrainRequest(
+  { subresource, body }: NodePatch,
+  { cordoned }: NodeMarks,
+  now: string,
+): NodePatch {
   const { metadata } = body as Node;
   const annotations = {
     ...metadata?.annotations,

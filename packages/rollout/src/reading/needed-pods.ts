@@ -1,4 +1,10 @@
-import { type Node, type Pod, type PodDisruptionBudget, requireOptions, requireTimestamp } from '@gardener-inplace/api';
+import {
+  type Node,
+  type Pod,
+  type PodDisruptionBudget,
+  requireOptions,
+  requireTimestamp,
+} from '@gardener-inplace/api';
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { readableNode } from '@gardener-inplace/node-state/internal';
 import { untriedCanaries } from '../core/proof/state.js';
@@ -16,7 +22,15 @@ import { crashedWithin, symptomOf } from '../core/observe/pods.js';
 import { ownerOf } from '../core/observe/workloads.js';
 import { PodLists, type PodSourceInput, selected } from './pod-lists.js';
 import { type Objects, type Pool, poolsOf } from './pools.js';
-import { readBudgetsOf, readEvicted, readFailing, readReplicasOf, readUnevictable, readUnplaced, readWorkloads } from './related-pods.js';
+import {
+  readBudgetsOf,
+  readEvicted,
+  readFailing,
+  readReplicasOf,
+  readUnevictable,
+  readUnplaced,
+  readWorkloads,
+} from './related-pods.js';
 
 export type { PodQuery, PodSource } from './pod-lists.js';
 
@@ -40,8 +54,18 @@ export interface PodQuestion {
  *
  * @example const pods = await readNeededPods(objects, { about: 'reports', subject: 'worker-1', now: new Date() }, source);
  */
-export async function readNeededPods(objects: Objects, question: PodQuestion, source: PodSourceInput): Promise<readonly Pod[]> {
-  requireOptions('readNeededPods', objects, ['deployments', 'machineSets', 'machines', 'nodes', 'budgets']);
+export async function readNeededPods(
+  objects: Objects,
+  question: PodQuestion,
+  source: PodSourceInput,
+): Promise<readonly Pod[]> {
+  requireOptions('readNeededPods', objects, [
+    'deployments',
+    'machineSets',
+    'machines',
+    'nodes',
+    'budgets',
+  ]);
   requireOptions('readNeededPods', question, ['about', 'now']);
   const { about, subject } = question;
   const now = requireTimestamp(question.now, 'readNeededPods: now');
@@ -52,9 +76,13 @@ export async function readNeededPods(objects: Objects, question: PodQuestion, so
   const pools = poolsOf(objects, nodes, now);
   const named = pools.filter(({ name }) => name === (subject ?? name));
   const node = named.length > 0 ? undefined : nodes.find(({ name }) => name === subject);
-  const shown = node === undefined ? named : pools.filter(({ members }) => members.some(({ name }) => name === subject));
+  const shown =
+    node === undefined
+      ? named
+      : pools.filter(({ members }) => members.some(({ name }) => name === subject));
   const members = node === undefined ? shown.flatMap((pool) => pool.members) : [node];
-  const podsOn = (some: readonly PoolNode[]): readonly Pod[] => (lists.isComplete ? [] : namesOf(some).flatMap(indexPods(lists.pods)));
+  const podsOn = (some: readonly PoolNode[]): readonly Pod[] =>
+    lists.isComplete ? [] : namesOf(some).flatMap(indexPods(lists.pods));
 
   const needsReplicas = about === 'reports' && shown.some(({ isDriven }) => !isDriven);
   if (needsReplicas) await lists.expectListsFor(members.length);
@@ -62,20 +90,33 @@ export async function readNeededPods(objects: Objects, question: PodQuestion, so
   const rolling = shown.filter(({ pending, progress }) => pending.length + progress.length > 0);
   const progress = rolling.flatMap((pool) => pool.progress);
   // Drains in other pools use the same budgets.
-  const away = rolling.length === 0 ? [] : nodes.filter(({ phase }) => phase !== 'Idle' && phase !== 'Candidate');
+  const away =
+    rolling.length === 0
+      ? []
+      : nodes.filter(({ phase }) => phase !== 'Idle' && phase !== 'Candidate');
   const described =
-    about === 'reports' || node !== undefined ? members : shown.flatMap((pool) => eventful(pool, rolling.includes(pool), now));
+    about === 'reports' || node !== undefined
+      ? members
+      : shown.flatMap((pool) => eventful(pool, rolling.includes(pool), now));
   const proving = rolling.flatMap((pool) => [...updatedWithin(pool, day, now), ...upToDate(pool)]);
   // A control plane node waits for the etcd and kube-apiserver pods of the others.
   const isPeer = (each: PoolNode): boolean => isControlPlaneNode(each.node);
   const peers = rolling.some((pool) => pool.members.some(isPeer)) ? nodes.filter(isPeer) : [];
   // Whether the obstacle of a node that was given back has changed depends on the pods of the whole pool.
-  const setBack = rolling.flatMap((pool) => (pool.members.some((each) => refusalOf(each.node)) ? pool.members : []));
-  await lists.readNodes([...namesOf([...described, ...away, ...proving, ...peers, ...setBack]), ...progress.flatMap(followedNodes)]);
+  const setBack = rolling.flatMap((pool) =>
+    pool.members.some((each) => refusalOf(each.node)) ? pool.members : [],
+  );
+  await lists.readNodes([
+    ...namesOf([...described, ...away, ...proving, ...peers, ...setBack]),
+    ...progress.flatMap(followedNodes),
+  ]);
   // A pod in trouble is compared with the others of its workload in the pool, and a canary is tried by the first node that has pods.
-  const isCompared = (pod: Pod): boolean => symptomOf(pod, 0, undefined) !== undefined || crashedWithin(pod, Infinity, 0);
+  const isCompared = (pod: Pod): boolean =>
+    symptomOf(pod, 0, undefined) !== undefined || crashedWithin(pod, Infinity, 0);
   const judged = new Set([...namesOf(proving), ...progress.flatMap(followedNodes)]);
-  const isTrialDue = progress.some((each) => each.failedWorkloads !== undefined || untriedCanaries(each).length > 0);
+  const isTrialDue = progress.some(
+    (each) => each.failedWorkloads !== undefined || untriedCanaries(each).length > 0,
+  );
   if (isTrialDue || podsOn(nodes.filter(({ name }) => judged.has(name))).some(isCompared))
     await lists.readNodes(namesOf(rolling.flatMap((pool) => pool.members)));
   await readWorkloads(
@@ -86,37 +127,53 @@ export async function readNeededPods(objects: Objects, question: PodQuestion, so
   );
   for (const each of progress) await readEvicted(lists, each);
   // A rollout does not end while a pod that it has moved waits for the scheduler.
-  if (rolling.some((pool) => hasMovedPods(pool) && pool.pending.length === 0)) await readUnplaced(lists);
-  const awaited = namespacesWithVerdicts(progress.flatMap(({ failedWorkloads = [] }) => failedWorkloads));
+  if (rolling.some((pool) => hasMovedPods(pool) && pool.pending.length === 0))
+    await readUnplaced(lists);
+  const awaited = namespacesWithVerdicts(
+    progress.flatMap(({ failedWorkloads = [] }) => failedWorkloads),
+  );
   await lists.read(
     awaited.map((namespace) => selected(namespace, {})),
     0,
   );
-  if (node !== undefined) for (const pool of rolling) await readUntilOneIsFree(lists, pool, node, budgets, now);
+  if (node !== undefined)
+    for (const pool of rolling) await readUntilOneIsFree(lists, pool, node, budgets, now);
   // A node that needs no update is warned about its next drain. Without machines, that is left out during a rollout.
   const unseen = members.filter(({ name }) => !lists.hasNode(name));
   if (unseen.length > 0 && shown.some((pool) => pool.isDriven || pool.pending.length === 0))
     await readUnevictable(lists, unseen.map(nodeOf), budgets);
   await readBudgetsOf(lists, podsOn(nodes.filter(({ name }) => lists.hasNode(name))), budgets);
   if (needsReplicas) await readReplicasOf(lists, podsOn(members));
-  await readFailing(lists, namesOf((node === undefined ? members : proving).filter((each) => updateEnd(each) !== undefined)));
+  await readFailing(
+    lists,
+    namesOf(
+      (node === undefined ? members : proving).filter((each) => updateEnd(each) !== undefined),
+    ),
+  );
   return lists.pods;
 }
 
-const namesOf = (nodes: readonly { readonly name: string }[]): readonly string[] => nodes.map(({ name }) => name);
+const namesOf = (nodes: readonly { readonly name: string }[]): readonly string[] =>
+  nodes.map(({ name }) => name);
 const nodeOf = ({ node }: PoolNode): Node => node;
 
 const updateEnd = ({ updatedAt, marks }: PoolNode): number | undefined =>
-  updatedAt === undefined ? lastUpdateTimes(marks)?.ended : Math.max(Date.parse(updatedAt), lastUpdateTimes(marks)?.ended ?? 0);
+  updatedAt === undefined
+    ? lastUpdateTimes(marks)?.ended
+    : Math.max(Date.parse(updatedAt), lastUpdateTimes(marks)?.ended ?? 0);
 
 const updatedWithin = ({ members }: Pool, milliseconds: number, now: string): readonly PoolNode[] =>
   members.filter((each) => (updateEnd(each) ?? -Infinity) + milliseconds > Date.parse(now));
 
-const hasMovedPods = ({ progress }: Pool): boolean => progress.some(({ wasReady }) => wasReady !== undefined);
+const hasMovedPods = ({ progress }: Pool): boolean =>
+  progress.some(({ wasReady }) => wasReady !== undefined);
 
 /** The updated nodes. Once drains have moved pods, those count on nodes that have joined too. */
 const upToDate = (pool: Pool): readonly PoolNode[] =>
-  pool.members.filter(({ phase, marks, updatedAt }) => phase === 'Idle' && (hasMovedPods(pool) || (updatedAt ?? marks.lastUpdate)));
+  pool.members.filter(
+    ({ phase, marks, updatedAt }) =>
+      phase === 'Idle' && (hasMovedPods(pool) || (updatedAt ?? marks.lastUpdate)),
+  );
 
 /** The nodes of a rollout, and for a day those of the last one. */
 const eventful = (pool: Pool, isRolling: boolean, now: string): readonly PoolNode[] => [
@@ -136,16 +193,27 @@ async function readUntilOneIsFree(
   now: string,
 ) {
   const budgetsOf = indexBudgets(budgets);
-  const resists = (pod: Pod): boolean => doNotDisturbMark(pod) !== undefined || evictionBlocker(pod, budgetsOf(pod)) !== undefined;
+  const resists = (pod: Pod): boolean =>
+    doNotDisturbMark(pod) !== undefined || evictionBlocker(pod, budgetsOf(pod)) !== undefined;
   const isAlike = ({ zone, phase, away, node }: PoolNode): boolean =>
-    zone === subject.zone && phase === subject.phase && away === subject.away && holdBlocker(node, now) === undefined;
-  const waiting = pending.filter(({ phase }) => phase === 'Idle' || phase === 'Candidate' || phase === 'Selected');
+    zone === subject.zone &&
+    phase === subject.phase &&
+    away === subject.away &&
+    holdBlocker(node, now) === undefined;
+  const waiting = pending.filter(
+    ({ phase }) => phase === 'Idle' || phase === 'Candidate' || phase === 'Selected',
+  );
   if (!namesOf(waiting).includes(subject.name)) return;
-  const ordered = [subject, ...waiting.filter(isAlike), ...waiting.filter((each) => !isAlike(each))];
+  const ordered = [
+    subject,
+    ...waiting.filter(isAlike),
+    ...waiting.filter((each) => !isAlike(each)),
+  ];
   for (let count = 1; !lists.isComplete && count < 2 * ordered.length; count = 2 * count + 1) {
     const some = ordered.slice(0, count);
     await lists.readNodes(namesOf(some));
     const on = indexPods(lists.pods);
-    if (some.some((each) => (each === subject || isAlike(each)) && !on(each.name).some(resists))) return;
+    if (some.some((each) => (each === subject || isAlike(each)) && !on(each.name).some(resists)))
+      return;
   }
 }

@@ -79,9 +79,15 @@ export class PodLists {
     const version = unread.length > fewNodes && { resourceVersion: '0' };
     // The first few show whether the lists are long enough to be compressed.
     for (const some of [unread.slice(0, fewNodes), unread.slice(fewNodes)]) {
-      if (some.length > fewNodes && (await this.prefersAll((some.length * this.podsInShortLists) / this.nodes.size))) return;
+      if (
+        some.length > fewNodes &&
+        (await this.prefersAll((some.length * this.podsInShortLists) / this.nodes.size))
+      )
+        return;
       for (const name of some) this.nodes.add(name);
-      for (const count of await this.send(some.map((name) => ({ fieldSelector: `spec.nodeName=${name}`, ...version })))) {
+      for (const count of await this.send(
+        some.map((name) => ({ fieldSelector: `spec.nodeName=${name}`, ...version })),
+      )) {
         this.podsOnNodes += count;
         this.podsInShortLists += count < longList ? count : 0;
       }
@@ -90,7 +96,9 @@ export class PodLists {
 
   /** @param podsEach how many pods each list is expected to hold */
   async read(queries: readonly PodQuery[], podsEach = 1): Promise<void> {
-    const fresh = [...new Map(queries.map((query) => [JSON.stringify(query), query]))].filter(([key]) => !this.asked.has(key));
+    const fresh = [...new Map(queries.map((query) => [JSON.stringify(query), query]))].filter(
+      ([key]) => !this.asked.has(key),
+    );
     if (this.isComplete || (await this.prefersAll(fresh.length * podsEach))) return;
     for (const [key] of fresh) this.asked.add(key);
     await this.send(fresh.map(([, query]) => query));
@@ -116,17 +124,29 @@ export class PodLists {
   }
 }
 
-const isLabelValue = (value: string): boolean => /^(?:[a-z\d](?:[\w.-]{0,61}[a-z\d])?)?$/i.test(value);
+const isLabelValue = (value: string): boolean =>
+  /^(?:[a-z\d](?:[\w.-]{0,61}[a-z\d])?)?$/i.test(value);
 
 /** The pods that match all these selectors, in one namespace or in all. */
-export function selected(namespace: string | undefined, ...selectors: readonly LabelSelector[]): PodQuery {
+export function selected(
+  namespace: string | undefined,
+  ...selectors: readonly LabelSelector[]
+): PodQuery {
   // An older API server stored budgets with values that it refuses in a list. Asking for less would lose pods; asking for more does not.
   const terms = selectors.flatMap(({ matchLabels = {}, matchExpressions = [] }) => [
-    ...Object.entries(matchLabels).flatMap(([key, value]) => (isLabelValue(value) ? `${key}=${value}` : [])),
+    ...Object.entries(matchLabels).flatMap(([key, value]) =>
+      isLabelValue(value) ? `${key}=${value}` : [],
+    ),
     ...matchExpressions.flatMap(({ key, operator, values = [] }) => {
-      if (operator === 'Exists' || operator === 'DoesNotExist') return `${operator === 'Exists' ? '' : '!'}${key}`;
-      return values.every(isLabelValue) ? `${key} ${operator.toLowerCase()} (${[...new Set(values)].join()})` : [];
+      if (operator === 'Exists' || operator === 'DoesNotExist')
+        return `${operator === 'Exists' ? '' : '!'}${key}`;
+      return values.every(isLabelValue)
+        ? `${key} ${operator.toLowerCase()} (${[...new Set(values)].join()})`
+        : [];
     }),
   ]);
-  return { ...(namespace !== undefined && { namespace }), ...(terms.length > 0 && { labelSelector: [...new Set(terms)].join() }) };
+  return {
+    ...(namespace !== undefined && { namespace }),
+    ...(terms.length > 0 && { labelSelector: [...new Set(terms)].join() }),
+  };
 }

@@ -32,46 +32,81 @@ export interface Pool {
   readonly progress: readonly RolloutProgress[];
 }
 
-export const poolsOf = (objects: Objects, nodes: readonly PoolNode[], now: string): readonly Pool[] => [
+export const poolsOf = (
+  objects: Objects,
+  nodes: readonly PoolNode[],
+  now: string,
+): readonly Pool[] => [
   ...gardenerPools(objects),
   ...(objects.inPlacePools ?? []).map((pool) => {
     const wanted = { revision: revisionOf(pool), kubernetesVersion: pool.spec.kubernetesVersion };
     const members = nodes.filter(({ node }) => selectsNode(pool, node));
     const pending = members.filter(
-      ({ node, phase }) => phase !== 'Idle' || answerOf(poolView(node, nameOf(pool)).node, wanted, now) !== 'up-to-date',
+      ({ node, phase }) =>
+        phase !== 'Idle' ||
+        answerOf(poolView(node, nameOf(pool)).node, wanted, now) !== 'up-to-date',
     );
     const record = parseNodesRecord(pool.status?.record ?? '');
     // A verdict also stands between two rounds.
-    const progress = record?.progress ?? (record?.memory?.failedWorkloads && { ...noProgress, ...record.memory });
-    return { name: nameOf(pool), isDriven: true, members, pending, progress: progress ? [progress] : [] };
+    const progress =
+      record?.progress ?? (record?.memory?.failedWorkloads && { ...noProgress, ...record.memory });
+    return {
+      name: nameOf(pool),
+      isDriven: true,
+      members,
+      pending,
+      progress: progress ? [progress] : [],
+    };
   }),
-  ...(objects.leases ?? []).flatMap((lease) => (lease === undefined ? [] : leasedPool(lease, nodes, objects))),
+  ...(objects.leases ?? []).flatMap((lease) =>
+    lease === undefined ? [] : leasedPool(lease, nodes, objects),
+  ),
 ];
 
-function leasedPool(lease: NonNullable<ConductorSnapshot['lease']>, nodes: readonly PoolNode[], objects: Objects): Pool | [] {
+function leasedPool(
+  lease: NonNullable<ConductorSnapshot['lease']>,
+  nodes: readonly PoolNode[],
+  objects: Objects,
+): Pool | [] {
   const read = readNodesLease(lease, objects.nodes);
   if (!read.ok) return [];
   const names = new Set(read.value.nodes.map(({ metadata }) => metadata?.name));
   const members = nodes.filter(({ name }) => names.has(name));
   const progress = parseNodesRecord(read.value.record ?? '')?.progress;
   const pending = members.filter(({ phase }) => phase !== 'Idle');
-  return { name: readableMetadata(lease).name ?? '', isDriven: true, members, pending, progress: progress ? [progress] : [] };
+  return {
+    name: readableMetadata(lease).name ?? '',
+    isDriven: true,
+    members,
+    pending,
+    progress: progress ? [progress] : [],
+  };
 }
 
 function gardenerPools(objects: Objects): readonly Pool[] {
   const conducted = (pool: string): readonly RolloutProgress[] =>
     (objects.leases ?? []).flatMap(
-      (lease) => (readableMetadata(lease).name === conductorLease(pool).name && conductorProgress(lease)) || [],
+      (lease) =>
+        (readableMetadata(lease).name === conductorLease(pool).name && conductorProgress(lease)) ||
+        [],
     );
   if (objects.deployments.length === 0) {
     return nodePools({ nodes: objects.nodes }).map(({ name, members }) => {
-      return { name, isDriven: false, members, pending: members.filter(({ phase }) => phase !== 'Idle'), progress: conducted(name) };
+      return {
+        name,
+        isDriven: false,
+        members,
+        pending: members.filter(({ phase }) => phase !== 'Idle'),
+        progress: conducted(name),
+      };
     });
   }
   return poolSnapshots({ ...objects, pods: [] }).map(({ name, snapshot }) => {
     const view = viewPool(snapshot);
     const members = snapshot.nodes.map((node) => poolNodeOf(readableNode(node)));
-    const outdated = new Set(view.members.filter(({ isUpdated }) => !isUpdated).map(({ node }) => node?.metadata?.name));
+    const outdated = new Set(
+      view.members.filter(({ isUpdated }) => !isUpdated).map(({ node }) => node?.metadata?.name),
+    );
     const pending = members.filter((each) => each.phase !== 'Idle' || outdated.has(each.name));
     return {
       name,

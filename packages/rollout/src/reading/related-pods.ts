@@ -15,12 +15,19 @@ import { longList, type PodLists, type PodQuery, selected } from './pod-lists.js
 
 const templateHash = 'pod-template-hash';
 /** Labels in which the replicas of one workload differ. */
-const varyingLabels = [templateHash, 'controller-revision-hash', 'statefulset.kubernetes.io/pod-name', 'apps.kubernetes.io/pod-index'];
+const varyingLabels = [
+  templateHash,
+  'controller-revision-hash',
+  'statefulset.kubernetes.io/pod-name',
+  'apps.kubernetes.io/pod-index',
+];
 const usualReplicas = 3;
 
 const withoutVarying = ({ matchLabels = {}, ...rest }: LabelSelector): LabelSelector => ({
   ...rest,
-  matchLabels: Object.fromEntries(Object.entries(matchLabels).filter(([key]) => !varyingLabels.includes(key))),
+  matchLabels: Object.fromEntries(
+    Object.entries(matchLabels).filter(([key]) => !varyingLabels.includes(key)),
+  ),
 });
 
 /**
@@ -28,34 +35,53 @@ const withoutVarying = ({ matchLabels = {}, ...rest }: LabelSelector): LabelSele
  *
  * @param fields by workload, a field selector for the pods that are still needed
  */
-export async function readWorkloads(lists: PodLists, owners: readonly string[], fields?: ReadonlyMap<string, string>): Promise<void> {
+export async function readWorkloads(
+  lists: PodLists,
+  owners: readonly string[],
+  fields?: ReadonlyMap<string, string>,
+): Promise<void> {
   const distinct = [...new Set(owners)];
   if (await lists.prefersAll(distinct.length * 2)) return;
   const queries = distinct.map(async (owner) => {
     const { resource, object } = workloadNamed(owner);
     const selector = resource && (await lists.source.selectorOf(resource, object));
     const fieldSelector = selector && fields?.get(owner);
-    return { ...selected(object.namespace, withoutVarying(selector ?? {})), ...(fieldSelector && { fieldSelector }) };
+    return {
+      ...selected(object.namespace, withoutVarying(selector ?? {})),
+      ...(fieldSelector && { fieldSelector }),
+    };
   });
   await lists.read(await Promise.all(queries), 0);
 }
 
 /** For each of these pods, a ready replica on another node if there is one. A few pods with the same labels nearly always include one. */
 export async function readReplicasOf(lists: PodLists, pods: readonly Pod[]): Promise<void> {
-  const replicated = pods.filter((pod) => isServing(pod) && staysBecause(pod) === undefined && !runsToCompletion(pod));
+  const replicated = pods.filter(
+    (pod) => isServing(pod) && staysBecause(pod) === undefined && !runsToCompletion(pod),
+  );
   const [...firsts] = groupBy(replicated, replicatedBy);
   const alone = (): readonly Pod[] => {
     const serving = groupBy(lists.isComplete ? [] : lists.pods.filter(isServing), replicatedBy);
-    return firsts.flatMap(([key, [pod]]) => (serving.get(key)?.every(({ spec }) => spec?.nodeName === pod!.spec?.nodeName) ? pod! : []));
+    return firsts.flatMap(([key, [pod]]) =>
+      serving.get(key)?.every(({ spec }) => spec?.nodeName === pod!.spec?.nodeName) ? pod! : [],
+    );
   };
-  const elsewhere = ({ spec }: Pod): string => `spec.nodeName!=${spec?.nodeName ?? ''},status.phase=Running`;
+  const elsewhere = ({ spec }: Pod): string =>
+    `spec.nodeName!=${spec?.nodeName ?? ''},status.phase=Running`;
   const alike = (pod: Pod, limit: number): PodQuery => ({
-    ...selected(pod.metadata?.namespace ?? '', withoutVarying({ matchLabels: pod.metadata?.labels ?? {} })),
+    ...selected(
+      pod.metadata?.namespace ?? '',
+      withoutVarying({ matchLabels: pod.metadata?.labels ?? {} }),
+    ),
     fieldSelector: elsewhere(pod),
     limit,
   });
   for (const limit of [1, usualReplicas]) await lists.read(alone().map((pod) => alike(pod, limit)));
-  await readWorkloads(lists, alone().map(ownerOf), new Map(alone().map((pod) => [ownerOf(pod), elsewhere(pod)])));
+  await readWorkloads(
+    lists,
+    alone().map(ownerOf),
+    new Map(alone().map((pod) => [ownerOf(pod), elsewhere(pod)])),
+  );
 }
 
 const valuesPerList = 100;
@@ -66,12 +92,23 @@ const inParts = <T>(items: readonly T[]): readonly (readonly T[])[] =>
   );
 
 /** The pods of the workloads that the last wave evicted. Those of Deployments come in one list, which is long enough to be compressed. */
-export async function readEvicted(lists: PodLists, { workloads, workloadFacts = [] }: RolloutProgress): Promise<void> {
+export async function readEvicted(
+  lists: PodLists,
+  { workloads, workloadFacts = [] }: RolloutProgress,
+): Promise<void> {
   const owners = workloads.map((_, index) => workloadFacts[index]?.owner ?? '');
   if (owners.includes('')) return lists.readAll();
-  const hashes = [...new Set(owners.flatMap((owner) => /^ReplicaSet\/.*-(\w+)$/.exec(owner)?.[1] ?? []))];
-  await lists.read(inParts(hashes).map((part) => ({ labelSelector: `${templateHash} in (${part.join()})` })));
-  const found = new Set(lists.pods.filter(({ metadata }) => hashes.includes(metadata?.labels?.[templateHash] ?? '')).map(ownerOf));
+  const hashes = [
+    ...new Set(owners.flatMap((owner) => /^ReplicaSet\/.*-(\w+)$/.exec(owner)?.[1] ?? [])),
+  ];
+  await lists.read(
+    inParts(hashes).map((part) => ({ labelSelector: `${templateHash} in (${part.join()})` })),
+  );
+  const found = new Set(
+    lists.pods
+      .filter(({ metadata }) => hashes.includes(metadata?.labels?.[templateHash] ?? ''))
+      .map(ownerOf),
+  );
   await readWorkloads(
     lists,
     owners.filter((owner) => !found.has(owner)),
@@ -89,30 +126,50 @@ export async function readUnplaced(lists: PodLists): Promise<void> {
  * a node. Pending pods lead to those among the nodes that have not been read at all.
  */
 export async function readFailing(lists: PodLists, updated: readonly string[]): Promise<void> {
-  if (!updated.every((name) => lists.hasNode(name))) await lists.read([{ fieldSelector: 'status.phase=Pending,spec.nodeName!=' }]);
+  if (!updated.every((name) => lists.hasNode(name)))
+    await lists.read([{ fieldSelector: 'status.phase=Pending,spec.nodeName!=' }]);
   const on = indexPods(lists.isComplete ? [] : lists.pods);
   await lists.readNodes(updated.filter((name) => nothingStarts(on(name), 1)));
 }
 
 const podsOf = (...budgets: readonly PodDisruptionBudget[]): PodQuery =>
-  selected(budgets[0]?.metadata?.namespace ?? '', ...budgets.map(({ spec }) => spec?.selector ?? {}));
+  selected(
+    budgets[0]?.metadata?.namespace ?? '',
+    ...budgets.map(({ spec }) => spec?.selector ?? {}),
+  );
 
 /** Budgets that select by the same keys share a list across namespaces, if that makes it long enough to be compressed. */
 function podsOfEach(budgets: readonly PodDisruptionBudget[]): readonly PodQuery[] {
   const labelsOf = ({ spec }: PodDisruptionBudget) => spec?.selector?.matchLabels ?? {};
-  const alike = groupBy([...new Set(budgets)], (budget) => JSON.stringify(Object.keys(labelsOf(budget)).sort()));
+  const alike = groupBy([...new Set(budgets)], (budget) =>
+    JSON.stringify(Object.keys(labelsOf(budget)).sort()),
+  );
   return [...alike.values()].flatMap(inParts).flatMap((some) => {
     const keys = Object.keys(labelsOf(some[0]!));
-    const expected = some.reduce((sum, { status }) => sum + (status?.expectedPods ?? usualReplicas), 0);
-    if (keys.length === 0 || some.length === 1 || expected < longList) return some.map((budget) => podsOf(budget));
-    const matchExpressions = keys.map((key) => ({ key, operator: 'In' as const, values: some.map((budget) => labelsOf(budget)[key]!) }));
+    const expected = some.reduce(
+      (sum, { status }) => sum + (status?.expectedPods ?? usualReplicas),
+      0,
+    );
+    if (keys.length === 0 || some.length === 1 || expected < longList)
+      return some.map((budget) => podsOf(budget));
+    const matchExpressions = keys.map((key) => ({
+      key,
+      operator: 'In' as const,
+      values: some.map((budget) => labelsOf(budget)[key]!),
+    }));
     return selected(undefined, { matchExpressions });
   });
 }
 
 /** The pods of budgets that cover these: to compute a status that is not current, and to name the unhealthy ones. */
-export function readBudgetsOf(lists: PodLists, pods: readonly Pod[], budgets: readonly PodDisruptionBudget[]) {
-  const isLacking = ({ status: { currentHealthy = 0, expectedPods = 0 } = {} }: PodDisruptionBudget) => currentHealthy < expectedPods;
+export function readBudgetsOf(
+  lists: PodLists,
+  pods: readonly Pod[],
+  budgets: readonly PodDisruptionBudget[],
+) {
+  const isLacking = ({
+    status: { currentHealthy = 0, expectedPods = 0 } = {},
+  }: PodDisruptionBudget) => currentHealthy < expectedPods;
   const isNeeded = (budget: PodDisruptionBudget): boolean =>
     allowedBy(budget) === undefined || (allowedBy(budget) === 0 && isLacking(budget));
   const needed = lists.isComplete ? [] : pods.flatMap(indexBudgets(budgets.filter(isNeeded)));
@@ -123,22 +180,42 @@ export function readBudgetsOf(lists: PodLists, pods: readonly Pod[], budgets: re
 const maximumPairs = 200;
 
 /** The pods that no drain can evict, on any node: under a budget that allows nothing, under two budgets, or tied to their node. */
-export async function readUnevictable(lists: PodLists, nodes: readonly Node[], all: readonly PodDisruptionBudget[]): Promise<void> {
+export async function readUnevictable(
+  lists: PodLists,
+  nodes: readonly Node[],
+  all: readonly PodDisruptionBudget[],
+): Promise<void> {
   const budgets = lists.isComplete ? [] : all.filter(({ spec }) => spec?.selector !== undefined);
   const isRefusing = (budget: PodDisruptionBudget): boolean => (allowedBy(budget) ?? 0) === 0;
-  const tiedClaims = indexTiedClaims(budgets.every(isRefusing) ? [] : readVolumes(await lists.source.volumes()));
-  const withTiedPods = new Set(nodes.flatMap((node) => [...tiedClaims(node)].map((claim) => claim.split('/')[0])));
-  const isSuspect = (budget: PodDisruptionBudget): boolean => isRefusing(budget) || withTiedPods.has(budget.metadata?.namespace);
+  const tiedClaims = indexTiedClaims(
+    budgets.every(isRefusing) ? [] : readVolumes(await lists.source.volumes()),
+  );
+  const withTiedPods = new Set(
+    nodes.flatMap((node) => [...tiedClaims(node)].map((claim) => claim.split('/')[0])),
+  );
+  const isSuspect = (budget: PodDisruptionBudget): boolean =>
+    isRefusing(budget) || withTiedPods.has(budget.metadata?.namespace);
   const others = budgets.filter((budget) => !isSuspect(budget));
-  const pairs = [...groupBy(others, ({ metadata }) => metadata?.namespace ?? '').values()].flatMap((inNamespace) =>
-    inNamespace.flatMap((first, index) =>
-      inNamespace.slice(index + 1).flatMap((second) => (mayOverlap(first, second) ? [[first, second]] : [])),
-    ),
+  const pairs = [...groupBy(others, ({ metadata }) => metadata?.namespace ?? '').values()].flatMap(
+    (inNamespace) =>
+      inNamespace.flatMap((first, index) =>
+        inNamespace
+          .slice(index + 1)
+          .flatMap((second) => (mayOverlap(first, second) ? [[first, second]] : [])),
+      ),
   );
   const isFew = pairs.length <= maximumPairs;
-  await lists.read(podsOfEach([...budgets.filter(isSuspect), ...(isFew ? [] : pairs.flat())]), usualReplicas);
+  await lists.read(
+    podsOfEach([...budgets.filter(isSuspect), ...(isFew ? [] : pairs.flat())]),
+    usualReplicas,
+  );
   await lists.read(isFew ? pairs.map((pair) => podsOf(...pair)) : [], 0);
 }
 
-const mayOverlap = ({ spec: first }: PodDisruptionBudget, { spec: second }: PodDisruptionBudget): boolean =>
-  Object.entries(first?.selector?.matchLabels ?? {}).every(([key, value]) => (own(second?.selector?.matchLabels, key) ?? value) === value);
+const mayOverlap = (
+  { spec: first }: PodDisruptionBudget,
+  { spec: second }: PodDisruptionBudget,
+): boolean =>
+  Object.entries(first?.selector?.matchLabels ?? {}).every(
+    ([key, value]) => (own(second?.selector?.matchLabels, key) ?? value) === value,
+  );

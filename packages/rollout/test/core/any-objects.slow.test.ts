@@ -22,10 +22,14 @@ const ready = { type: 'Ready', status: 'True' };
 const inStep = (reason: string, lastTransitionTime = now) => ({
   metadata: { labels: selected },
   spec: { unschedulable: true },
-  status: { conditions: [ready, { type: 'InPlaceUpdate', status: 'True', reason, lastTransitionTime }] },
+  status: {
+    conditions: [ready, { type: 'InPlaceUpdate', status: 'True', reason, lastTransitionTime }],
+  },
 });
 const tainted = (key: string) => ({ spec: { taints: [{ key, effect: 'NoSchedule' }] } });
-const annotated = (annotations: Readonly<Record<string, string>>) => ({ metadata: { annotations } });
+const annotated = (annotations: Readonly<Record<string, string>>) => ({
+  metadata: { annotations },
+});
 const patched = (node: Node, ...patches: readonly object[]): Node =>
   patches.reduce<Node>((sum, patch) => mergePatch(sum, patch) as Node, node);
 const asCandidate = { metadata: { labels: candidate } };
@@ -38,10 +42,16 @@ const nodeStates = [
   { metadata: { labels: controlPlane } },
   { ...asCandidate, spec: { unschedulable: true } },
   { ...asCandidate, ...tainted('karpenter.sh/disrupted') },
-  { ...asCandidate, spec: { providerID: 'p' }, status: { conditions: [{ type: 'Ready', status: 'Unknown', lastTransitionTime: now }] } },
+  {
+    ...asCandidate,
+    spec: { providerID: 'p' },
+    status: { conditions: [{ type: 'Ready', status: 'Unknown', lastTransitionTime: now }] },
+  },
   { spec: { providerID: 'p' } },
   { metadata: { labels: candidate, annotations: { 'inplace.gardener.cloud/hold': '{}' } } },
-  ...['SelectedForUpdate', 'ReadyForUpdate', 'UpdateFailed', 'UpdateSuccessful'].map((reason) => inStep(reason)),
+  ...['SelectedForUpdate', 'ReadyForUpdate', 'UpdateFailed', 'UpdateSuccessful'].map((reason) =>
+    inStep(reason),
+  ),
 ];
 const podStates = [
   {},
@@ -50,17 +60,28 @@ const podStates = [
   { spec: { terminationGracePeriodSeconds: 3600 } },
   { metadata: { finalizers: ['example.com/keep'] } },
   { metadata: { annotations: { 'karpenter.sh/do-not-disrupt': 'true' } } },
-  { ...annotated({ 'inplace.gardener.cloud/do-not-disturb': 'true' }), spec: { restartPolicy: 'Never' } },
+  {
+    ...annotated({ 'inplace.gardener.cloud/do-not-disturb': 'true' }),
+    spec: { restartPolicy: 'Never' },
+  },
   { metadata: { ownerReferences: [] } },
 ];
-const policies: readonly PoolPolicy[] = [{}, { maxUnavailable: 3 }, { canary: 1, soak: '1h', waitForPods: true, maxUnavailable: 2 }];
+const policies: readonly PoolPolicy[] = [
+  {},
+  { maxUnavailable: 3 },
+  { canary: 1, soak: '1h', waitForPods: true, maxUnavailable: 2 },
+];
 
 /** Six nodes in three zones, in any state, before or after the controller has had its turn. */
 const worlds = fc
   .record({
     nodes: fc.array(fc.constantFrom<object>(...nodeStates), { minLength: 6, maxLength: 6 }),
-    pods: fc.array(fc.tuple(fc.integer({ min: 1, max: 6 }), fc.constantFrom(...podStates)), { maxLength: 8 }),
-    budgets: fc.subarray([budget(2, 0, 'none'), budget(1, 0, 'used'), budget(2, 1, 'one')], { maxLength: 2 }),
+    pods: fc.array(fc.tuple(fc.integer({ min: 1, max: 6 }), fc.constantFrom(...podStates)), {
+      maxLength: 8,
+    }),
+    budgets: fc.subarray([budget(2, 0, 'none'), budget(1, 0, 'used'), budget(2, 1, 'one')], {
+      maxLength: 2,
+    }),
     policy: fc.constantFrom(...policies),
     isSettled: fc.boolean(),
   })
@@ -91,7 +112,8 @@ const resultsOf = (pool: PoolSnapshot, policy: PoolPolicy) => ({
 
 describe('under every driver', () => {
   it('the order of the objects changes no result', () => {
-    const shuffled = <T>(list: readonly T[] = []) => fc.shuffledSubarray([...list], { minLength: list.length });
+    const shuffled = <T>(list: readonly T[] = []) =>
+      fc.shuffledSubarray([...list], { minLength: list.length });
     const orders = worlds.chain(({ pool, policy }) =>
       fc
         .record({
@@ -115,8 +137,12 @@ describe('under every driver', () => {
   it('every code is in the table', () => {
     fc.assert(
       fc.property(worlds, ({ pool, policy }) => {
-        const blockers = Object.values(explainers).flatMap((explainer) => Object.values(explainer(pool, policy, now)));
-        expect(Object.keys(blockerCodes)).toEqual(expect.arrayContaining(blockers.flatMap((blocker) => blocker?.code ?? [])));
+        const blockers = Object.values(explainers).flatMap((explainer) =>
+          Object.values(explainer(pool, policy, now)),
+        );
+        expect(Object.keys(blockerCodes)).toEqual(
+          expect.arrayContaining(blockers.flatMap((blocker) => blocker?.code ?? [])),
+        );
       }),
       { numRuns: 60 },
     );
@@ -136,22 +162,50 @@ describe('text of any length that a node writes stays out of the records', () =>
     failure: annotated({ [marks.updateFailedReason]: long }),
     taint: tainted(long),
     device: { status: { allocatable: { [`example.com/${long}`]: '1' } } },
-    condition: { status: { conditions: [ready, { type: `${long}Problem`, status: 'True', lastTransitionTime: longTime }] } },
+    condition: {
+      status: {
+        conditions: [
+          ready,
+          { type: `${long}Problem`, status: 'True', lastTransitionTime: longTime },
+        ],
+      },
+    },
     'time of a condition': inStep('UpdateSuccessful', longTime),
   };
   const policy = { canary: 1, soak: '1h', pauseBetweenWaves: '1m', order: 'zone-by-zone' } as const;
-  const done = { metadata: { labels: { [marks.candidate]: null, [marks.selected]: null } }, spec: { unschedulable: false } };
-  const steps = [asCandidate, inStep('SelectedForUpdate'), inStep('UpdateFailed'), inStep('UpdateSuccessful'), done];
+  const done = {
+    metadata: { labels: { [marks.candidate]: null, [marks.selected]: null } },
+    spec: { unschedulable: false },
+  };
+  const steps = [
+    asCandidate,
+    inStep('SelectedForUpdate'),
+    inStep('UpdateFailed'),
+    inStep('UpdateSuccessful'),
+    done,
+  ];
 
   it.each(Object.entries(texts))('%s', (_, text) => {
     const start = labelledPool({ nodes: 2 });
     const driver = drive(start, policy);
     const sizes: number[] = [];
-    let [node, lease, record]: [Node, unknown, string | undefined] = [start.nodes[0]!, undefined, undefined];
+    let [node, lease, record]: [Node, unknown, string | undefined] = [
+      start.nodes[0]!,
+      undefined,
+      undefined,
+    ];
     for (const step of steps) {
       node = patched(node, step, text);
-      const objects = { nodes: [node, patched(start.nodes[1]!, asCandidate)], pods: [], budgets: [] };
-      const { writes } = planConductor({ ...objects, pool: 'gpu', lease: lease as never }, policy, now);
+      const objects = {
+        nodes: [node, patched(start.nodes[1]!, asCandidate)],
+        pods: [],
+        budgets: [],
+      };
+      const { writes } = planConductor(
+        { ...objects, pool: 'gpu', lease: lease as never },
+        policy,
+        now,
+      );
       lease = writes.find(({ purpose }) => purpose === 'record')?.body ?? lease;
       ({ record } = planNodes({ ...objects, target: 'v2', record }, policy, now));
       driver.patchNode('node-01', step);

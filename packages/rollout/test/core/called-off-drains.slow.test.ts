@@ -25,11 +25,18 @@ function stuck<Pool extends Rollout>(pool: Pool): Pool {
 
 const stuckPool = (kind: Kind, policy: PoolPolicy = {}): Rollout => stuck(kinds[kind](policy, 3));
 
-const hold = (pool: Rollout, given: Hold | undefined, name = first): Rollout => pool.change(name, holdPatch(given));
+const hold = (pool: Rollout, given: Hold | undefined, name = first): Rollout =>
+  pool.change(name, holdPatch(given));
 const isCordoned = (pool: Rollout): boolean => pool.node(first).spec?.unschedulable === true;
 
 const forced = { drainTimeout: '20m', onDrainTimeout: 'force' } as const;
-const claiming = ['Machines', 'manual Machines', 'planNodes', 'InPlacePool', 'manual InPlacePool'] as const;
+const claiming = [
+  'Machines',
+  'manual Machines',
+  'planNodes',
+  'InPlacePool',
+  'manual InPlacePool',
+] as const;
 
 describe.each([...claiming, 'conductor'] as const)('%s', (kind) => {
   it('gives the node back, deletes no pod, updates the others, and the node after its release', () => {
@@ -39,7 +46,11 @@ describe.each([...claiming, 'conductor'] as const)('%s', (kind) => {
     pool.update(second);
     pool.update(third);
     pool.run(30);
-    expect([pool.state(), pool.pods.length, pool.report().poolStatus.state]).toEqual(['', 1, 'held']);
+    expect([pool.state(), pool.pods.length, pool.report().poolStatus.state]).toEqual([
+      '',
+      1,
+      'held',
+    ]);
 
     pool.refusal = () => undefined;
     hold(pool, undefined).update(first);
@@ -88,7 +99,11 @@ describe.each(claiming)('%s', (kind) => {
     pool.after(0);
     pool.fail(first).after(1);
     block(pool).retry(first).run(30);
-    expect([isCordoned(pool), pool.drained(), pool.said()]).toEqual([true, [], expect.not.stringContaining('is canceled at')]);
+    expect([isCordoned(pool), pool.drained(), pool.said()]).toEqual([
+      true,
+      [],
+      expect.not.stringContaining('is canceled at'),
+    ]);
 
     pool.refusal = () => undefined;
     pool.run(10).update(first);
@@ -97,21 +112,30 @@ describe.each(claiming)('%s', (kind) => {
   });
 
   it('gives it back at the timeout if its last update ran under another orchestrator', () => {
-    const attempt = JSON.stringify({ bootID: 'b', started: '2026-01-01T00:00:00Z', ended: '2026-01-01T00:10:00Z' });
+    const attempt = JSON.stringify({
+      bootID: 'b',
+      started: '2026-01-01T00:00:00Z',
+      ended: '2026-01-01T00:10:00Z',
+    });
     const pool = kinds[kind]({ drainTimeout: '20m', onDrainTimeout: 'give-back' }, 1);
     stuck(pool.change(first, { metadata: { annotations: { [marks.attempt]: attempt } } })).run(30);
     expect(isCordoned(pool)).toBe(false);
   });
 
   it('says that the node is about to come back', () => {
-    expect(hold(stuckPool(kind), { cancelDrain: true }).said()).toContain('a hold has canceled its drain, so it is uncordoned next');
+    expect(hold(stuckPool(kind), { cancelDrain: true }).said()).toContain(
+      'a hold has canceled its drain, so it is uncordoned next',
+    );
   });
 });
 
-it.each(['Machines', 'planNodes', 'InPlacePool'] as const)('%s: a pause does not keep the node', (kind) => {
-  const pool = hold(stuckPool(kind).pause(true), { cancelDrain: true });
-  expect(pool.stateAfter(0)).toBe('');
-});
+it.each(['Machines', 'planNodes', 'InPlacePool'] as const)(
+  '%s: a pause does not keep the node',
+  (kind) => {
+    const pool = hold(stuckPool(kind).pause(true), { cancelDrain: true });
+    expect(pool.stateAfter(0)).toBe('');
+  },
+);
 
 it("takes back a person's selection, so that a release starts no drain", () => {
   const pool = stuckPool('manual InPlacePool');
@@ -139,7 +163,11 @@ it('lets no node follow a canary that asked again, was given back, and cannot an
   expect(isCordoned(pool)).toBe(true);
   const report = JSON.parse(pool.node(first).metadata!.annotations![marks.hostReport]!) as object;
   pool.silent.add(first);
-  pool.change(first, { metadata: { annotations: { [marks.hostReport]: JSON.stringify({ ...report, state: 'error' }) } } });
+  pool.change(first, {
+    metadata: {
+      annotations: { [marks.hostReport]: JSON.stringify({ ...report, state: 'error' }) },
+    },
+  });
   hold(pool, { cancelDrain: true }).run(60);
   expect([isCordoned(pool), pool.started]).toEqual([false, [first, first]]);
 });
@@ -151,7 +179,10 @@ it('gives back a node that has asked again in the round in which it was updated'
   const reached = decodeNode(pool.node(first)).marks.attempt!.target;
   block(pool).update(second);
   if (pool.drained().includes(third)) pool.update(third);
-  expect([isCordoned(pool), decodeNode(pool.node(first)).marks.claim?.target]).toEqual([true, reached]);
+  expect([isCordoned(pool), decodeNode(pool.node(first)).marks.claim?.target]).toEqual([
+    true,
+    reached,
+  ]);
   hold(pool, { cancelDrain: true }).after(0);
   expect(isCordoned(pool)).toBe(false);
 });
@@ -162,14 +193,21 @@ it.each<[string, (pool: Rollout) => unknown]>([
 ])('gives the node back in a pool with %s', (_, damage) => {
   const pool = stuckPool('InPlacePool');
   damage(pool);
-  expect([pool.stateAfter(1), hold(pool, { cancelDrain: true }).stateAfter(0)]).toEqual(['away 1', '']);
+  expect([pool.stateAfter(1), hold(pool, { cancelDrain: true }).stateAfter(0)]).toEqual([
+    'away 1',
+    '',
+  ]);
 });
 
 it('does not wait for an agent that has not answered its claim', () => {
   const pool = stuckPool('InPlacePool');
   pool.silent.add(first);
   const report = JSON.parse(pool.node(first).metadata!.annotations![marks.hostReport]!) as object;
-  pool.change(first, { metadata: { annotations: { [marks.hostReport]: JSON.stringify({ ...report, heard: '' }) } } }).after(0);
+  pool
+    .change(first, {
+      metadata: { annotations: { [marks.hostReport]: JSON.stringify({ ...report, heard: '' }) } },
+    })
+    .after(0);
   expect(pool.said()).toContain('until the agent has answered');
   hold(pool, { cancelDrain: true }).after(0);
   expect(isCordoned(pool)).toBe(false);
@@ -178,28 +216,39 @@ it('does not wait for an agent that has not answered its claim', () => {
 describe('a draining host that has become up to date', () => {
   const rebootByHand = (pool: Rollout): Rollout => (pool.updated.add(first), pool);
 
-  it.each(['InPlacePool', 'manual InPlacePool'] as const)('%s: keeps its pod, and the pool completes', (kind) => {
-    const pool = rebootByHand(stuckPool(kind, forced));
-    pool.after(0);
-    expect([isCordoned(pool), decodeNode(pool.node(first)).phase]).toEqual([false, 'Idle']);
-    pool.update(second);
-    pool.update(third);
-    expect([pool.run(30).pods.length, pool.report().isComplete]).toEqual([1, true]);
-  });
+  it.each(['InPlacePool', 'manual InPlacePool'] as const)(
+    '%s: keeps its pod, and the pool completes',
+    (kind) => {
+      const pool = rebootByHand(stuckPool(kind, forced));
+      pool.after(0);
+      expect([isCordoned(pool), decodeNode(pool.node(first)).phase]).toEqual([false, 'Idle']);
+      pool.update(second);
+      pool.update(third);
+      expect([pool.run(30).pods.length, pool.report().isComplete]).toEqual([1, true]);
+    },
+  );
 
   it('is no canary: the next node goes alone, and soaks', () => {
-    const pool = rebootByHand(stuckPool('InPlacePool', { canary: 1, soak: '1h', maxUnavailable: 2 }));
+    const pool = rebootByHand(
+      stuckPool('InPlacePool', { canary: 1, soak: '1h', maxUnavailable: 2 }),
+    );
     expect(pool.stateAfter(0)).toBe('away 2');
     pool.update(second);
     expect([pool.stateAfter(59), pool.stateAfter(1)]).toEqual(['', 'away 3']);
   });
 
-  it.each(['before', 'after'])('is not held against the version if it is down %s its report', (when) => {
-    const pool = stuckPool('InPlacePool', { canary: 1, soak: '10m', maxUnavailable: 2 });
-    if (when === 'after') rebootByHand(pool).after(1);
-    rebootByHand(pool.change(first, notReady)).run(8);
-    expect([pool.state(), pool.said()]).toEqual(['away 2', expect.not.stringMatching(/degraded|unhealthy/)]);
-  });
+  it.each(['before', 'after'])(
+    'is not held against the version if it is down %s its report',
+    (when) => {
+      const pool = stuckPool('InPlacePool', { canary: 1, soak: '10m', maxUnavailable: 2 });
+      if (when === 'after') rebootByHand(pool).after(1);
+      rebootByHand(pool.change(first, notReady)).run(8);
+      expect([pool.state(), pool.said()]).toEqual([
+        'away 2',
+        expect.not.stringMatching(/degraded|unhealthy/),
+      ]);
+    },
+  );
 
   it('counts as canceled for the hooks', () => {
     const pool = kinds.InPlacePool({ hooks: [{ name: 'noout', url }] }, 1);
@@ -239,13 +288,19 @@ describe('a draining host that has become up to date', () => {
 
   class Judged extends Plain {
     override plan() {
-      return planNodes(this.snapshot(), this.policy, this.time(), { isUpdated: ({ metadata }) => this.updated.has(metadata!.name!) });
+      return planNodes(this.snapshot(), this.policy, this.time(), {
+        isUpdated: ({ metadata }) => this.updated.has(metadata!.name!),
+      });
     }
   }
 
   it("planNodes: is given back by the caller's isUpdated", () => {
     const pool = rebootByHand(stuck(new Judged(forced, 1)));
-    expect([pool.run(30).state(), pool.pods.length, pool.report().isComplete]).toEqual(['', 1, true]);
+    expect([pool.run(30).state(), pool.pods.length, pool.report().isComplete]).toEqual([
+      '',
+      1,
+      true,
+    ]);
   });
 
   it('planNodes: is updated again on a retry, even if no attempt is recorded and its pods stay', () => {

@@ -10,9 +10,17 @@ import { drive } from '../support/pool-driver.js';
 import { drivers, job, marked, poolWith, wavesOf } from './jobs.js';
 
 const notReady = (status = 'False') => ({ status: { conditions: [{ type: 'Ready', status }] } });
-const closesNode = (write: Write): boolean => 'body' in write && JSON.stringify(write.body).includes(`"key":"${marks.closed}"`);
-const timed = { metadata: { annotations: { 'karpenter.sh/do-not-disrupt': '2h' } }, status: { startTime: '2026-11-30T11:00:00Z' } };
-const owners = { machines: 'gardener-inplace', nodes: 'gardener-inplace', manual: 'inplace-conductor-gpu' };
+const closesNode = (write: Write): boolean =>
+  'body' in write && JSON.stringify(write.body).includes(`"key":"${marks.closed}"`);
+const timed = {
+  metadata: { annotations: { 'karpenter.sh/do-not-disrupt': '2h' } },
+  status: { startTime: '2026-11-30T11:00:00Z' },
+};
+const owners = {
+  machines: 'gardener-inplace',
+  nodes: 'gardener-inplace',
+  manual: 'inplace-conductor-gpu',
+};
 
 describe.each(drivers)('a node with marked jobs (%s)', (driver) => {
   /** One job on each node. */
@@ -21,7 +29,12 @@ describe.each(drivers)('a node with marked jobs (%s)', (driver) => {
 
   it.each<[string, readonly Pod[], PoolPolicy, string]>([
     ['a job', [job(1)], {}, 'closed 1'],
-    ['a job that is retried', [pod('a', first, { metadata: marked, spec: { restartPolicy: 'OnFailure' } })], {}, 'closed 1'],
+    [
+      'a job that is retried',
+      [pod('a', first, { metadata: marked, spec: { restartPolicy: 'OnFailure' } })],
+      {},
+      'closed 1',
+    ],
     ['a mark with an end', [pod('a', first, timed)], { podHoldTimeout: '3h' }, 'closed 1'],
     ['a job beside an unmarked server', [job(1), pod('a', first)], {}, 'closed 1'],
     ['a job beside a marked server', [job(1), pod('a', first, { metadata: marked })], {}, ''],
@@ -34,27 +47,42 @@ describe.each(drivers)('a node with marked jobs (%s)', (driver) => {
 
   it('goes after the other nodes, uses a slot, and leaves no mark', () => {
     const pool = poolWith(driver, 3, [job(1), job(2)]);
-    expect([pool.stateAfter(0), pool.succeed(third).stateAfter(1), pool.stateAfter(30)]).toEqual(['away 3', 'closed 1', 'closed 1']);
+    expect([pool.stateAfter(0), pool.succeed(third).stateAfter(1), pool.stateAfter(30)]).toEqual([
+      'away 3',
+      'closed 1',
+      'closed 1',
+    ]);
     expect([
       pool.setPhase('job-1', 'Succeeded').stateAfter(0),
       pool.succeed(first).stateAfter(1),
       pool.setPhase('job-2', 'Succeeded').stateAfter(0),
     ]).toEqual(['away 1', 'closed 2', 'away 2']);
-    expect([pool.succeed(second).stateAfter(1), pool.report().nodes.map(({ blocker }) => blocker.code)]).toEqual([
-      '',
-      ['DONE', 'DONE', 'DONE'],
-    ]);
+    expect([
+      pool.succeed(second).stateAfter(1),
+      pool.report().nodes.map(({ blocker }) => blocker.code),
+    ]).toEqual(['', ['DONE', 'DONE', 'DONE']]);
   });
 
   it('keeps its turn when another node has become free', () => {
     const pool = busy(2);
-    expect([pool.stateAfter(0), pool.setPhase('job-2', 'Succeeded').stateAfter(10)]).toEqual(['closed 1', 'closed 1']);
+    expect([pool.stateAfter(0), pool.setPhase('job-2', 'Succeeded').stateAfter(10)]).toEqual([
+      'closed 1',
+      'closed 1',
+    ]);
   });
 
   it('has a timeout of its own, which counts towards no deadline of the update', () => {
     const pool = busy(2, { drainTimeout: '30m' });
-    expect([pool.stateAfter(0), pool.stateAfter(179), pool.stateAfter(1)]).toEqual(['closed 1', 'closed 1', 'away 1']);
-    expect([pool.succeed(first).stateAfter(5), pool.stateAfter(179), pool.stateAfter(1)]).toEqual(['closed 2', 'closed 2', 'away 2']);
+    expect([pool.stateAfter(0), pool.stateAfter(179), pool.stateAfter(1)]).toEqual([
+      'closed 1',
+      'closed 1',
+      'away 1',
+    ]);
+    expect([pool.succeed(first).stateAfter(5), pool.stateAfter(179), pool.stateAfter(1)]).toEqual([
+      'closed 2',
+      'closed 2',
+      'away 2',
+    ]);
   });
 
   it('takes no pod between its closing and its cordon', () => {
@@ -68,36 +96,56 @@ describe.each(drivers)('a node with marked jobs (%s)', (driver) => {
   it('is named with its owner, and so is the reason why the others wait', () => {
     const pool = poolWith(driver, 2, [job(1), job(2)]);
     pool.stateAfter(0);
-    expect(pool.node(first).spec?.taints).toContainEqual({ key: marks.closed, value: owners[driver], effect: 'NoSchedule' });
+    expect(pool.node(first).spec?.taints).toContainEqual({
+      key: marks.closed,
+      value: owners[driver],
+      effect: 'NoSchedule',
+    });
     expect(
       pool
         .setPhase('job-2', 'Succeeded')
         .report()
         .nodes.map(({ blocker }) => blocker),
     ).toMatchObject([
-      { code: 'HELD_BY_POD', help: expect.stringContaining('is tainted NoSchedule'), until: '2026-11-30T13:00:00Z' },
-      { code: 'HELD_BY_POD', cause: 'it is the turn of node-01, where do-not-disturb pods may finish first' },
+      {
+        code: 'HELD_BY_POD',
+        help: expect.stringContaining('is tainted NoSchedule'),
+        until: '2026-11-30T13:00:00Z',
+      },
+      {
+        code: 'HELD_BY_POD',
+        cause: 'it is the turn of node-01, where do-not-disturb pods may finish first',
+      },
     ]);
   });
 
   it('is opened by a hold, and gets a new timeout afterwards', () => {
     const pool = busy(1);
-    expect([pool.stateAfter(0), pool.change(first, holdPatch({})).stateAfter(170)]).toEqual(['closed 1', '']);
-    expect([pool.change(first, holdPatch(undefined)).stateAfter(0), pool.stateAfter(179), pool.stateAfter(1)]).toEqual([
+    expect([pool.stateAfter(0), pool.change(first, holdPatch({})).stateAfter(170)]).toEqual([
       'closed 1',
-      'closed 1',
-      'away 1',
+      '',
     ]);
+    expect([
+      pool.change(first, holdPatch(undefined)).stateAfter(0),
+      pool.stateAfter(179),
+      pool.stateAfter(1),
+    ]).toEqual(['closed 1', 'closed 1', 'away 1']);
   });
 
   it("is opened when a person cordons it, and keeps that person's cordon", () => {
     const pool = busy(1);
-    expect([pool.stateAfter(0), pool.change(first, { spec: { unschedulable: true } }).stateAfter(1)]).toEqual(['closed 1', 'away 1']);
+    expect([
+      pool.stateAfter(0),
+      pool.change(first, { spec: { unschedulable: true } }).stateAfter(1),
+    ]).toEqual(['closed 1', 'away 1']);
   });
 
   it('is opened when failures stop the rollout', () => {
     const pool = poolWith(driver, 2, [job(1)], { maxUnavailable: 2, stopAfterFailures: 1 });
-    expect([pool.stateAfter(0), pool.fail(second).stateAfter(1)]).toEqual(['closed 1, away 2', 'away 2']);
+    expect([pool.stateAfter(0), pool.fail(second).stateAfter(1)]).toEqual([
+      'closed 1, away 2',
+      'away 2',
+    ]);
   });
 
   it('is opened when it leaves the pool', () => {
@@ -112,29 +160,32 @@ describe.each(drivers)('a node with marked jobs (%s)', (driver) => {
   it('outlasts a short outage of another node, but not one of an hour', () => {
     const pool = busy(2, { healthTimeout: '24h' });
     const other = (status: string) => pool.change(second, notReady(status));
-    expect([pool.stateAfter(0), other('False').stateAfter(10), pool.stateAfter(59), other('True').stateAfter(0)]).toEqual(
-      Array(4).fill('closed 1'),
-    );
-    expect([other('False').stateAfter(1), pool.setPhase('job-1', 'Succeeded').stateAfter(59), pool.stateAfter(1)]).toEqual([
-      'closed 1',
-      'closed 1',
-      '',
-    ]);
+    expect([
+      pool.stateAfter(0),
+      other('False').stateAfter(10),
+      pool.stateAfter(59),
+      other('True').stateAfter(0),
+    ]).toEqual(Array(4).fill('closed 1'));
+    expect([
+      other('False').stateAfter(1),
+      pool.setPhase('job-1', 'Succeeded').stateAfter(59),
+      pool.stateAfter(1),
+    ]).toEqual(['closed 1', 'closed 1', '']);
   });
 
   it('is not drained outside the window, is open during a long wait, and is closed again in time for the next window', () => {
     const pool = busy(1, { window: { start: '12:00', end: '13:00' } });
-    expect([pool.stateAfter(0), pool.stateAfter(60), pool.stateAfter(20 * 60 - 1), pool.stateAfter(1)]).toEqual([
-      'closed 1',
-      '',
-      '',
-      'closed 1',
-    ]);
-    expect([pool.setPhase('job-1', 'Succeeded').stateAfter(10), pool.stateAfter(169), pool.stateAfter(1)]).toEqual([
-      'closed 1',
-      'closed 1',
-      'away 1',
-    ]);
+    expect([
+      pool.stateAfter(0),
+      pool.stateAfter(60),
+      pool.stateAfter(20 * 60 - 1),
+      pool.stateAfter(1),
+    ]).toEqual(['closed 1', '', '', 'closed 1']);
+    expect([
+      pool.setPhase('job-1', 'Succeeded').stateAfter(10),
+      pool.stateAfter(169),
+      pool.stateAfter(1),
+    ]).toEqual(['closed 1', 'closed 1', 'away 1']);
   });
 
   it('is the only closed node until the canary has soaked', () => {
@@ -149,7 +200,13 @@ describe.each(drivers)('a node with marked jobs (%s)', (driver) => {
 
   it.each([2, 3, 4])('keeps the limit if the process dies after every %i writes', (writes) => {
     const pool = busy(3, { maxUnavailable: 2 });
-    const most = (): number => Math.max(...Array.from({ length: 30 }, () => (pool.step(writes), new Set(pool.state().match(/\d/g)).size)));
+    const most = (): number =>
+      Math.max(
+        ...Array.from(
+          { length: 30 },
+          () => (pool.step(writes), new Set(pool.state().match(/\d/g)).size),
+        ),
+      );
     expect([most(), pool.state()]).toEqual([2, 'closed 12']);
     pool.change(first, holdPatch({}));
     expect([most(), pool.state()]).toEqual([2, 'closed 23']);
@@ -160,17 +217,29 @@ describe.each(drivers)('a node with marked jobs (%s)', (driver) => {
     pool.admits = (write) => !closesNode(write);
     expect(pool.stateAfter(0)).toBe('');
     Object.assign(pool, { admits: () => true, isAfterGap: true });
-    expect([pool.stateAfter(600), pool.stateAfter(179), pool.stateAfter(1)]).toEqual(['closed 1', 'closed 1', 'away 1']);
+    expect([pool.stateAfter(600), pool.stateAfter(179), pool.stateAfter(1)]).toEqual([
+      'closed 1',
+      'closed 1',
+      'away 1',
+    ]);
   });
 
   it('loses a leftover taint of ours, and keeps those of others', () => {
     const pool = poolWith(driver, 2, [], { window: { start: '20:00', end: '22:00' } });
     const taint = (value: string) => ({ key: marks.closed, value, effect: 'NoSchedule' });
     const dedicated = { key: 'dedicated', effect: 'NoSchedule' };
-    pool.change(first, { spec: { taints: [dedicated, taint(owners[driver])] } }).change(second, { spec: { taints: [taint('alice')] } });
-    expect([pool.stateAfter(0), pool.node(first).spec?.taints?.[0]]).toEqual(['closed 2', dedicated]);
+    pool
+      .change(first, { spec: { taints: [dedicated, taint(owners[driver])] } })
+      .change(second, { spec: { taints: [taint('alice')] } });
+    expect([pool.stateAfter(0), pool.node(first).spec?.taints?.[0]]).toEqual([
+      'closed 2',
+      dedicated,
+    ]);
     expect(pool.report().warnings).toContainEqual(
-      expect.objectContaining({ code: 'NODE_CLOSED', detail: 'tainted NoSchedule by alice: node-02' }),
+      expect.objectContaining({
+        code: 'NODE_CLOSED',
+        detail: 'tainted NoSchedule by alice: node-02',
+      }),
     );
   });
 });
@@ -187,8 +256,14 @@ describe('with Machines', () => {
   });
 
   it('a node that surge makes surplus is closed, and deleted once its job has ended', () => {
-    const pool = drive({ ...poolBeforeUpdate({ nodes: 1, maxSurge: 1, maxUnavailable: 0 }), pods: [job(1)] });
-    const state = () => (pool.settle(), [pool.classes().length, JSON.stringify(pool.world.snapshot().nodes).includes(marks.closed)]);
+    const pool = drive({
+      ...poolBeforeUpdate({ nodes: 1, maxSurge: 1, maxUnavailable: 0 }),
+      pods: [job(1)],
+    });
+    const state = () => (
+      pool.settle(),
+      [pool.classes().length, JSON.stringify(pool.world.snapshot().nodes).includes(marks.closed)]
+    );
     state();
     pool.provideNodes();
     expect(state()).toEqual([2, true]);
@@ -201,7 +276,11 @@ describe('a conductor', () => {
   it('goes on if it may not close nodes', () => {
     const pool = poolWith('manual', 2, [job(1)], { maxUnavailable: 2 });
     pool.admits = (write) => !closesNode(write);
-    expect([pool.stateAfter(0), pool.stateAfter(59), pool.stateAfter(1)]).toEqual(['away 2', 'away 2', 'away 12']);
+    expect([pool.stateAfter(0), pool.stateAfter(59), pool.stateAfter(1)]).toEqual([
+      'away 2',
+      'away 2',
+      'away 12',
+    ]);
   });
 
   it('closes no node if another one has taken the slot first', () => {
@@ -218,16 +297,23 @@ describe('a conductor', () => {
     pool.stateAfter(0);
     pool.send(withdrawalWrites(pool.snapshot()));
     expect([pool.state(), withdrawalWrites(pool.snapshot())]).toEqual(['', []]);
-    expect([pool.stateAfter(50), pool.stateAfter(59), pool.stateAfter(1)]).toEqual(['closed 1', 'closed 1', 'away 1']);
+    expect([pool.stateAfter(50), pool.stateAfter(59), pool.stateAfter(1)]).toEqual([
+      'closed 1',
+      'closed 1',
+      'away 1',
+    ]);
   });
 });
 
-it.each(['machines', 'manual'] as const)('the forecast (%s) gives each closed node the rest of its own timeout', (driver) => {
-  const pool = poolWith(driver, 3, [job(1), job(2), job(3)], { maxUnavailable: 2 });
-  pool.change(first, holdPatch({})).stateAfter(0);
-  pool.change(first, holdPatch(undefined)).stateAfter(20);
-  expect(wavesOf(pool)).toEqual([
-    { afterMinutes: 40, nodes: ['node-02', 'node-03'] },
-    { afterMinutes: 110, nodes: ['node-01'] },
-  ]);
-});
+it.each(['machines', 'manual'] as const)(
+  'the forecast (%s) gives each closed node the rest of its own timeout',
+  (driver) => {
+    const pool = poolWith(driver, 3, [job(1), job(2), job(3)], { maxUnavailable: 2 });
+    pool.change(first, holdPatch({})).stateAfter(0);
+    pool.change(first, holdPatch(undefined)).stateAfter(20);
+    expect(wavesOf(pool)).toEqual([
+      { afterMinutes: 40, nodes: ['node-02', 'node-03'] },
+      { afterMinutes: 110, nodes: ['node-01'] },
+    ]);
+  },
+);

@@ -16,24 +16,47 @@ function inLockstep() {
   }));
   const outdated = (name: string): Node => {
     const metadata = { name, uid: name, labels: { pool: name, ...controlPlane } };
-    const report = JSON.stringify({ revision: assignmentOf({ metadata }, pools).revision, state: 'outdated', at: now });
+    const report = JSON.stringify({
+      revision: assignmentOf({ metadata }, pools).revision,
+      state: 'outdated',
+      at: now,
+    });
     return {
       metadata: { ...metadata, annotations: { [marks.hostReport]: report } },
       status: { conditions: [{ type: 'Ready', status: 'True' }] },
     };
   };
-  const server = rehearse({ deployments: [], machineSets: [], machines: [], nodes: ['a', 'b'].map(outdated) });
+  const server = rehearse({
+    deployments: [],
+    machineSets: [],
+    machines: [],
+    nodes: ['a', 'b'].map(outdated),
+  });
 
   return function run(gone?: string) {
     const nodes = () => server.snapshot().nodes.filter((node) => nameOf(node) !== gone);
     const plan = (pool: InPlacePool) =>
-      planInPlacePool({ pool, pools, nodes: nodes(), pods: [], budgets: [], review: { errors: [], refusals: {} } }, now);
+      planInPlacePool(
+        {
+          pool,
+          pools,
+          nodes: nodes(),
+          pods: [],
+          budgets: [],
+          review: { errors: [], refusals: {} },
+        },
+        now,
+      );
     for (let round = 0; round < 12; round += 1) {
       const plans = pools.map(plan);
       pools = pools.map((pool, index) => ({ ...pool, status: plans[index]!.status }));
-      for (const { writes } of plans.flatMap(({ decisions }) => decisions)) writes.every((write) => server.perform(write, now));
+      for (const { writes } of plans.flatMap(({ decisions }) => decisions))
+        writes.every((write) => server.perform(write, now));
     }
-    return [nodes().flatMap((node) => (node.spec?.unschedulable ? nameOf(node) : [])), plan(pools[1]!).blocker?.cause];
+    return [
+      nodes().flatMap((node) => (node.spec?.unschedulable ? nameOf(node) : [])),
+      plan(pools[1]!).blocker?.cause,
+    ];
   };
 }
 

@@ -17,16 +17,25 @@ describe.each(['Machines', 'planNodes', 'InPlacePool'] as const)('%s', (kind) =>
     [[second, third], 1, []],
     [[first, second, third], 1, []],
     [[second], 0, []],
-  ])('with %j cordoned and a limit of %i, %j start, as the forecast says', (cordoned, maxUnavailable, started) => {
-    const pool = withCordons(kinds[kind]({ skipForeignCordons: false, maxUnavailable }, 4), cordoned);
-    const expected = kind === 'Machines' && maxUnavailable === 0 ? cordoned : started; // Gardener raises such a limit to 1.
-    expect(pool.forecast().waves.flatMap(({ nodes }) => nodes)).toEqual(expected);
-    expect(pool.run(2).started).toEqual(expected);
-    expect(pool.pods).toHaveLength(cordoned.length - expected.length);
-  });
+  ])(
+    'with %j cordoned and a limit of %i, %j start, as the forecast says',
+    (cordoned, maxUnavailable, started) => {
+      const pool = withCordons(
+        kinds[kind]({ skipForeignCordons: false, maxUnavailable }, 4),
+        cordoned,
+      );
+      const expected = kind === 'Machines' && maxUnavailable === 0 ? cordoned : started; // Gardener raises such a limit to 1.
+      expect(pool.forecast().waves.flatMap(({ nodes }) => nodes)).toEqual(expected);
+      expect(pool.run(2).started).toEqual(expected);
+      expect(pool.pods).toHaveLength(cordoned.length - expected.length);
+    },
+  );
 
   it('a node that can take pods is preferred as the canary', () => {
-    const pool = withCordons(kinds[kind]({ skipForeignCordons: false, maxUnavailable: 3, canary: 1, soak: '10m' }, 4), [first]);
+    const pool = withCordons(
+      kinds[kind]({ skipForeignCordons: false, maxUnavailable: 3, canary: 1, soak: '10m' }, 4),
+      [first],
+    );
     expect(pool.forecast().waves[0]?.nodes).toEqual([second]);
     expect(pool.run(2).started).toEqual([second]);
     pool.update(second);
@@ -48,5 +57,7 @@ describe.each(['Machines', 'planNodes', 'InPlacePool'] as const)('%s', (kind) =>
 });
 
 it('a cordoned node does not wait for itself under the limit of its zone', () => {
-  expect(withCordons(new Controlled({ skipForeignCordons: false }, 6, 2), [second]).run(2).started).toContain(second);
+  expect(
+    withCordons(new Controlled({ skipForeignCordons: false }, 6, 2), [second]).run(2).started,
+  ).toContain(second);
 });

@@ -22,12 +22,16 @@ const member = (name: string, state: RolloutNode['state'], isReady = true): Roll
 const updated = member('a', 'done');
 const waiting = member('z', 'waiting');
 
-const ready = (nodeName: string): Pod => pod(nodeName, { status: { conditions: [{ type: 'Ready', status: 'True' }] } });
-const starting = (nodeName: string): Pod => pod(nodeName, { metadata: { creationTimestamp: now }, status: { phase: 'Pending' } });
+const ready = (nodeName: string): Pod =>
+  pod(nodeName, { status: { conditions: [{ type: 'Ready', status: 'True' }] } });
+const starting = (nodeName: string): Pod =>
+  pod(nodeName, { metadata: { creationTimestamp: now }, status: { phase: 'Pending' } });
 const crashing = (nodeName: string, creationTimestamp: string): Pod =>
   pod(nodeName, {
     metadata: { creationTimestamp },
-    status: { containerStatuses: [{ name: 'web', state: { waiting: { reason: 'CrashLoopBackOff' } } }] },
+    status: {
+      containerStatuses: [{ name: 'web', state: { waiting: { reason: 'CrashLoopBackOff' } } }],
+    },
   });
 
 const web: FailedWorkload = {
@@ -59,7 +63,9 @@ const cases: readonly Case[] = [
     when: 'too many nodes have failed',
     policy: { stopAfterFailures: 1 },
     nodes: [member('a', 'failed'), waiting],
-    blocked: { TOO_MANY_FAILURES: ['next', 'fix', 'retrial', 'again', 'fixAgain', 'drain', 'retrialDrain'] },
+    blocked: {
+      TOO_MANY_FAILURES: ['next', 'fix', 'retrial', 'again', 'fixAgain', 'drain', 'retrialDrain'],
+    },
   },
   {
     when: 'the canary has failed',
@@ -71,10 +77,18 @@ const cases: readonly Case[] = [
     when: 'the canary has just disappeared',
     policy: { canary: 1 },
     nodes: [waiting],
-    progress: { canaries: ['a'], tracked: [{ name: 'a', uid: 'a', startedAt: since, state: 'updating' }] },
+    progress: {
+      canaries: ['a'],
+      tracked: [{ name: 'a', uid: 'a', startedAt: since, state: 'updating' }],
+    },
     blocked: { CANARY_UNHEALTHY: ['next', 'fix', 'end'] },
   },
-  { when: 'the canary soaks', policy: { canary: 1 }, progress: { canaries: ['a'] }, blocked: { SOAKING: ['next', 'fix', 'end'] } },
+  {
+    when: 'the canary soaks',
+    policy: { canary: 1 },
+    progress: { canaries: ['a'] },
+    blocked: { SOAKING: ['next', 'fix', 'end'] },
+  },
   {
     when: 'a trial is running',
     policy: { canary: 1 },
@@ -128,7 +142,13 @@ const cases: readonly Case[] = [
     pods: [starting('a'), ready('a')],
     blocked: { PODS_NOT_STARTING: ['end'] },
   },
-  { when: 'a moved pod has no node yet', nodes: [updated], progress: moved, pods: [starting('')], blocked: { PODS_NOT_READY: ['end'] } },
+  {
+    when: 'a moved pod has no node yet',
+    nodes: [updated],
+    progress: moved,
+    pods: [starting('')],
+    blocked: { PODS_NOT_READY: ['end'] },
+  },
   {
     when: 'a workload has begun to fail',
     pods: [crashing('a', now), ready('z')],
@@ -139,7 +159,10 @@ const cases: readonly Case[] = [
     policy: { canary: 1 },
     progress: soaked,
     pods: [crashing('a', now), ready('z')],
-    blocked: { PODS_NOT_STARTING: ['next', 'retrial', 'chosen', 'again', 'update', 'end'], CANARY_UNHEALTHY: ['fix'] },
+    blocked: {
+      PODS_NOT_STARTING: ['next', 'retrial', 'chosen', 'again', 'update', 'end'],
+      CANARY_UNHEALTHY: ['fix'],
+    },
   },
   {
     when: 'a workload has only just stopped failing',
@@ -150,7 +173,10 @@ const cases: readonly Case[] = [
   {
     when: 'a workload has failed for hours',
     pods: [crashing('a', since), ready('z')],
-    blocked: { PODS_NOT_STARTING: ['next', 'retrial', 'chosen', 'again', 'update', 'end', 'rest'], NODE_WORSE: ['drain', 'retrialDrain'] },
+    blocked: {
+      PODS_NOT_STARTING: ['next', 'retrial', 'chosen', 'again', 'update', 'end', 'rest'],
+      NODE_WORSE: ['drain', 'retrialDrain'],
+    },
   },
   {
     when: 'a failed workload has moved back to old nodes',
@@ -162,7 +188,15 @@ const cases: readonly Case[] = [
 
 test.each(cases)('exactly the listed purposes are blocked when $when', (given) => {
   const { policy = {}, nodes = [updated, waiting], pods, progress } = given;
-  const input = { nodes, members: nodes, pods, rules: rulesOf(policy), progress: { ...noProgress, ...progress }, freeSlots: 1, now };
+  const input = {
+    nodes,
+    members: nodes,
+    pods,
+    rules: rulesOf(policy),
+    progress: { ...noProgress, ...progress },
+    freeSlots: 1,
+    now,
+  };
   const seen = observe(startContext(input));
 
   const blocked: Record<string, Purpose[]> = {};

@@ -8,11 +8,15 @@ import { InPlace } from '../stories/plain-pools.js';
 import { first, gpus, notReady, podOf, ready, type Rollout, second } from '../stories/world.js';
 import { matrix } from '../support/matrix.js';
 
-const shownFor = (pool: Rollout): readonly string[] => pool.report().nodes.map(({ blocker }) => blocker.shownAs ?? blocker.code);
-const reasonOf = (pool: InPlace): string | undefined => findCondition({ status: pool.plan().status }, 'Complete')?.reason;
+const shownFor = (pool: Rollout): readonly string[] =>
+  pool.report().nodes.map(({ blocker }) => blocker.shownAs ?? blocker.code);
+const reasonOf = (pool: InPlace): string | undefined =>
+  findCondition({ status: pool.plan().status }, 'Complete')?.reason;
 
 const readyCondition = (pool: Rollout, status: string, reason: string, minute = 0) => ({
-  status: { conditions: [{ type: 'Ready', status, reason, lastTransitionTime: pool.time(minute) }] },
+  status: {
+    conditions: [{ type: 'Ready', status, reason, lastTransitionTime: pool.time(minute) }],
+  },
 });
 
 /** The first node is back, and its device plugin has not registered yet. */
@@ -45,7 +49,9 @@ describe.each(matrix(Object.keys(kinds) as Kind[]))('%s', (kind, it) => {
     pool.after(0);
     pool.change(first, readyCondition(pool, 'Unknown', 'NodeStatusUnknown')).after(1);
     expect(shownFor(pool)).toEqual(['UPDATING', 'QUEUED']);
-    expect(pool.said()).toContain('node-01 has been offline since 2026-11-30T12:00:00Z, as during a reboot');
+    expect(pool.said()).toContain(
+      'node-01 has been offline since 2026-11-30T12:00:00Z, as during a reboot',
+    );
     expect(pool.said()).not.toContain('Unknown');
     pool.after(300);
     expect(pool.said()).toContain('condition Ready of node-01 has been Unknown');
@@ -76,17 +82,26 @@ describe.each(matrix(Object.keys(kinds) as Kind[]))('%s', (kind, it) => {
       pool.succeed(first).change(first, notReady).after(0);
       expect(shownFor(pool)[0]).toBe('STARTING');
       pool.after(6);
-      expect(shownFor(pool)).toEqual([expect.stringMatching(/^NODE_/), expect.not.stringMatching('QUEUED')]);
+      expect(shownFor(pool)).toEqual([
+        expect.stringMatching(/^NODE_/),
+        expect.not.stringMatching('QUEUED'),
+      ]);
     });
 
-  it.each<PoolPolicy>([{}, { canary: 1 }])('gives a node five minutes to start before it is called worse, under %j', (policy) => {
-    const pool = justBack(kinds[kind](policy, 2));
-    expect([shownFor(pool)[0], pool.report().nodes[0]?.waitsFor]).toEqual(['STARTING', 'NODE_WORSE']);
-    expect(pool.said()).not.toMatch(/degraded|failed/);
-    pool.after(6);
-    expect(shownFor(pool)[0]).toBe('NODE_WORSE');
-    expect(pool.said()).toContain('is degraded after its update');
-  });
+  it.each<PoolPolicy>([{}, { canary: 1 }])(
+    'gives a node five minutes to start before it is called worse, under %j',
+    (policy) => {
+      const pool = justBack(kinds[kind](policy, 2));
+      expect([shownFor(pool)[0], pool.report().nodes[0]?.waitsFor]).toEqual([
+        'STARTING',
+        'NODE_WORSE',
+      ]);
+      expect(pool.said()).not.toMatch(/degraded|failed/);
+      pool.after(6);
+      expect(shownFor(pool)[0]).toBe('NODE_WORSE');
+      expect(pool.said()).toContain('is degraded after its update');
+    },
+  );
 });
 
 describe('the reason of an InPlacePool', () => {
@@ -118,7 +133,16 @@ describe('the reason of an InPlacePool', () => {
   it('names the finalizer that keeps a drain, and not the budget that other nodes wait for', () => {
     const pool = new InPlace({}, 2);
     const kept = podOf('ReplicaSet', 'web', first);
-    pool.pods = [{ ...kept, metadata: { ...kept.metadata, finalizers: ['example.com/keep'], deletionTimestamp: pool.time() } }];
+    pool.pods = [
+      {
+        ...kept,
+        metadata: {
+          ...kept.metadata,
+          finalizers: ['example.com/keep'],
+          deletionTimestamp: pool.time(),
+        },
+      },
+    ];
     pool.after(0);
     expect(findCondition({ status: pool.plan().status }, 'Complete')).toMatchObject({
       reason: 'PodsLeaving',
@@ -144,11 +168,17 @@ describe('a waiting node that turns out to be up to date', () => {
     const pool = new InPlace({ window: '02:00-04:00' }, 2);
     pool.after(0);
     pool.minute = 6;
-    const report = JSON.parse(pool.node(second).metadata!.annotations![marks.hostReport]!) as object;
+    const report = JSON.parse(
+      pool.node(second).metadata!.annotations![marks.hostReport]!,
+    ) as object;
     pool.change(second, {
-      metadata: { annotations: { [marks.hostReport]: JSON.stringify({ ...report, state: 'up-to-date' }) } },
+      metadata: {
+        annotations: { [marks.hostReport]: JSON.stringify({ ...report, state: 'up-to-date' }) },
+      },
       status: { conditions: [{ ...ready, lastTransitionTime: pool.time(minute) }] },
     });
-    expect(pool.plan().decisions).toMatchObject([{ kind: 'release', subject: `Node/${second}`, why: expect.stringContaining(words) }]);
+    expect(pool.plan().decisions).toMatchObject([
+      { kind: 'release', subject: `Node/${second}`, why: expect.stringContaining(words) },
+    ]);
   });
 });

@@ -14,13 +14,21 @@ import { matrix } from '../support/matrix.js';
 
 const label = 'node.kubernetes.io/exclude-from-external-load-balancers';
 const labelled = (value: string | null) => ({ metadata: { labels: { [label]: value } } });
-const claimed = { metadata: { labels: { [label]: 'true' }, annotations: { [marks.excludedByUs]: 'true' } } };
-const unclaimed = (value: string) => ({ metadata: { labels: { [label]: value }, annotations: { [marks.excludedByUs]: null } } });
+const claimed = {
+  metadata: { labels: { [label]: 'true' }, annotations: { [marks.excludedByUs]: 'true' } },
+};
+const unclaimed = (value: string) => ({
+  metadata: { labels: { [label]: value }, annotations: { [marks.excludedByUs]: null } },
+});
 const excluded = ({ nodes }: Rollout): readonly string[] =>
   nodes.filter((node) => node.metadata?.labels?.[label] !== undefined).map(nameOf);
 const traces = ({ nodes }: Rollout): readonly string[] =>
   JSON.stringify(nodes).match(/exclude-from-external|excluded-from-load|drain-not-before/g) ?? [];
-const outsider = (patch: Partial<Node> = {}): Node => ({ metadata: { name: 'other' }, status: { conditions: [ready] }, ...patch });
+const outsider = (patch: Partial<Node> = {}): Node => ({
+  metadata: { name: 'other' },
+  status: { conditions: [ready] },
+  ...patch,
+});
 
 function finish(pool: Rollout): void {
   for (let round = 0; round < 12 && !pool.report().isComplete; round += 1) {
@@ -46,7 +54,9 @@ describe.each(matrix(draining))('loadBalancerDelay: %s', (kind, it) => {
     expect([excluded(pool), pool.state()]).toEqual([[first], 'away 1']);
     // Calico obeys no other value.
     expect(pool.node(first).metadata?.labels?.[label]).toBe('true');
-    expect(pool.said()).toContain('node-01 LEAVING_LOAD_BALANCERS: leaving its load balancers until 2026-11-30T12:03');
+    expect(pool.said()).toContain(
+      'node-01 LEAVING_LOAD_BALANCERS: leaving its load balancers until 2026-11-30T12:03',
+    );
     pool.after(2);
     expect([pool.pods.length, pool.drained().filter(() => kind !== 'conductor')]).toEqual([1, []]);
     pool.after(1);
@@ -75,9 +85,21 @@ describe.each(matrix(draining))('loadBalancerDelay: %s', (kind, it) => {
 
   it.each([
     ['before the update', (pool: Rollout) => pool.change(first, labelled('')).after(0), ''],
-    ['to true before the update', (pool: Rollout) => pool.change(first, labelled('true')).after(0), 'true'],
-    ['during the update', (pool: Rollout) => [pool.after(0), pool.change(first, labelled('keep'))], 'keep'],
-    ['to true over the label of 0d44562', (pool: Rollout) => [pool.after(0), pool.change(first, unclaimed('true'))], 'true'],
+    [
+      'to true before the update',
+      (pool: Rollout) => pool.change(first, labelled('true')).after(0),
+      'true',
+    ],
+    [
+      'during the update',
+      (pool: Rollout) => [pool.after(0), pool.change(first, labelled('keep'))],
+      'keep',
+    ],
+    [
+      'to true over the label of 0d44562',
+      (pool: Rollout) => [pool.after(0), pool.change(first, unclaimed('true'))],
+      'true',
+    ],
   ])('leaves a label that somebody else set %s', (_, happens, value) => {
     const pool = poolOf({}, 3);
     happens(pool);
@@ -120,10 +142,26 @@ describe.each(matrix(draining))('loadBalancerDelay: %s', (kind, it) => {
 
   it.each([
     ['there is no other node', [], []],
-    ['the other is not ready', [outsider({ status: { conditions: [{ type: 'Ready', status: 'Unknown' }] } })], []],
+    [
+      'the other is not ready',
+      [outsider({ status: { conditions: [{ type: 'Ready', status: 'Unknown' }] } })],
+      [],
+    ],
     ['the other is cordoned', [outsider({ spec: { unschedulable: true } })], []],
-    ['the other has the label', [outsider({ metadata: { name: 'other', labels: { [label]: '' } } })], []],
-    ['the other is being removed', [outsider({ spec: { taints: [{ key: 'ToBeDeletedByClusterAutoscaler', effect: 'NoSchedule' }] } })], []],
+    [
+      'the other has the label',
+      [outsider({ metadata: { name: 'other', labels: { [label]: '' } } })],
+      [],
+    ],
+    [
+      'the other is being removed',
+      [
+        outsider({
+          spec: { taints: [{ key: 'ToBeDeletedByClusterAutoscaler', effect: 'NoSchedule' }] },
+        }),
+      ],
+      [],
+    ],
     ['a node of another pool takes traffic', [outsider()], [first]],
   ])('excludes the only node of a pool unless it is the last: %s', (_, others, expected) => {
     const pool = poolOf({}, 1);
@@ -144,14 +182,21 @@ describe.each(matrix(draining))('loadBalancerDelay: %s', (kind, it) => {
     for (let round = 0; round < 60 && !pool.report().isComplete; round += 1) {
       if (pool.step(2)) continue;
       pool.minute += 3;
-      for (const name of pool.drained().filter((each) => pool.node(each).metadata?.labels?.[marks.selected])) pool.succeed(name);
+      for (const name of pool
+        .drained()
+        .filter((each) => pool.node(each).metadata?.labels?.[marks.selected]))
+        pool.succeed(name);
     }
     pool.after(0);
     expect([pool.report().isComplete, traces(pool)]).toEqual([true, []]);
   });
 
   it('removes the label from a node that is given back, and counts the timeout from the end of the delay', () => {
-    const pool = poolOf({ loadBalancerDelay: '20m', drainTimeout: '10m', onDrainTimeout: 'give-back' });
+    const pool = poolOf({
+      loadBalancerDelay: '20m',
+      drainTimeout: '10m',
+      onDrainTimeout: 'give-back',
+    });
     pool.evictions = {};
     pool.refusal = () => 'admission webhook "guard" denied the request: no';
     pool.after(0);
@@ -169,7 +214,10 @@ describe.each(matrix(draining))('loadBalancerDelay: %s', (kind, it) => {
     pool.refusal = () => 'no';
     pool.after(0);
     pool.run(26);
-    expect([pool.pods.length, pool.node(first).metadata?.labels?.[marks.selected] ?? 'true']).toEqual([1, 'true']);
+    expect([
+      pool.pods.length,
+      pool.node(first).metadata?.labels?.[marks.selected] ?? 'true',
+    ]).toEqual([1, 'true']);
     expect(pool.report().nodes[0]?.phase).toBe('Draining');
   });
 
@@ -211,10 +259,9 @@ describe.each(matrix(draining))('loadBalancerDelay: %s', (kind, it) => {
   });
 
   it('adds the delay to the forecast of each node', () => {
-    expect([poolOf({ loadBalancerDelay: '0s' }), poolOf()].map((pool) => pool.forecast().endsAt)).toEqual([
-      '2026-11-30T12:20:00Z',
-      '2026-11-30T12:26:00Z',
-    ]);
+    expect(
+      [poolOf({ loadBalancerDelay: '0s' }), poolOf()].map((pool) => pool.forecast().endsAt),
+    ).toEqual(['2026-11-30T12:20:00Z', '2026-11-30T12:26:00Z']);
   });
 
   if (!kind.startsWith('manual'))
@@ -227,9 +274,12 @@ describe.each(matrix(draining))('loadBalancerDelay: %s', (kind, it) => {
     it.each([
       ['3m', 1],
       ['6m', 0],
-    ])('with a delay of %s, starts %d node in a window of 15 minutes', (loadBalancerDelay, starts) => {
-      expect(poolOf({ loadBalancerDelay, window: '11:00-12:15' }).after(0)).toBe(starts);
-    });
+    ])(
+      'with a delay of %s, starts %d node in a window of 15 minutes',
+      (loadBalancerDelay, starts) => {
+        expect(poolOf({ loadBalancerDelay, window: '11:00-12:15' }).after(0)).toBe(starts);
+      },
+    );
 });
 
 describe('other ways back into the load balancers', () => {
@@ -291,14 +341,20 @@ describe('other ways back into the load balancers', () => {
     ['while it waits', () => undefined],
     [
       'and a person uncordons the failed node',
-      (pool: Rollout) => [pool.after(3), pool.fail(first).after(0), pool.change(first, { spec: null })],
+      (pool: Rollout) => [
+        pool.after(3),
+        pool.fail(first).after(0),
+        pool.change(first, { spec: null }),
+      ],
     ],
   ])('its InPlacePool is deleted %s', (_, happens) => {
     const pool = kinds.InPlacePool({ loadBalancerDelay: '3m' }, 2);
     pool.after(0);
     happens(pool);
     expect(excluded(pool)).toEqual([first]);
-    while (pool.send(...planOrphanedNodes(pool.nodes, [], pool.time()).map(({ writes }) => writes)));
+    while (
+      pool.send(...planOrphanedNodes(pool.nodes, [], pool.time()).map(({ writes }) => writes))
+    );
     expect(traces(pool)).toEqual([]);
   });
 });

@@ -43,7 +43,10 @@ describe.each(Object.keys(kinds) as Kind[])('the status of %s', (kind) => {
     const pool = started(kind);
     pool.change(second, notReady).change(third, { spec: { unschedulable: true } });
     pool.after(0);
-    expect(reasonsOf(pool).slice(1)).toEqual([`${second} waiting NOT_READY`, `${third} waiting FOREIGN_CORDON`]);
+    expect(reasonsOf(pool).slice(1)).toEqual([
+      `${second} waiting NOT_READY`,
+      `${third} waiting FOREIGN_CORDON`,
+    ]);
   });
 
   it('names an ill node until its pods run again', () => {
@@ -69,7 +72,8 @@ describe.each(Object.keys(kinds) as Kind[])('the status of %s', (kind) => {
 it('gives a reason to at most 100 nodes in an outage, and first to those that are being updated', () => {
   const pool = kinds.planNodes({}, 120);
   pool.after(0);
-  for (const { name } of pool.report().poolStatus.nodes.filter(({ state }) => state === 'waiting')) pool.change(name, notReady);
+  for (const { name } of pool.report().poolStatus.nodes.filter(({ state }) => state === 'waiting'))
+    pool.change(name, notReady);
   expect(reasonsOf(pool)).toHaveLength(100);
   expect(reasonsOf(pool).filter((line) => line.includes('updating'))).toHaveLength(1);
 });

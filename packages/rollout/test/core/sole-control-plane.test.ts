@@ -5,7 +5,8 @@ import { InPlace } from '../stories/plain-pools.js';
 import { first, podOf, type Rollout, second } from '../stories/world.js';
 import { controlPlane } from '../support/builders.js';
 
-const withSole = <Pool extends Rollout>(pool: Pool): Pool => pool.change(first, { metadata: { labels: controlPlane } });
+const withSole = <Pool extends Rollout>(pool: Pool): Pool =>
+  pool.change(first, { metadata: { labels: controlPlane } });
 
 describe('the only control plane node of an InPlacePool', () => {
   const workers: readonly (readonly [string, (pool: Rollout) => Set<string>])[] = [
@@ -37,15 +38,24 @@ describe('the only control plane node of an InPlacePool', () => {
 });
 
 it("a caller's comparator may put the only control plane node first", () => {
-  const pool = withSole(kinds.planNodes({ order: (a, b) => nameOf(a.node).localeCompare(nameOf(b.node)) }, 2));
+  const pool = withSole(
+    kinds.planNodes({ order: (a, b) => nameOf(a.node).localeCompare(nameOf(b.node)) }, 2),
+  );
   pool.after(0);
   expect(pool.started).toEqual([first]);
 });
 
-it.each(['Machines', 'conductor', 'planNodes', 'InPlacePool'] as const)('%s: it starts once a stuck worker is given back', (kind) => {
-  const pool = withSole(kinds[kind]({ drainTimeout: '10m', onDrainTimeout: 'give-back' }, 2));
-  Object.assign(pool, { evictions: {}, pods: [podOf('ReplicaSet', 'web', second)], refusal: () => 'no' });
-  expect(pool.stateAfter(0)).toBe('away 2');
-  for (let minute = 0; minute < 12; minute += 2) pool.after(2);
-  expect(pool.state()).toBe('away 1');
-});
+it.each(['Machines', 'conductor', 'planNodes', 'InPlacePool'] as const)(
+  '%s: it starts once a stuck worker is given back',
+  (kind) => {
+    const pool = withSole(kinds[kind]({ drainTimeout: '10m', onDrainTimeout: 'give-back' }, 2));
+    Object.assign(pool, {
+      evictions: {},
+      pods: [podOf('ReplicaSet', 'web', second)],
+      refusal: () => 'no',
+    });
+    expect(pool.stateAfter(0)).toBe('away 2');
+    for (let minute = 0; minute < 12; minute += 2) pool.after(2);
+    expect(pool.state()).toBe('away 1');
+  },
+);

@@ -1,7 +1,12 @@
 import { marks, type Node } from '@gardener-inplace/api';
 import { mergePatch } from '@gardener-inplace/api/helpers';
 import { describe, expect, it } from '@jest/globals';
-import { readiness, resultPatch, stagingOf, type StagingReport } from '@gardener-inplace/node-state/agent';
+import {
+  readiness,
+  resultPatch,
+  stagingOf,
+  type StagingReport,
+} from '@gardener-inplace/node-state/agent';
 import {
   type Blocker,
   explain,
@@ -20,7 +25,10 @@ import { drive } from '../support/pool-driver.js';
 
 type Annotations = Readonly<Record<string, string | null>>;
 
-const reporting = (state: StagingReport['state'], more: Partial<StagingReport> = {}): Annotations => ({
+const reporting = (
+  state: StagingReport['state'],
+  more: Partial<StagingReport> = {},
+): Annotations => ({
   [marks.staging]: JSON.stringify({ state, checksum: 'new', ...more }),
 });
 const request = (owner: string, checksum = 'new'): Annotations => ({
@@ -47,7 +55,9 @@ function withMachines(policy: PoolPolicy): World {
     nodes: () => driver.world.snapshot().nodes,
     annotate: (name, annotations) => driver.patchNode(name, { metadata: { annotations } }),
     finish: (name) => driver.report(name, 'successful'),
-    blockerOf: (name) => explain(driver.world.snapshot(), policy, driver.now()).nodes.find(({ node }) => node === name)?.blocker,
+    blockerOf: (name) =>
+      explain(driver.world.snapshot(), policy, driver.now()).nodes.find(({ node }) => node === name)
+        ?.blocker,
   };
 }
 
@@ -57,7 +67,10 @@ function withConductor(policy: PoolPolicy): World {
     nodes: () => pool.snapshot().nodes.map((node) => mergePatch({}, node) as Node),
     annotate: (name, more) => {
       const facts = pool.nodes.get(name);
-      pool.set(name, { ...facts, annotations: mergePatch(facts?.annotations ?? {}, more) as Record<string, string> });
+      pool.set(name, {
+        ...facts,
+        annotations: mergePatch(facts?.annotations ?? {}, more) as Record<string, string>,
+      });
     },
     settle: () => void [pool.run(), pool.run(), pool.run()],
     pass: (minutes) => void pool.after(minutes),
@@ -67,13 +80,21 @@ function withConductor(policy: PoolPolicy): World {
 }
 
 function withoutMachines(policy: PoolPolicy): World {
-  const nodes = new Map(labelledPool({ nodes: 3 }).nodes.map((node) => [node.metadata!.name!, node]));
+  const nodes = new Map(
+    labelledPool({ nodes: 3 }).nodes.map((node) => [node.metadata!.name!, node]),
+  );
   let [record, minutes]: [string | undefined, number] = [undefined, 0];
   const now = (): string => new Date(Date.UTC(2026, 11, 1, 0, minutes)).toISOString();
   const plan = () =>
-    planNodes({ nodes: [...nodes.values()], pods: [], budgets: [], target: 'v2', record }, { ...policy, vocabulary: 'gep' }, now());
-  const patch = (name: string, body: object): void => void nodes.set(name, mergePatch(nodes.get(name), body) as Node);
-  const send = (write: Write): void => (write.verb === 'patch' ? patch(write.object.name, write.body) : undefined);
+    planNodes(
+      { nodes: [...nodes.values()], pods: [], budgets: [], target: 'v2', record },
+      { ...policy, vocabulary: 'gep' },
+      now(),
+    );
+  const patch = (name: string, body: object): void =>
+    void nodes.set(name, mergePatch(nodes.get(name), body) as Node);
+  const send = (write: Write): void =>
+    write.verb === 'patch' ? patch(write.object.name, write.body) : undefined;
   return {
     nodes: () => [...nodes.values()],
     annotate: (name, annotations) => patch(name, { metadata: { annotations } }),
@@ -87,7 +108,13 @@ function withoutMachines(policy: PoolPolicy): World {
     pass: (more) => void (minutes += more),
     finish: (name) => {
       const attempt = { target: 'v2', bootID: 'b2', started: now(), ended: now() };
-      patch(name, resultPatch(nodes.get(name)!, readiness(nodes.get(name)!).vocabulary, { result: 'successful', attempt }));
+      patch(
+        name,
+        resultPatch(nodes.get(name)!, readiness(nodes.get(name)!).vocabulary, {
+          result: 'successful',
+          attempt,
+        }),
+      );
     },
     blockerOf: (name) => plan().nodes.find(({ node }) => node === name)?.blocker,
   };
@@ -96,7 +123,11 @@ function withoutMachines(policy: PoolPolicy): World {
 const namesWith = (world: World, holds: (node: Node) => boolean): readonly string[] =>
   world.nodes().flatMap((node) => (holds(node) ? node.metadata!.name! : []));
 const started = (world: World) =>
-  namesWith(world, ({ metadata, spec }) => spec?.unschedulable === true || metadata?.labels?.[marks.selected] !== undefined);
+  namesWith(
+    world,
+    ({ metadata, spec }) =>
+      spec?.unschedulable === true || metadata?.labels?.[marks.selected] !== undefined,
+  );
 const asked = (world: World) => namesWith(world, (node) => stagingOf(node).request !== undefined);
 
 describe.each([
@@ -126,17 +157,33 @@ describe.each([
     ['waits for its delay', reporting('waiting'), [], [a]],
     ['is staging', reporting('staging'), [], [a]],
     ['has failed', reporting('failed'), [b], []],
-    ['failed before another config was applied', { ...reporting('failed', { applied: 'old' }), [marks.appliedChecksum]: 'other' }, [a], []],
+    [
+      'failed before another config was applied',
+      { ...reporting('failed', { applied: 'old' }), [marks.appliedChecksum]: 'other' },
+      [a],
+      [],
+    ],
     ['has a malformed report', { [marks.staging]: '{"state":"staged"' }, [b], []],
-    ['has a state of a later release', { [marks.staging]: '{"state":"verifying","checksum":"new"}' }, [b], []],
+    [
+      'has a state of a later release',
+      { [marks.staging]: '{"state":"verifying","checksum":"new"}' },
+      [b],
+      [],
+    ],
   ])('the first node %s', (_, annotations, starting, requests) => {
     const world = settled([annotations]);
     expect([started(world), asked(world)]).toEqual([starting, requests]);
   });
 
   it('a node keeps its turn while it stages, and starts once it is staged', () => {
-    const world = settled([reporting('staging', { detail: 'fetching kubelet:2' }), reporting('staged')]);
-    expect(world.blockerOf(a)).toMatchObject({ code: 'STAGING', cause: 'node-01 is staging its update: fetching kubelet:2' });
+    const world = settled([
+      reporting('staging', { detail: 'fetching kubelet:2' }),
+      reporting('staged'),
+    ]);
+    expect(world.blockerOf(a)).toMatchObject({
+      code: 'STAGING',
+      cause: 'node-01 is staging its update: fetching kubelet:2',
+    });
     expect(stagingOf(world.nodes()[0]!).request).toMatchObject({ owner, checksum: 'new' });
     then(world, a, reporting('staged'));
     expect(started(world)).toEqual([a]);
@@ -147,7 +194,10 @@ describe.each([
     const world = settled([failed, failed, failed]);
     later(world, 600);
     expect(started(world)).toEqual([]);
-    expect(world.blockerOf(c)).toMatchObject({ code: 'STAGING_FAILED', cause: expect.stringContaining('kubelet:2: not found') });
+    expect(world.blockerOf(c)).toMatchObject({
+      code: 'STAGING_FAILED',
+      cause: expect.stringContaining('kubelet:2: not found'),
+    });
     then(world, c, reporting('staged'));
     expect(started(world)).toEqual([c]);
   });
@@ -208,7 +258,10 @@ describe.each([
       then(world, a, reporting('failed', { os: 'begun' }));
       later(world, 600);
       expect([started(world), asked(world)]).toEqual([[], [a]]);
-      expect(world.blockerOf(b)).toMatchObject({ code: 'STAGING', help: 'to choose another canary, hold that node' });
+      expect(world.blockerOf(b)).toMatchObject({
+        code: 'STAGING',
+        help: 'to choose another canary, hold that node',
+      });
       then(world, a, { 'inplace.gardener.cloud/hold': '{}' });
       expect(asked(world)).toEqual([a, b]);
     });
@@ -219,7 +272,10 @@ describe.each([
     });
 
     it('a second canary does not open the way to a third node', () => {
-      const world = settled([wanted, wanted, reporting('failed', { os: 'begun' })], { ...canary, canary: 2 });
+      const world = settled([wanted, wanted, reporting('failed', { os: 'begun' })], {
+        ...canary,
+        canary: 2,
+      });
       expect(asked(world)).toEqual([a]);
     });
   });
@@ -232,7 +288,9 @@ describe('staging', () => {
     driver.writeOnly(100);
     const codeWith = (checksum: string) => {
       const pool = { ...driver.world.snapshot(), expected: { checksum } };
-      const nodes = pool.nodes.map((node) => mergePatch(node, { metadata: { labels: { [marks.candidate]: 'true' } } }) as Node);
+      const nodes = pool.nodes.map(
+        (node) => mergePatch(node, { metadata: { labels: { [marks.candidate]: 'true' } } }) as Node,
+      );
       return explain({ ...pool, nodes }, {}, driver.now()).nodes[0]?.waitsFor;
     };
     expect([codeWith('new'), codeWith('newer')]).toEqual(['SLOT', 'STAGING']);
@@ -244,9 +302,13 @@ describe('staging', () => {
     ['staged', [a]],
   ] as const)('a node that a person has selected is %s', (state, drained) => {
     const driver = drive(labelledPool({ nodes: 2 }));
-    driver.patchDeployment({ spec: { strategy: { inPlaceUpdate: { orchestrationType: 'Manual' } } } });
+    driver.patchDeployment({
+      spec: { strategy: { inPlaceUpdate: { orchestrationType: 'Manual' } } },
+    });
     driver.settle();
-    driver.patchNode(a, { metadata: { labels: { [marks.selected]: 'true' }, annotations: reporting(state) } });
+    driver.patchNode(a, {
+      metadata: { labels: { [marks.selected]: 'true' }, annotations: reporting(state) },
+    });
     driver.settle();
     expect(driver.cordoned()).toEqual(drained);
   });
@@ -254,20 +316,36 @@ describe('staging', () => {
   it('a paused pool asks no node', () => {
     const driver = drive(labelledPool({ nodes: 2 }));
     driver.patchDeployment({ spec: { paused: true } });
-    driver.patchNode(a, { metadata: { labels: { [marks.candidate]: 'true' }, annotations: reporting('waiting', { os: 'wanted' }) } });
+    driver.patchNode(a, {
+      metadata: {
+        labels: { [marks.candidate]: 'true' },
+        annotations: reporting('waiting', { os: 'wanted' }),
+      },
+    });
     driver.settle();
-    expect(driver.world.snapshot().nodes.map((node) => stagingOf(node).request)).toEqual([undefined, undefined]);
+    expect(driver.world.snapshot().nodes.map((node) => stagingOf(node).request)).toEqual([
+      undefined,
+      undefined,
+    ]);
   });
 
   it('a forecast expects staging to succeed, unless it has failed', () => {
-    const states = (['waiting', 'staging', 'failed'] as const).map((state) => reporting(state) as Record<string, string>);
-    const pool = new ManualPool(Object.fromEntries(names.map((name, at) => [name, { ...candidate, annotations: states[at]! }])));
+    const states = (['waiting', 'staging', 'failed'] as const).map(
+      (state) => reporting(state) as Record<string, string>,
+    );
+    const pool = new ManualPool(
+      Object.fromEntries(
+        names.map((name, at) => [name, { ...candidate, annotations: states[at]! }]),
+      ),
+    );
     const { waves } = forecastConductor(pool.snapshot(), {}, { now: '2026-01-01T00:00:00Z' });
     expect(waves.flatMap(({ nodes }) => nodes)).toEqual([a, b]);
   });
 
   it('a conductor plans again when the time to answer is up', () => {
-    const pool = new ManualPool({ [a]: { ...candidate, annotations: reporting('waiting') as Record<string, string> } });
+    const pool = new ManualPool({
+      [a]: { ...candidate, annotations: reporting('waiting') as Record<string, string> },
+    });
     expect(planConductor(pool.snapshot(), {}, '2026-01-01T00:00:00Z')).toMatchObject({
       state: 'waiting',
       blocker: { code: 'STAGING' },
@@ -276,16 +354,23 @@ describe('staging', () => {
   });
 
   it('the nodes of a manual pool wait for their selection until a conductor has asked one', () => {
-    const pool = new ManualPool({ [a]: { ...candidate, annotations: reporting('waiting') as Record<string, string> }, [b]: candidate });
+    const pool = new ManualPool({
+      [a]: { ...candidate, annotations: reporting('waiting') as Record<string, string> },
+      [b]: candidate,
+    });
     const codes = () =>
-      explainNodePool(nodePools(pool.snapshot())[0]!, { now: '2026-01-01T00:00:00Z' }).nodes.map(({ waitsFor }) => waitsFor);
+      explainNodePool(nodePools(pool.snapshot())[0]!, { now: '2026-01-01T00:00:00Z' }).nodes.map(
+        ({ waitsFor }) => waitsFor,
+      );
     expect(codes()).toEqual(['SELECTION', 'SELECTION']);
     pool.run();
     expect(codes()).toEqual(['STAGING', 'STAGING']);
   });
 
   it('a new report wakes the controller', () => {
-    const node = (state: StagingReport['state']) => ({ metadata: { annotations: reporting(state) as Record<string, string> } });
+    const node = (state: StagingReport['state']) => ({
+      metadata: { annotations: reporting(state) as Record<string, string> },
+    });
     expect(hasRelevantChange(node('staging'), node('staged'))).toBe(true);
   });
 });

@@ -15,7 +15,14 @@ function follow(plans: readonly Plan[]): readonly [waited: number, writes: reado
   let waited = 0;
   const writes: number[] = [];
   for (const [minute, seen] of plans) {
-    const activity = { wait: 'unplanned', progressAt: 0, isNewRollout: false, isEdited: false, isBeginning: false, ...seen } as const;
+    const activity = {
+      wait: 'unplanned',
+      progressAt: 0,
+      isNewRollout: false,
+      isEdited: false,
+      isBeginning: false,
+      ...seen,
+    } as const;
     const { stall, isDue } = followStall(stored, activity, new Date(time(minute)).toISOString());
     if (isDue) writes.push(minute);
     if (isDue) stored = stall;
@@ -31,7 +38,12 @@ describe('the clock of a wait', () => {
   it.each<[string, readonly Plan[], number, readonly number[]]>([
     ['is written once, however long the wait', [[0], [30], [600]], 600, [0]],
     ['is never written for a planned wait alone', [[0, planned], [600, planned], [610]], 0, [610]],
-    ['stops during a planned wait, and goes on afterwards', [[0], [40, planned], [1440], [1470]], 70, [0, 40, 1440]],
+    [
+      'stops during a planned wait, and goes on afterwards',
+      [[0], [40, planned], [1440], [1470]],
+      70,
+      [0, 40, 1440],
+    ],
     ['leaves five minutes after a planned wait', [[0], [600, planned], [700]], 55, [0, 600, 700]],
     [
       'needs no write for an update, or for progress that a node shows',
@@ -74,10 +86,15 @@ describe('the clock of a wait', () => {
 });
 
 it('needs a person after an hour although the status of the deployment cannot be written', () => {
-  const world = rehearse({ ...poolBeforeUpdate({ nodes: 1 }), blockers: { 'node-01': 'a backup runs' } });
+  const world = rehearse({
+    ...poolBeforeUpdate({ nodes: 1 }),
+    blockers: { 'node-01': 'a backup runs' },
+  });
   const at = (minute: number): string => new Date(time(minute)).toISOString();
   for (const minute of [0, 0, 0, 0, 1, 2, 10])
     for (const { kind, writes } of planPool(world.snapshot(), {}, at(minute)))
       if (kind !== 'status') writes.every((write) => world.perform(write, at(minute)));
-  expect([30, 70].map((minute) => statusOfPool(world.snapshot(), {}, at(minute)).needsPerson?.code)).toEqual([undefined, 'BLOCKED']);
+  expect(
+    [30, 70].map((minute) => statusOfPool(world.snapshot(), {}, at(minute)).needsPerson?.code),
+  ).toEqual([undefined, 'BLOCKED']);
 });

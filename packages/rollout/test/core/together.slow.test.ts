@@ -14,7 +14,10 @@ const hooks = [{ name: 'noout', url }] as const;
 const window = { start: '12:00', end: '14:00' };
 const hours = 60;
 
-const slow = (each: Pod, minutes: number): Pod => ({ ...each, spec: { ...each.spec, terminationGracePeriodSeconds: minutes * 60 } });
+const slow = (each: Pod, minutes: number): Pod => ({
+  ...each,
+  spec: { ...each.spec, terminationGracePeriodSeconds: minutes * 60 },
+});
 
 const staging = (state: 'waiting' | 'staged') => {
   const report = { state, checksum: 'new', os: state === 'waiting' ? 'wanted' : 'begun' };
@@ -24,7 +27,11 @@ const staging = (state: 'waiting' | 'staged') => {
 describe.each(drivers)('features together (%s)', (driver) => {
   /** With a caller that answers one call at a time. `hooks` has the node's number and the event of each hook that was called. */
   function poolOf(size: number, pods: readonly Pod[], policy: PoolPolicy) {
-    const plain = poolWith(driver, size, pods, { podHoldTimeout: '30m', expectedNodeDuration: '10m', ...policy });
+    const plain = poolWith(driver, size, pods, {
+      podHoldTimeout: '30m',
+      expectedNodeDuration: '10m',
+      ...policy,
+    });
     const pool = Object.assign(plain, { isCheckOpen: true, hooks: [] as string[] });
     pool.onRest = () => {
       const call = pool.calls().find(({ id }) => pool.answers[id]?.at !== pool.time());
@@ -32,7 +39,11 @@ describe.each(drivers)('features together (%s)', (driver) => {
       if (call.kind === 'hook') pool.hooks.push(`${call.node.at(-1)} ${call.outcome ?? call.when}`);
       pool.answers = {
         ...pool.answers,
-        [call.id]: { isOk: call.kind === 'hook' || pool.isCheckOpen, detail: 'answered', at: pool.time() },
+        [call.id]: {
+          isOk: call.kind === 'hook' || pool.isCheckOpen,
+          detail: 'answered',
+          at: pool.time(),
+        },
       };
       return true;
     };
@@ -42,20 +53,31 @@ describe.each(drivers)('features together (%s)', (driver) => {
   it.each([
     ['the rest of the window', 90],
     ['any window', 115],
-  ])('a closed node whose grace period does not fit %s takes pods, and is closed in time for the next one', (_, grace) => {
-    const pool = poolOf(1, [slow(job(1), grace)], { window });
-    expect([pool.stateAfter(0), pool.stateAfter(30), pool.stateAfter(70), pool.stateAfter(21 * hours + 49)]).toEqual([
-      'closed 1',
-      '',
-      '',
-      '',
-    ]);
-    expect([pool.stateAfter(1), pool.stateAfter(29), pool.stateAfter(1)]).toEqual(['closed 1', 'closed 1', 'away 1']);
-  });
+  ])(
+    'a closed node whose grace period does not fit %s takes pods, and is closed in time for the next one',
+    (_, grace) => {
+      const pool = poolOf(1, [slow(job(1), grace)], { window });
+      expect([
+        pool.stateAfter(0),
+        pool.stateAfter(30),
+        pool.stateAfter(70),
+        pool.stateAfter(21 * hours + 49),
+      ]).toEqual(['closed 1', '', '', '']);
+      expect([pool.stateAfter(1), pool.stateAfter(29), pool.stateAfter(1)]).toEqual([
+        'closed 1',
+        'closed 1',
+        'away 1',
+      ]);
+    },
+  );
 
   it('a closed node that misses the window leaves its slot to one that fits', () => {
     const pool = poolOf(2, [slow(job(1), 90), job(2)], { window });
-    expect([pool.stateAfter(0), pool.stateAfter(30), pool.stateAfter(30)]).toEqual(['closed 1', 'closed 2', 'away 2']);
+    expect([pool.stateAfter(0), pool.stateAfter(30), pool.stateAfter(30)]).toEqual([
+      'closed 1',
+      'closed 2',
+      'away 2',
+    ]);
   });
 
   it('a node that fits the window is closed before one that does not', () => {
@@ -73,37 +95,63 @@ describe.each(drivers)('features together (%s)', (driver) => {
 
   it('a job that lands between the record and the claim of its node gets its time', () => {
     const pool = poolOf(1, [{ ...job(1), status: { phase: 'Succeeded' } }], {});
-    pool.admits = ({ resource }) => resource.kind !== 'Node' || pool.node(first).metadata?.labels?.[marks.candidate] === undefined;
+    pool.admits = ({ resource }) =>
+      resource.kind !== 'Node' ||
+      pool.node(first).metadata?.labels?.[marks.candidate] === undefined;
     expect(pool.stateAfter(0)).toBe('');
     pool.setPhase('job-1', 'Running');
     pool.admits = () => true;
-    expect([pool.stateAfter(5), pool.stateAfter(29), pool.stateAfter(1)]).toEqual(['closed 1', 'closed 1', 'away 1']);
+    expect([pool.stateAfter(5), pool.stateAfter(29), pool.stateAfter(1)]).toEqual([
+      'closed 1',
+      'closed 1',
+      'away 1',
+    ]);
   });
 
   it('a node is staged, closed, checked and announced in that order, and keeps no mark', () => {
     const pool = poolOf(1, [job(1)], { checks, hooks, window }).change(first, staging('waiting'));
-    expect([pool.stateAfter(0), pool.change(first, staging('staged')).stateAfter(0)]).toEqual(['', 'closed 1']);
+    expect([pool.stateAfter(0), pool.change(first, staging('staged')).stateAfter(0)]).toEqual([
+      '',
+      'closed 1',
+    ]);
     pool.isCheckOpen = false;
-    expect([pool.setPhase('job-1', 'Succeeded').stateAfter(10), pool.hooks.length]).toEqual(['closed 1', 0]);
+    expect([pool.setPhase('job-1', 'Succeeded').stateAfter(10), pool.hooks.length]).toEqual([
+      'closed 1',
+      0,
+    ]);
     pool.isCheckOpen = true;
-    expect([pool.stateAfter(10), pool.succeed(first).stateAfter(10), pool.hooks]).toEqual(['away 1', '', ['1 before', '1 updated']]);
-    expect([pool.node(first).spec?.taints ?? [], stagingOf(pool.node(first)).request]).toEqual([[], undefined]);
+    expect([pool.stateAfter(10), pool.succeed(first).stateAfter(10), pool.hooks]).toEqual([
+      'away 1',
+      '',
+      ['1 before', '1 updated'],
+    ]);
+    expect([pool.node(first).spec?.taints ?? [], stagingOf(pool.node(first)).request]).toEqual([
+      [],
+      undefined,
+    ]);
   });
 
   it('a hold opens a closed node that waits for a check, and the next node gets its whole timeout', () => {
     const pool = poolOf(2, [job(1), job(2)], { checks });
     pool.isCheckOpen = false;
-    expect([pool.stateAfter(0), pool.stateAfter(40), pool.change(first, holdPatch({})).stateAfter(0)]).toEqual([
-      'closed 1',
-      'closed 1',
-      'closed 2',
-    ]);
+    expect([
+      pool.stateAfter(0),
+      pool.stateAfter(40),
+      pool.change(first, holdPatch({})).stateAfter(0),
+    ]).toEqual(['closed 1', 'closed 1', 'closed 2']);
     pool.isCheckOpen = true;
     expect([pool.stateAfter(29), pool.stateAfter(1)]).toEqual(['closed 2', 'away 2']);
   });
 });
 
-it.each(['machines', 'manual'] as const)('the forecast (%s) closes a node with a slow job in time for the next window', (driver) => {
-  const pool = poolWith(driver, 1, [slow(job(1), 90)], { window, podHoldTimeout: '30m', expectedNodeDuration: '10m' });
-  expect(wavesOf(pool)).toEqual([{ afterMinutes: 24 * hours, nodes: ['node-01'] }]);
-});
+it.each(['machines', 'manual'] as const)(
+  'the forecast (%s) closes a node with a slow job in time for the next window',
+  (driver) => {
+    const pool = poolWith(driver, 1, [slow(job(1), 90)], {
+      window,
+      podHoldTimeout: '30m',
+      expectedNodeDuration: '10m',
+    });
+    expect(wavesOf(pool)).toEqual([{ afterMinutes: 24 * hours, nodes: ['node-01'] }]);
+  },
+);

@@ -1,13 +1,22 @@
 import { marks, type Node } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
-import { explain, explainNodePool, nodePools, type PoolSnapshot, rolloutHistory } from '../../src/index.js';
+import {
+  explain,
+  explainNodePool,
+  nodePools,
+  type PoolSnapshot,
+  rolloutHistory,
+} from '../../src/index.js';
 import { candidate, node, type NodeTraits, selected, since } from '../support/builders.js';
 import { poolBeforeUpdate } from '../support/pool-builder.js';
 
 const now = '2026-12-01T14:00:00Z';
 const running = (each: Node, version: number): Node => ({
   ...each,
-  status: { ...each.status, nodeInfo: { kubeletVersion: `v1.${version}.0`, osImage: `Linux ${version}` } },
+  status: {
+    ...each.status,
+    nodeInfo: { kubeletVersion: `v1.${version}.0`, osImage: `Linux ${version}` },
+  },
 });
 const change = (from: readonly number[], to?: number) => ({
   kubelet: { from: from.map((each) => `1.${each}.0`), ...(to && { to: `1.${to}.0` }) },
@@ -17,13 +26,19 @@ const change = (from: readonly number[], to?: number) => ({
 describe('the versions of a pool, from its nodes alone', () => {
   const at = (version: number, traits: NodeTraits = {}, time = since): Node =>
     JSON.parse(JSON.stringify(running(node('', traits), version)).replaceAll(since, time)) as Node;
-  const waiting = (version: number): Node => at(version, { labels: candidate, reason: 'CandidateForUpdate' });
-  const done = (version: number, time = '2026-12-01T13:00:00Z'): Node => at(version, { reason: 'UpdateSuccessful' }, time);
+  const waiting = (version: number): Node =>
+    at(version, { labels: candidate, reason: 'CandidateForUpdate' });
+  const done = (version: number, time = '2026-12-01T13:00:00Z'): Node =>
+    at(version, { reason: 'UpdateSuccessful' }, time);
   const lastMonth = '2026-11-01T00:00:00Z';
   const left = at(34, { labels: candidate, reason: 'CandidateForUpdate' }, lastMonth);
   const annotations = { [marks.updatingOsVersion]: '36' };
   const installing = at(35, { labels: selected, reason: 'ReadyForUpdate', annotations });
-  const failed = at(36, { labels: { ...selected, [marks.updateResult]: 'failed' }, reason: 'UpdateFailed', annotations });
+  const failed = at(36, {
+    labels: { ...selected, [marks.updateResult]: 'failed' },
+    reason: 'UpdateFailed',
+    annotations,
+  });
 
   it.each<[string, readonly Node[], unknown]>([
     ['no node reports any', [node('', { labels: candidate })], undefined],
@@ -31,8 +46,16 @@ describe('the versions of a pool, from its nodes alone', () => {
     ['one node is updated', [done(36), waiting(35)], change([35], 36)],
     ['a node joined with the new versions', [at(36), waiting(35)], change([35], 36)],
     ['a node is not labelled yet', [done(35, lastMonth), waiting(35)], change([35])],
-    ['one is updated and another is not labelled yet', [done(36), done(35, lastMonth), waiting(35)], change([35], 36)],
-    ['a node that is not labelled yet runs older versions', [done(9, lastMonth), waiting(35)], change([35])],
+    [
+      'one is updated and another is not labelled yet',
+      [done(36), done(35, lastMonth), waiting(35)],
+      change([35], 36),
+    ],
+    [
+      'a node that is not labelled yet runs older versions',
+      [done(9, lastMonth), waiting(35)],
+      change([35]),
+    ],
     [
       'a second rollout begins while a node is left from the first',
       [left, done(35, '2026-11-02T00:00:00Z'), waiting(35)],
@@ -42,13 +65,27 @@ describe('the versions of a pool, from its nodes alone', () => {
     ['the update changes neither', [done(35), waiting(35)], change([35], 35)],
     ['updated nodes disagree', [done(36), done(37), waiting(35)], change([35])],
     ['a failed node is half updated', [failed, waiting(35)], change([35])],
-    ['the first node is installing', [installing, waiting(35)], { ...change([35]), os: { from: ['Linux 35'], to: '36' } }],
+    [
+      'the first node is installing',
+      [installing, waiting(35)],
+      { ...change([35]), os: { from: ['Linux 35'], to: '36' } },
+    ],
     ['every node is updated', [done(36), done(36)], change([], 36)],
-    ['a rolling update is replacing nodes', [at(35, { taint: marks.preferNoSchedule }), at(36)], change([35], 36)],
+    [
+      'a rolling update is replacing nodes',
+      [at(35, { taint: marks.preferNoSchedule }), at(36)],
+      change([35], 36),
+    ],
   ])('%s', (_, given, versions) => {
-    const nodes = given.map((each, index) => ({ ...each, metadata: { ...each.metadata, name: `n${index}`, uid: `n${index}` } }));
+    const nodes = given.map((each, index) => ({
+      ...each,
+      metadata: { ...each.metadata, name: `n${index}`, uid: `n${index}` },
+    }));
     const [pool] = nodePools({ nodes });
-    expect([explainNodePool(pool!, { now }).versions, rolloutHistory(pool!, { now }).versions]).toEqual([versions, versions]);
+    expect([
+      explainNodePool(pool!, { now }).versions,
+      rolloutHistory(pool!, { now }).versions,
+    ]).toEqual([versions, versions]);
   });
 });
 
@@ -56,11 +93,17 @@ describe('the versions of a pool with machines', () => {
   const before = poolBeforeUpdate({ nodes: 2, zones: 2 });
   const pool = { ...before, nodes: before.nodes.map((each, index) => running(each, 35 + index)) };
   const [first, second] = pool.deployments;
-  const updated = { ...second!, spec: { ...second!.spec, template: pool.machineSets[1]!.spec.template! } };
+  const updated = {
+    ...second!,
+    spec: { ...second!.spec, template: pool.machineSets[1]!.spec.template! },
+  };
   const nodeTemplate = { metadata: { labels: { [marks.kubernetesVersion]: '1.37.0' } } };
   const labelled = pool.deployments.map((each) => ({
     ...each,
-    spec: { ...each.spec, template: { ...each.spec.template, spec: { ...each.spec.template.spec, nodeTemplate } } },
+    spec: {
+      ...each.spec,
+      template: { ...each.spec.template, spec: { ...each.spec.template.spec, nodeTemplate } },
+    },
   }));
   const stated = { ...change([35, 36]), kubelet: change([35, 36], 37).kubelet };
 

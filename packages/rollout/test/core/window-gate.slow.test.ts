@@ -10,8 +10,17 @@ import { Conducted, Controlled, first, planners, podOf, second, third } from './
 
 // Every rollout begins at 12:00, and a node is expected to take 10 minutes.
 const day = 24 * 60;
-const open = (start: string, end: string, more: PoolPolicy = {}): PoolPolicy => ({ window: { start, end }, updateTimeout: '3h', ...more });
-const slow = (node: string, minutes: number, { metadata, spec, status }: Pod = {}, kind = 'StatefulSet'): Pod => {
+const open = (start: string, end: string, more: PoolPolicy = {}): PoolPolicy => ({
+  window: { start, end },
+  updateTimeout: '3h',
+  ...more,
+});
+const slow = (
+  node: string,
+  minutes: number,
+  { metadata, spec, status }: Pod = {},
+  kind = 'StatefulSet',
+): Pod => {
   const pod = podOf(kind, `slow${minutes}`, node, status);
   return {
     ...pod,
@@ -22,18 +31,39 @@ const slow = (node: string, minutes: number, { metadata, spec, status }: Pod = {
 const critical = { spec: { priority: 2_000_000_000 } };
 
 describe.each(planners)('under %s', (_, Planner) => {
-  const rolling = (policy: PoolPolicy, pods: readonly Pod[], size = 3) => Object.assign(new Planner(policy, size), { pods });
+  const rolling = (policy: PoolPolicy, pods: readonly Pod[], size = 3) =>
+    Object.assign(new Planner(policy, size), { pods });
 
   it.each<[string, readonly Pod[], PoolPolicy, number]>([
     ['49 minutes of grace', [slow(first, 49)], {}, 1],
     ['50 minutes', [slow(first, 50)], {}, 0],
     ['two pods that stop together', [slow(first, 30), slow(first, 31)], {}, 1],
-    ['a critical pod that stops after the other', [slow(first, 30), slow(first, 31, critical)], {}, 0],
-    ['a grace period that the drain timeout cuts short', [slow(first, 300)], { drainTimeout: '45m' }, 1],
+    [
+      'a critical pod that stops after the other',
+      [slow(first, 30), slow(first, 31, critical)],
+      {},
+      0,
+    ],
+    [
+      'a grace period that the drain timeout cuts short',
+      [slow(first, 300)],
+      { drainTimeout: '45m' },
+      1,
+    ],
     ["a DaemonSet's pod", [slow(first, 90, {}, 'DaemonSet')], {}, 1],
     ['a finished pod', [slow(first, 90, { status: { phase: 'Succeeded' } })], {}, 1],
-    ['a pod that has nearly terminated', [slow(first, 90, { metadata: { deletionTimestamp: '2026-11-30T12:00:00Z' } })], {}, 1],
-    ['a pod that has just begun to', [slow(first, 90, { metadata: { deletionTimestamp: '2026-11-30T13:20:00Z' } })], {}, 0],
+    [
+      'a pod that has nearly terminated',
+      [slow(first, 90, { metadata: { deletionTimestamp: '2026-11-30T12:00:00Z' } })],
+      {},
+      1,
+    ],
+    [
+      'a pod that has just begun to',
+      [slow(first, 90, { metadata: { deletionTimestamp: '2026-11-30T13:20:00Z' } })],
+      {},
+      0,
+    ],
   ])('an hour before the window closes, with %s', (_title, pods, policy, started) => {
     expect(rolling(open('07:00', '13:00', policy), pods, 1).after(0)).toBe(started);
   });
@@ -70,7 +100,9 @@ describe.each(planners)('under %s', (_, Planner) => {
     it('goes first when one opens, with a warning, and its time does not stop the rollout', () => {
       const rollout = rolling(open('13:00', '14:00'), [slow(third, 90)]);
       expect(rollout.after(0)).toBe(0);
-      expect(rollout.report().warnings).toMatchObject([{ code: 'FITS_NO_WINDOW', detail: warning }]);
+      expect(rollout.report().warnings).toMatchObject([
+        { code: 'FITS_NO_WINDOW', detail: warning },
+      ]);
       rollout.after(60);
       rollout.after(90);
       rollout.update(third);
@@ -82,13 +114,17 @@ describe.each(planners)('under %s', (_, Planner) => {
     it('does not start in the middle of one', () => {
       const rollout = rolling(open('11:40', '13:00'), [slow(first, 90)], 1);
       expect([rollout.after(0), rollout.after(30)]).toEqual([0, 0]);
-      expect(rollout.said()).toContain('which fits no window; it starts when the next one opens, at 2026-12-01T11:40:00Z');
+      expect(rollout.said()).toContain(
+        'which fits no window; it starts when the next one opens, at 2026-12-01T11:40:00Z',
+      );
     });
 
     it('starts although the slot is taken at every opening', () => {
       const rollout = rolling(open('12:00', '13:00'), [slow(first, 90)], 2);
       const started = [0, 1].map((days) => {
-        rollout.change(second, { status: { conditions: [{ type: 'Ready', status: 'False' }] } }).after(days * (day - 30));
+        rollout
+          .change(second, { status: { conditions: [{ type: 'Ready', status: 'False' }] } })
+          .after(days * (day - 30));
         rollout.change(second, {
           status: { conditions: [{ type: 'Ready', status: 'True' }] },
           metadata: { annotations: { 'inplace.gardener.cloud/hold': '{}' } },
@@ -99,8 +135,16 @@ describe.each(planners)('under %s', (_, Planner) => {
     });
 
     it.each<[string, PoolPolicy, number]>([
-      ['a window with seconds to spare', open('12:00', '13:41', { expectedNodeDuration: '10m50s' }), 1],
-      ['the night in which the clocks go back', open('02:00', '03:30', { timeZone: 'Europe/Berlin' }), 13 * 60],
+      [
+        'a window with seconds to spare',
+        open('12:00', '13:41', { expectedNodeDuration: '10m50s' }),
+        1,
+      ],
+      [
+        'the night in which the clocks go back',
+        open('02:00', '03:30', { timeZone: 'Europe/Berlin' }),
+        13 * 60,
+      ],
     ])('does not wait for %s', (_title, policy, minutes) => {
       expect(rolling(policy, [slow(first, 90)], 1).after(minutes)).toBe(1);
     });
@@ -108,10 +152,22 @@ describe.each(planners)('under %s', (_, Planner) => {
 });
 
 it.each([
-  ['controller', Controlled, (rollout: Controlled) => planRollout(rollout.snapshot(), rollout.policy, { now: rollout.time() })],
-  ['conductor', Conducted, (rollout: Conducted) => forecastConductor(rollout.snapshot(), rollout.policy, { now: rollout.time() })],
+  [
+    'controller',
+    Controlled,
+    (rollout: Controlled) =>
+      planRollout(rollout.snapshot(), rollout.policy, { now: rollout.time() }),
+  ],
+  [
+    'conductor',
+    Conducted,
+    (rollout: Conducted) =>
+      forecastConductor(rollout.snapshot(), rollout.policy, { now: rollout.time() }),
+  ],
 ] as const)('the forecast for the %s allows for grace periods', (_, Planner, forecast) => {
-  const rollout = Object.assign(new Planner(open('11:30', '13:00'), 3), { pods: [slow(first, 60), slow(third, 90)] });
+  const rollout = Object.assign(new Planner(open('11:30', '13:00'), 3), {
+    pods: [slow(first, 60), slow(third, 90)],
+  });
   const { waves, warnings } = forecast(rollout as never);
   expect(waves).toEqual([
     { afterMinutes: 0, nodes: [second] },
@@ -124,7 +180,10 @@ it.each([
 it('a pool without machines waits and warns too', () => {
   const pool = new Pool('ab', open('11:30', '13:00'), {}, [slow('a', 90)]);
   expect(pool.finish()).toEqual(['b']);
-  expect(pool.plan()).toMatchObject({ blocker: { code: 'WINDOW_CLOSED' }, warnings: [{ code: 'FITS_NO_WINDOW' }] });
+  expect(pool.plan()).toMatchObject({
+    blocker: { code: 'WINDOW_CLOSED' },
+    warnings: [{ code: 'FITS_NO_WINDOW' }],
+  });
   expect(pool.settle(day - 31).finish()).toEqual(['a']);
 });
 
@@ -148,14 +207,20 @@ describe('with machines', () => {
     ['14:00', 21, false],
     ['13:00', 14, true],
     ['13:00', 16, false],
-  ])('a slot from 12:00 in a window until %s is used after a crash of %d minutes: %s', (end, minutes, isUsed) => {
-    const policy = open('12:00', end);
-    const pool = drive(start, policy);
-    const hasSlot = () => JSON.stringify(pool.world.snapshot().deployments).includes('\\"selected\\":{\\"node-01');
-    for (let round = 0; round < 20 && !hasSlot(); round += 1) pool.writeOnly(1);
-    expect([hasSlot(), pool.cordoned()]).toEqual([true, []]);
-    pool.pass(minutes);
-    pool.settle();
-    expect(planNodeDrain(pool.world.snapshot(), policy, pool.now(), first) !== undefined).toBe(isUsed);
-  });
+  ])(
+    'a slot from 12:00 in a window until %s is used after a crash of %d minutes: %s',
+    (end, minutes, isUsed) => {
+      const policy = open('12:00', end);
+      const pool = drive(start, policy);
+      const hasSlot = () =>
+        JSON.stringify(pool.world.snapshot().deployments).includes('\\"selected\\":{\\"node-01');
+      for (let round = 0; round < 20 && !hasSlot(); round += 1) pool.writeOnly(1);
+      expect([hasSlot(), pool.cordoned()]).toEqual([true, []]);
+      pool.pass(minutes);
+      pool.settle();
+      expect(planNodeDrain(pool.world.snapshot(), policy, pool.now(), first) !== undefined).toBe(
+        isUsed,
+      );
+    },
+  );
 });

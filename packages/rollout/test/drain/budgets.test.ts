@@ -3,19 +3,32 @@ import { describe, expect, it } from '@jest/globals';
 import { budgetName, indexBudgets } from '../../src/drain/budgets.js';
 import { covers, isImpossible } from '../../src/drain.js';
 
-const counts = { expectedPods: 3, currentHealthy: 3, desiredHealthy: 3, disruptionsAllowed: 0, observedGeneration: 1 };
+const counts = {
+  expectedPods: 3,
+  currentHealthy: 3,
+  desiredHealthy: 3,
+  disruptionsAllowed: 0,
+  observedGeneration: 1,
+};
 
 describe('whether a disruption budget can never allow an eviction', () => {
   it.each([
     ['all pods healthy and none may go', counts, true],
     ['one may go', { ...counts, disruptionsAllowed: 1 }, false],
     ['a pod is not healthy: it may become so', { ...counts, currentHealthy: 2 }, false],
-    ['a pod is being disrupted: it may come back', { ...counts, disruptedPods: { web: '2026-11-30T12:00:00Z' } }, false],
+    [
+      'a pod is being disrupted: it may come back',
+      { ...counts, disruptedPods: { web: '2026-11-30T12:00:00Z' } },
+      false,
+    ],
     ['it counts no pods', { ...counts, expectedPods: 0 }, false],
     ['it was not looked at since it changed', { ...counts, observedGeneration: 0 }, false],
     [
       'it could not be computed',
-      { ...counts, conditions: [{ type: 'DisruptionAllowed', status: 'False' as const, reason: 'SyncFailed' }] },
+      {
+        ...counts,
+        conditions: [{ type: 'DisruptionAllowed', status: 'False' as const, reason: 'SyncFailed' }],
+      },
       false,
     ],
   ])('%s', (_, status, expected) => {
@@ -31,7 +44,10 @@ describe('whether a disruption budget covers a pod', () => {
     ['Exists', 'constructor', false],
     ['DoesNotExist', 'constructor', true],
   ] as const)('%s %s: only labels that the pod bears count', (operator, key, expected) => {
-    const budget = { metadata: { name: 'all', namespace: 'default' }, spec: { selector: { matchExpressions: [{ key, operator }] } } };
+    const budget = {
+      metadata: { name: 'all', namespace: 'default' },
+      spec: { selector: { matchExpressions: [{ key, operator }] } },
+    };
     expect(covers(budget, pod)).toBe(expected);
   });
 });
@@ -46,8 +62,18 @@ it('the index of disruption budgets finds those that cover a pod, in their order
     expression: { matchExpressions: [{ key: 'app', operator: 'Exists' }] },
   };
   const budgets = ['default', 'other'].flatMap((namespace) =>
-    Object.entries(selectors).map(([name, selector]) => ({ metadata: { name, namespace }, spec: { ...(selector && { selector }) } })),
+    Object.entries(selectors).map(([name, selector]) => ({
+      metadata: { name, namespace },
+      spec: { ...(selector && { selector }) },
+    })),
   );
-  const found = indexBudgets(budgets)({ metadata: { namespace: 'default', labels: { app: 'web', tier: 'front' } } });
-  expect(found.map(budgetName)).toEqual(['default/tier', 'default/all', 'default/app', 'default/expression']);
+  const found = indexBudgets(budgets)({
+    metadata: { namespace: 'default', labels: { app: 'web', tier: 'front' } },
+  });
+  expect(found.map(budgetName)).toEqual([
+    'default/tier',
+    'default/all',
+    'default/app',
+    'default/expression',
+  ]);
 });

@@ -8,7 +8,8 @@ import { begun, budget } from '../core/budgets/workloads.js';
 import { poolBeforeUpdate } from '../support/pool-builder.js';
 import { askedUntil, drive } from '../support/pool-driver.js';
 
-const at = (minutes: number): string => new Date(Date.parse(begun) + minutes * 60_000).toISOString();
+const at = (minutes: number): string =>
+  new Date(Date.parse(begun) + minutes * 60_000).toISOString();
 const named = (name: string, { metadata, spec, status }: Pod = {}): Pod => ({
   metadata: { name, namespace: 'db', uid: name, labels: { app: name }, ...metadata },
   spec: { nodeName: 'node-01', ...spec },
@@ -20,7 +21,9 @@ const leaving = (until: number, more: Pod = {}): Pod =>
   named('app', { ...more, metadata: { deletionTimestamp: at(until), ...more.metadata } });
 const guardedApp = named('app', { metadata: { labels: { app: 'store' } } });
 const osd = named('osd', { spec: critical });
-const refused = (uid: string) => ({ evictions: { [uid]: { outcome: 'blocked' as const, retryAt: begun, detail: 'no' } } });
+const refused = (uid: string) => ({
+  evictions: { [uid]: { outcome: 'blocked' as const, retryAt: begun, detail: 'no' } },
+});
 const closedBefore = [budget({ most: 1, missing: 1, closed: at(-60) })];
 const closedSince = [budget({ most: 1, missing: 1, closed: at(1) })];
 const stated = { drainTimeout: '2h' };
@@ -31,7 +34,10 @@ interface Facts extends Partial<PoolSnapshot> {
   readonly node?: object;
 }
 
-function draining(pods: readonly Pod[], { policy: _, machine = {}, node = {}, ...facts }: Facts): PoolSnapshot {
+function draining(
+  pods: readonly Pod[],
+  { policy: _, machine = {}, node = {}, ...facts }: Facts,
+): PoolSnapshot {
   const pool = drive(poolBeforeUpdate({ nodes: 1 }));
   while (pool.cordoned().length === 0) pool.writeOnly(100);
   pool.world.change('machines', 'machine-01', machine);
@@ -41,8 +47,15 @@ function draining(pods: readonly Pod[], { policy: _, machine = {}, node = {}, ..
 
 /** The requests so many minutes after the cordon. The drain times out after two hours. */
 function requests(minutes: number, pods: readonly Pod[], facts: Facts = {}): string {
-  const plan = planNodeDrain(askedUntil(draining(pods, facts), at(minutes)), facts.policy ?? {}, at(minutes), 'node-01')!;
-  const steps = (['evict', 'end', 'remove'] as const).flatMap((step) => plan[step].map(({ metadata }) => `${step} ${metadata?.name}`));
+  const plan = planNodeDrain(
+    askedUntil(draining(pods, facts), at(minutes)),
+    facts.policy ?? {},
+    at(minutes),
+    'node-01',
+  )!;
+  const steps = (['evict', 'end', 'remove'] as const).flatMap((step) =>
+    plan[step].map(({ metadata }) => `${step} ${metadata?.name}`),
+  );
   return plan.givenUp === undefined ? steps.join(', ') : 'give back';
 }
 
@@ -64,10 +77,27 @@ describe('a critical pod', () => {
     ['is stuck at the deadline', 121, leaving(2), 'give back'],
     ['has stopped, and is being unmounted', 3, leaving(2, { status: { phase: 'Failed' } }), ''],
     ['stopped long ago', 5, leaving(2, { status: { phase: 'Failed' } }), 'evict store'],
-    ['is kept only by a finalizer', 3, leaving(2, { metadata: { deletionGracePeriodSeconds: 0, finalizers: ['a/b'] } }), 'evict store'],
-    ['is being moved', 1, named('app', { metadata: { annotations: { 'descheduler.alpha.kubernetes.io/eviction-in-progress': '' } } }), ''],
+    [
+      'is kept only by a finalizer',
+      3,
+      leaving(2, { metadata: { deletionGracePeriodSeconds: 0, finalizers: ['a/b'] } }),
+      'evict store',
+    ],
+    [
+      'is being moved',
+      1,
+      named('app', {
+        metadata: { annotations: { 'descheduler.alpha.kubernetes.io/eviction-in-progress': '' } },
+      }),
+      '',
+    ],
     ['has finished', 0, named('app', { status: { phase: 'Succeeded' } }), 'evict store'],
-    ['is static', 0, named('app', { metadata: { annotations: { 'kubernetes.io/config.mirror': 'x' } } }), 'evict store'],
+    [
+      'is static',
+      0,
+      named('app', { metadata: { annotations: { 'kubernetes.io/config.mirror': 'x' } } }),
+      'evict store',
+    ],
     ['is critical too', 0, osd, 'evict osd, evict store'],
   ])('beside a pod that %s', (_, minutes, other, expected) => {
     expect(requests(minutes, [other, store])).toBe(expected);
@@ -76,16 +106,70 @@ describe('a critical pod', () => {
   it.each<[string, number, readonly Pod[], Facts, string]>([
     ['waits for the volumes of the others', 1, [store], inUse, ''],
     ['does not wait for them for ever', 30, [store], inUse, 'evict store'],
-    ['stays while a budget keeps another pod', 10, [guardedApp, osd], { budgets: closedSince }, 'evict app'],
-    ['passes it after half an hour', 30, [guardedApp, osd], { budgets: closedSince }, 'evict app, evict osd'],
-    ['waits a minute for a pod whose budget is closed', 0.5, [guardedApp, osd], { budgets: [budget({ most: 0 })] }, 'evict app'],
-    ['then passes it', 1, [guardedApp, osd], { budgets: [budget({ most: 0 })] }, 'evict app, evict osd'],
+    [
+      'stays while a budget keeps another pod',
+      10,
+      [guardedApp, osd],
+      { budgets: closedSince },
+      'evict app',
+    ],
+    [
+      'passes it after half an hour',
+      30,
+      [guardedApp, osd],
+      { budgets: closedSince },
+      'evict app, evict osd',
+    ],
+    [
+      'waits a minute for a pod whose budget is closed',
+      0.5,
+      [guardedApp, osd],
+      { budgets: [budget({ most: 0 })] },
+      'evict app',
+    ],
+    [
+      'then passes it',
+      1,
+      [guardedApp, osd],
+      { budgets: [budget({ most: 0 })] },
+      'evict app, evict osd',
+    ],
     ['keeps its grace period after the deadline', 121, [store], { policy: stated }, 'end store'],
-    ['keeps it if its eviction was refused', 130, [store], { budgets: closedSince, policy: stated, ...refused('store') }, 'end store'],
-    ['is removed if the caller never ends it', 246, [store], { budgets: closedSince, policy: stated, ...refused('store') }, 'remove store'],
-    ['goes last although its own budget is closed', 0, [app, store], { budgets: closedBefore }, 'evict app'],
-    ['goes last if the timeout overrides that budget', 0, [app, store], { budgets: closedBefore, policy: stated }, 'evict app'],
-    ['does not end the drain before its turn', 30, [leaving(90), store], { budgets: closedSince }, ''],
+    [
+      'keeps it if its eviction was refused',
+      130,
+      [store],
+      { budgets: closedSince, policy: stated, ...refused('store') },
+      'end store',
+    ],
+    [
+      'is removed if the caller never ends it',
+      246,
+      [store],
+      { budgets: closedSince, policy: stated, ...refused('store') },
+      'remove store',
+    ],
+    [
+      'goes last although its own budget is closed',
+      0,
+      [app, store],
+      { budgets: closedBefore },
+      'evict app',
+    ],
+    [
+      'goes last if the timeout overrides that budget',
+      0,
+      [app, store],
+      { budgets: closedBefore, policy: stated },
+      'evict app',
+    ],
+    [
+      'does not end the drain before its turn',
+      30,
+      [leaving(90), store],
+      { budgets: closedSince },
+      '',
+    ],
     ['ends it when its turn has come', 121, [store], { budgets: closedSince }, 'give back'],
     [
       'is deleted last in a forced drain',
@@ -99,8 +183,16 @@ describe('a critical pod', () => {
   });
 
   it.each<[readonly Pod[], Facts, string]>([
-    [[leaving(90), store], {}, 'PODS_LEAVING pod db/app: terminating; critical pods leave last: db/store'],
-    [[leaving(90), store], { budgets: closedSince }, 'PODS_LEAVING pod db/app: terminating; critical pods leave last: db/store'],
+    [
+      [leaving(90), store],
+      {},
+      'PODS_LEAVING pod db/app: terminating; critical pods leave last: db/store',
+    ],
+    [
+      [leaving(90), store],
+      { budgets: closedSince },
+      'PODS_LEAVING pod db/app: terminating; critical pods leave last: db/store',
+    ],
     [[store], inUse, 'VOLUMES volume rbd-1 is still in use; critical pods leave last: db/store'],
   ])('is not blamed by explain (%#)', (pods, facts, expected) => {
     const { blocker } = explain(draining(pods, facts), {}, at(2)).nodes[0]!;

@@ -1,15 +1,21 @@
 import type { Pod } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
-import { checkDrain, type DrainCheckOptions, type NodeObjects, type PoolPolicy } from '../../src/index.js';
+import {
+  checkDrain,
+  type DrainCheckOptions,
+  type NodeObjects,
+  type PoolPolicy,
+} from '../../src/index.js';
 import { rulesOf } from '../../src/policy/rules.js';
 import { modelBudgets } from '../../src/core/forecast/budgets.js';
 import { nodeInState } from '../../src/core/node.js';
 import { budget, node, type NodeTraits, ownedBy, pod, since } from '../support/builders.js';
 
 const check = (objects: Partial<NodeObjects>, options?: Partial<DrainCheckOptions>) =>
-  checkDrain({ nodes: [node('a'), node('b')], pods: [pod('a'), pod('b')], budgets: [], ...objects }, { nodeNames: ['a'], ...options }).map(
-    ({ kind, effect }) => `${kind} ${effect}`,
-  );
+  checkDrain(
+    { nodes: [node('a'), node('b')], pods: [pod('a'), pod('b')], budgets: [], ...objects },
+    { nodeNames: ['a'], ...options },
+  ).map(({ kind, effect }) => `${kind} ${effect}`);
 
 const scratch = { volumes: [{ name: 'data', emptyDir: {} }] };
 
@@ -23,24 +29,52 @@ describe('checkDrain', () => {
       { metadata: { annotations: { 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'false' } } },
       ['DO_NOT_DISTURB disrupts'],
     ],
-    ['our mark', { metadata: { annotations: { 'inplace.gardener.cloud/do-not-disturb': 'true' } } }, ['DO_NOT_DISTURB disrupts']],
+    [
+      'our mark',
+      { metadata: { annotations: { 'inplace.gardener.cloud/do-not-disturb': 'true' } } },
+      ['DO_NOT_DISTURB disrupts'],
+    ],
     ['a finalizer', { metadata: { finalizers: ['example.com/backup'] } }, ['FINALIZER delays']],
     [
       'the pod of a Job',
-      { metadata: { ...ownedBy('Job', 'report'), finalizers: ['batch.kubernetes.io/job-tracking'] } },
+      {
+        metadata: { ...ownedBy('Job', 'report'), finalizers: ['batch.kubernetes.io/job-tracking'] },
+      },
       ['RUNNING_JOB disrupts'],
     ],
     ['10 minutes of grace', { spec: { terminationGracePeriodSeconds: 600 } }, []],
-    ['an hour of grace', { spec: { terminationGracePeriodSeconds: 3600 } }, ['LONG_GRACE_PERIOD delays']],
-    ['more grace than the drain allows', { spec: { terminationGracePeriodSeconds: 3601 } }, ['LONG_GRACE_PERIOD disrupts']],
+    [
+      'an hour of grace',
+      { spec: { terminationGracePeriodSeconds: 3600 } },
+      ['LONG_GRACE_PERIOD delays'],
+    ],
+    [
+      'more grace than the drain allows',
+      { spec: { terminationGracePeriodSeconds: 3601 } },
+      ['LONG_GRACE_PERIOD disrupts'],
+    ],
     ['an emptyDir', { spec: scratch }, ['LOCAL_DATA disrupts']],
-    ['an ephemeral volume', { spec: { volumes: [{ name: 'data', ephemeral: {} }] } }, ['LOCAL_DATA disrupts']],
-    ['a hostPath', { spec: { volumes: [{ name: 'data', hostPath: { path: '/data' } }] } }, ['LOCAL_DATA disrupts']],
+    [
+      'an ephemeral volume',
+      { spec: { volumes: [{ name: 'data', ephemeral: {} }] } },
+      ['LOCAL_DATA disrupts'],
+    ],
+    [
+      'a hostPath',
+      { spec: { volumes: [{ name: 'data', hostPath: { path: '/data' } }] } },
+      ['LOCAL_DATA disrupts'],
+    ],
     ['a DaemonSet pod', { metadata: ownedBy('DaemonSet', 'logs'), spec: scratch }, []],
     ['a finished pod', { spec: scratch, status: { phase: 'Succeeded' } }, []],
-    ['a terminating pod', { spec: scratch, metadata: { deletionTimestamp: since, finalizers: ['a/b'] } }, ['FINALIZER delays']],
+    [
+      'a terminating pod',
+      { spec: scratch, metadata: { deletionTimestamp: since, finalizers: ['a/b'] } },
+      ['FINALIZER delays'],
+    ],
   ])('judges %s', (_, traits, expected) => {
-    expect(check({ pods: [pod('a', traits), pod('b')] }, { drainTimeoutMilliseconds: 3_600_000 })).toEqual(expected);
+    expect(
+      check({ pods: [pod('a', traits), pod('b')] }, { drainTimeoutMilliseconds: 3_600_000 }),
+    ).toEqual(expected);
   });
 
   it.each([
@@ -51,13 +85,18 @@ describe('checkDrain', () => {
     ['0s', undefined, since, false],
     ['-1h', undefined, since, false],
     ['false', undefined, since, false],
-  ])("judges Karpenter's mark %s on a pod started at %s, at %s", (value, startTime, now, isMarked) => {
-    const marked = pod('a', {
-      metadata: { annotations: { 'karpenter.sh/do-not-disrupt': value } },
-      status: { ...(startTime && { startTime }) },
-    });
-    expect(check({ pods: [marked, pod('b')] }, { now })).toEqual(isMarked ? ['DO_NOT_DISTURB disrupts'] : []);
-  });
+  ])(
+    "judges Karpenter's mark %s on a pod started at %s, at %s",
+    (value, startTime, now, isMarked) => {
+      const marked = pod('a', {
+        metadata: { annotations: { 'karpenter.sh/do-not-disrupt': value } },
+        status: { ...(startTime && { startTime }) },
+      });
+      expect(check({ pods: [marked, pod('b')] }, { now })).toEqual(
+        isMarked ? ['DO_NOT_DISTURB disrupts'] : [],
+      );
+    },
+  );
 
   it.each([
     [[budget(2, 1)], []],
@@ -70,20 +109,62 @@ describe('checkDrain', () => {
   });
 
   const owned = (kind: string, restartPolicy: 'Always' | 'Never'): Pod => ({
-    metadata: { ownerReferences: [{ apiVersion: 'example.com/v1', kind, name: 'one', uid: 'one', controller: true }] },
+    metadata: {
+      ownerReferences: [
+        { apiVersion: 'example.com/v1', kind, name: 'one', uid: 'one', controller: true },
+      ],
+    },
     spec: { restartPolicy },
   });
 
   it.each<[string, Pod[], PoolPolicy, string]>([
-    ['a virtual machine', [pod('a', owned('VirtualMachineInstance', 'Never'))], {}, 'delays: .*its operator'],
-    ['a primary with a standby', ['a', 'b'].map((name) => pod(name, owned('Cluster', 'Always'))), {}, 'delays: .*its operator'],
-    ['a single database instance', [pod('a', owned('Cluster', 'Always'))], {}, 'blocks: .*healthy$'],
-    ['a virtual machine under force', [pod('a', owned('VirtualMachineInstance', 'Never'))], { onDrainTimeout: 'force' }, 'is deleted'],
-    ['a replica under the override', [pod('a')], { drainDespiteImpossibleBudgets: true }, 'blocks: .*is deleted'],
-    ['a replica that the override does not list', [pod('a')], { drainDespiteImpossibleBudgets: ['a/b'] }, 'blocks: .*healthy$'],
-    ['a replica that is only tried', [pod('a')], { drainDespiteImpossibleBudgets: true, onDrainTimeout: 'wait' }, 'blocks: .*healthy$'],
+    [
+      'a virtual machine',
+      [pod('a', owned('VirtualMachineInstance', 'Never'))],
+      {},
+      'delays: .*its operator',
+    ],
+    [
+      'a primary with a standby',
+      ['a', 'b'].map((name) => pod(name, owned('Cluster', 'Always'))),
+      {},
+      'delays: .*its operator',
+    ],
+    [
+      'a single database instance',
+      [pod('a', owned('Cluster', 'Always'))],
+      {},
+      'blocks: .*healthy$',
+    ],
+    [
+      'a virtual machine under force',
+      [pod('a', owned('VirtualMachineInstance', 'Never'))],
+      { onDrainTimeout: 'force' },
+      'is deleted',
+    ],
+    [
+      'a replica under the override',
+      [pod('a')],
+      { drainDespiteImpossibleBudgets: true },
+      'blocks: .*is deleted',
+    ],
+    [
+      'a replica that the override does not list',
+      [pod('a')],
+      { drainDespiteImpossibleBudgets: ['a/b'] },
+      'blocks: .*healthy$',
+    ],
+    [
+      'a replica that is only tried',
+      [pod('a')],
+      { drainDespiteImpossibleBudgets: true, onDrainTimeout: 'wait' },
+      'blocks: .*healthy$',
+    ],
   ])('says what a closed budget means for %s', (_, pods, policy, expected) => {
-    const [risk] = checkDrain({ nodes: [node('a'), node('b')], pods, budgets: [budget(2, 0)] }, { nodeNames: ['a'], policy });
+    const [risk] = checkDrain(
+      { nodes: [node('a'), node('b')], pods, budgets: [budget(2, 0)] },
+      { nodeNames: ['a'], policy },
+    );
     expect(`${risk?.effect}: ${risk?.detail}`).toMatch(new RegExp(expected));
   });
 
@@ -95,18 +176,48 @@ describe('checkDrain', () => {
     [{ maxUnavailable: 0 }, 'Running', ['IMPOSSIBLE_BUDGET blocks']],
     [{ maxUnavailable: 0 }, 'Pending', ['IMPOSSIBLE_BUDGET blocks']],
     [{ maxUnavailable: '1%' }, 'Running', []],
-  ] as const)('judges the budget %j without a current status, if the other pod is %s', (limit, phase, expected) => {
-    const manifest = { metadata: { namespace: 'shop', name: 'web', generation: 2 }, spec: { selector: {}, ...limit } };
-    const pods = [pod('a'), pod('b', { status: { phase } })];
-    for (const each of [manifest, { ...budget(2, 1), ...manifest }])
-      expect(check({ pods, budgets: [each] }).filter((risk) => risk.includes('BUDGET'))).toEqual(expected);
-  });
+  ] as const)(
+    'judges the budget %j without a current status, if the other pod is %s',
+    (limit, phase, expected) => {
+      const manifest = {
+        metadata: { namespace: 'shop', name: 'web', generation: 2 },
+        spec: { selector: {}, ...limit },
+      };
+      const pods = [pod('a'), pod('b', { status: { phase } })];
+      for (const each of [manifest, { ...budget(2, 1), ...manifest }])
+        expect(check({ pods, budgets: [each] }).filter((risk) => risk.includes('BUDGET'))).toEqual(
+          expected,
+        );
+    },
+  );
 
   it('reports a budget that the disruption controller cannot compute', () => {
-    const conditions = [{ type: 'DisruptionAllowed', status: 'False', reason: 'SyncFailed', message: 'no scale subresource' }] as const;
-    const budgets = [{ ...budget(2, 1), spec: { selector: {}, maxUnavailable: 1 }, status: { disruptionsAllowed: 0, conditions } }];
-    expect(checkDrain({ nodes: [node('a'), node('b')], pods: [pod('a'), pod('b')], budgets }, { nodeNames: ['a'] })).toMatchObject([
-      { kind: 'IMPOSSIBLE_BUDGET', effect: 'blocks', detail: expect.stringContaining('no scale subresource') },
+    const conditions = [
+      {
+        type: 'DisruptionAllowed',
+        status: 'False',
+        reason: 'SyncFailed',
+        message: 'no scale subresource',
+      },
+    ] as const;
+    const budgets = [
+      {
+        ...budget(2, 1),
+        spec: { selector: {}, maxUnavailable: 1 },
+        status: { disruptionsAllowed: 0, conditions },
+      },
+    ];
+    expect(
+      checkDrain(
+        { nodes: [node('a'), node('b')], pods: [pod('a'), pod('b')], budgets },
+        { nodeNames: ['a'] },
+      ),
+    ).toMatchObject([
+      {
+        kind: 'IMPOSSIBLE_BUDGET',
+        effect: 'blocks',
+        detail: expect.stringContaining('no scale subresource'),
+      },
     ]);
     const model = modelBudgets({
       nodes: [nodeInState(node('a'), 'waiting')],
@@ -119,7 +230,9 @@ describe('checkDrain', () => {
   });
 
   const on = (field: string, key: string, value: string) => ({
-    nodeAffinity: { required: { nodeSelectorTerms: [{ [field]: [{ key, operator: 'In', values: [value] }] }] } },
+    nodeAffinity: {
+      required: { nodeSelectorTerms: [{ [field]: [{ key, operator: 'In', values: [value] }] }] },
+    },
   });
 
   it.each([
@@ -132,8 +245,15 @@ describe('checkDrain', () => {
     ['that is malformed', { nodeAffinity: { required: { nodeSelectorTerms: 7 } } }, []],
   ])('judges a PersistentVolume %s', (_, spec, expected) => {
     const nodes = ['a', 'b'].map((host) => node(host, { labels: { host, zone: 'z1' } }));
-    const pods = [pod('a', { spec: { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] } }), pod('b')];
-    const persistentVolumes = [{ spec: { claimRef: { namespace: 'shop', name: 'data' }, ...spec } }];
+    const pods = [
+      pod('a', {
+        spec: { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] },
+      }),
+      pod('b'),
+    ];
+    const persistentVolumes = [
+      { spec: { claimRef: { namespace: 'shop', name: 'data' }, ...spec } },
+    ];
     expect(check({ nodes, pods }, { persistentVolumes })).toEqual(expected);
   });
 
@@ -141,7 +261,9 @@ describe('checkDrain', () => {
     const revision = (hash: string): Pod => ({
       metadata: { ...ownedBy('ReplicaSet', `web-${hash}`), labels: { 'pod-template-hash': hash } },
     });
-    expect(check({ pods: [pod('a'), pod('b', { status: { phase: 'Pending' } })] })).toEqual(['SINGLE_REPLICA disrupts']);
+    expect(check({ pods: [pod('a'), pod('b', { status: { phase: 'Pending' } })] })).toEqual([
+      'SINGLE_REPLICA disrupts',
+    ]);
     expect(check({ pods: [pod('a'), pod('a', { metadata: { name: 'twin' } })] })).toHaveLength(2);
     expect(check({ pods: [pod('a', revision('old')), pod('b', revision('new'))] })).toEqual([]);
   });
@@ -151,9 +273,12 @@ describe('checkDrain', () => {
     [{ features: ['A'] }, ['MISSING_FEATURES disrupts']],
     [{ features: ['A', 'B'], cordoned: true }, ['MISSING_FEATURES disrupts']],
   ])('looks for declared features on another node with %j', (other, expected) => {
-    expect(check({ nodes: [node('a', { features: ['A', 'B'] }), node('b', other)] }, { requiredFeatures: () => ['A', 'B'] })).toEqual(
-      expected,
-    );
+    expect(
+      check(
+        { nodes: [node('a', { features: ['A', 'B'] }), node('b', other)] },
+        { requiredFeatures: () => ['A', 'B'] },
+      ),
+    ).toEqual(expected);
   });
 
   it('gives no all-clear for a misspelt node or forgotten pods', () => {

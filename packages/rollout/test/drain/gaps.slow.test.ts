@@ -8,7 +8,13 @@ import { matrix } from '../support/matrix.js';
 const closed = {
   metadata: { namespace: 'apps', name: 'vm', generation: 1 },
   spec: { selector: {} },
-  status: { observedGeneration: 1, expectedPods: 1, desiredHealthy: 1, currentHealthy: 1, disruptionsAllowed: 0 },
+  status: {
+    observedGeneration: 1,
+    expectedPods: 1,
+    desiredHealthy: 1,
+    currentHealthy: 1,
+    disruptionsAllowed: 0,
+  },
 };
 
 /** A pool at the moment of its cordon. Its only pod never leaves. */
@@ -35,7 +41,12 @@ function down(pool: Rollout, minutes: number): void {
 }
 
 /** So many minutes in which every eviction gets this answer. */
-function answered(pool: Rollout, minutes: number, outcome: EvictionAnswer['outcome'], detail: string): void {
+function answered(
+  pool: Rollout,
+  minutes: number,
+  outcome: EvictionAnswer['outcome'],
+  detail: string,
+): void {
   for (let minute = 0; minute < minutes; minute += 1) {
     pool.evictions = { vm: { outcome, detail, retryAt: pool.time(pool.minute + 2) } };
     pool.after(1);
@@ -50,7 +61,8 @@ function minutesLeft(pool: Rollout): number {
   return pool.minute - start;
 }
 
-const repeat = (times: number, happens: () => void): void => Array.from({ length: times }).forEach(happens);
+const repeat = (times: number, happens: () => void): void =>
+  Array.from({ length: times }).forEach(happens);
 
 describe.each(matrix(['Machines', 'conductor', 'planNodes', 'InPlacePool']))('%s', (kind, it) => {
   // Without `onDrainTimeout`, the pod is deleted a minute early, for its grace period.
@@ -65,10 +77,26 @@ describe.each(matrix(['Machines', 'conductor', 'planNodes', 'InPlacePool']))('%s
       ['across an outage', (pool) => [up(pool, 4), down(pool, 300)], 5],
       ['after an outage before the first eviction', (pool) => down(pool, 300), 9],
       ['in a crash loop', (pool) => repeat(12, () => [up(pool, 0), down(pool, 5)]), 6],
-      ['after evictions were forbidden', (pool) => [up(pool, 4), answered(pool, 12, 'forbidden', 'no right')], 5],
-      ['after evictions failed at a proxy', (pool) => [up(pool, 4), answered(pool, 12, 'error', 'bad gateway')], 5],
-      ['if a webhook denies with an error', (pool) => [up(pool, 0), answered(pool, 6, 'error', 'webhook "a" denied the request')], 3],
-      ['if a webhook is down', (pool) => [up(pool, 0), answered(pool, 6, 'error', 'failed calling webhook "a"')], 3],
+      [
+        'after evictions were forbidden',
+        (pool) => [up(pool, 4), answered(pool, 12, 'forbidden', 'no right')],
+        5,
+      ],
+      [
+        'after evictions failed at a proxy',
+        (pool) => [up(pool, 4), answered(pool, 12, 'error', 'bad gateway')],
+        5,
+      ],
+      [
+        'if a webhook denies with an error',
+        (pool) => [up(pool, 0), answered(pool, 6, 'error', 'webhook "a" denied the request')],
+        3,
+      ],
+      [
+        'if a webhook is down',
+        (pool) => [up(pool, 0), answered(pool, 6, 'error', 'failed calling webhook "a"')],
+        3,
+      ],
     ])('%s', (_, happens, left) => {
       const pool = cordoned(kind, policy);
       happens(pool);
@@ -87,7 +115,12 @@ describe.each(matrix(['Machines', 'conductor', 'planNodes', 'InPlacePool']))('%s
 
   it('counts the time after the window only while it asks', () => {
     const window = { start: '11:00', end: '12:05' };
-    const pool = cordoned(kind, { drainTimeout: '10m', onDrainTimeout: 'force', window, expectedNodeDuration: '1m' });
+    const pool = cordoned(kind, {
+      drainTimeout: '10m',
+      onDrainTimeout: 'force',
+      window,
+      expectedNodeDuration: '1m',
+    });
     up(pool, 2);
     down(pool, 60);
     expect(minutesLeft(pool)).toBe(8);

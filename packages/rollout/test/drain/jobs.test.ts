@@ -13,33 +13,48 @@ const worker = (
   kind: string,
   owner: string,
   { metadata, spec, status }: { metadata?: object; spec?: object; status?: object } = {},
-): Pod => pod(on, { metadata: { name: `${owner}-${on}`, ...ownedBy(kind, owner), ...metadata }, spec: { ...spec }, status: { ...status } });
+): Pod =>
+  pod(on, {
+    metadata: { name: `${owner}-${on}`, ...ownedBy(kind, owner), ...metadata },
+    spec: { ...spec },
+    status: { ...status },
+  });
 const labelled = (labels: object) => ({ metadata: { labels } });
 const both = (kind: string, owner: string, traits?: Parameters<typeof worker>[3]) =>
   ['a', 'b'].map((on) => worker(on, kind, owner, traits));
-const using = (...containers: object[]) => ({ spec: { containers: containers.map((resources) => ({ name: 'main', resources })) } });
+const using = (...containers: object[]) => ({
+  spec: { containers: containers.map((resources) => ({ name: 'main', resources })) },
+});
 
 describe.each<[string, (pod: Pod) => Pod]>([
   ['whole pods', (each) => each],
   ['trimmed pods', (each) => read(each).value!],
 ])('checkDrain on %s', (_, prepare) => {
   const check = (kind: string, pods: readonly Pod[], nodeNames = ['a', 'b']) =>
-    checkDrain({ nodes: ['a', 'b', 'c'].map((name) => node(name)), pods: pods.map(prepare), budgets: [] }, { nodeNames, now }).filter(
-      (risk) => risk.kind === kind,
-    );
+    checkDrain(
+      { nodes: ['a', 'b', 'c'].map((name) => node(name)), pods: pods.map(prepare), budgets: [] },
+      { nodeNames, now },
+    ).filter((risk) => risk.kind === kind);
 
   it.each([
     [{}, 'the annotation inplace.gardener.cloud/do-not-disturb=true'],
     [{ 'inplace.gardener.cloud/do-not-disturb': 'true' }, 'set podHoldTimeout'],
   ])('advises a job with the annotations %j: %s', (annotations, advice) => {
-    expect(check('RUNNING_JOB', [worker('a', 'Job', 'etl', { metadata: { annotations } })])[0]?.help).toContain(advice);
+    expect(
+      check('RUNNING_JOB', [worker('a', 'Job', 'etl', { metadata: { annotations } })])[0]?.help,
+    ).toContain(advice);
   });
 
   const jobSet = labelled({ 'jobset.sigs.k8s.io/jobset-name': 'llm' });
   const mpi = labelled({ 'training.kubeflow.org/job-name': 'mpi' });
   const group = (index: string) =>
-    labelled({ 'leaderworkerset.sigs.k8s.io/name': 'vllm', 'leaderworkerset.sigs.k8s.io/group-index': index });
-  const volcano = (name: string) => ({ metadata: { annotations: { 'scheduling.k8s.io/group-name': name } } });
+    labelled({
+      'leaderworkerset.sigs.k8s.io/name': 'vllm',
+      'leaderworkerset.sigs.k8s.io/group-index': index,
+    });
+  const volcano = (name: string) => ({
+    metadata: { annotations: { 'scheduling.k8s.io/group-name': name } },
+  });
 
   it.each<[readonly Pod[], string[]]>([
     [both('Job', 'etl'), ['Job etl on a,b']],
@@ -48,8 +63,14 @@ describe.each<[string, (pod: Pod) => Pod]>([
     [both('InstanceManager', 'engine', { spec: { restartPolicy: 'Never' } }), []],
     [both('Workflow', 'build', { spec: { restartPolicy: 'Never' } }), ['Workflow build on a,b']],
     [both('RayCluster', 'ray'), ['RayCluster ray on a,b']],
-    [[worker('a', 'Job', 'llm-0', jobSet), worker('c', 'Job', 'llm-1', jobSet)], ['JobSet llm on a,c']],
-    [[worker('a', 'Job', 'mpi-launcher', mpi), worker('b', 'MPIJob', 'mpi', mpi)], ['MPIJob mpi on a,b']],
+    [
+      [worker('a', 'Job', 'llm-0', jobSet), worker('c', 'Job', 'llm-1', jobSet)],
+      ['JobSet llm on a,c'],
+    ],
+    [
+      [worker('a', 'Job', 'mpi-launcher', mpi), worker('b', 'MPIJob', 'mpi', mpi)],
+      ['MPIJob mpi on a,b'],
+    ],
     [
       [
         worker('a', 'StatefulSet', 'vllm', group('0')),
@@ -58,7 +79,12 @@ describe.each<[string, (pod: Pod) => Pod]>([
       ],
       ['LeaderWorkerSet vllm-0 on a,c', 'LeaderWorkerSet vllm-1 on b'],
     ],
-    [both('', 'bare', { metadata: { ownerReferences: [], labels: { 'kueue.x-k8s.io/pod-group-name': 'g' } } }), ['pod group g on a,b']],
+    [
+      both('', 'bare', {
+        metadata: { ownerReferences: [], labels: { 'kueue.x-k8s.io/pod-group-name': 'g' } },
+      }),
+      ['pod group g on a,b'],
+    ],
     [both('StatefulSet', 'gang', volcano('g')), ['StatefulSet gang on a,b']],
     [both('ReplicaSet', 'web', volcano('podgroup-1234')), []],
     [both('StatefulSet', 'db', using({ limits: { 'nvidia.com/gpu': 1 } })), []],
@@ -66,12 +92,17 @@ describe.each<[string, (pod: Pod) => Pod]>([
       [worker('a', 'Job', 'etl'), worker('b', 'Job', 'etl', { metadata: { namespace: 'lab' } })],
       ['Job etl on b', 'Job etl on a'],
     ],
-    [[worker('a', 'Job', 'etl'), worker('b', 'Job', 'etl', { status: { phase: 'Succeeded' } })], ['Job etl on a']],
+    [
+      [worker('a', 'Job', 'etl'), worker('b', 'Job', 'etl', { status: { phase: 'Succeeded' } })],
+      ['Job etl on a'],
+    ],
     [both('Job', 'etl', { status: { phase: 'Pending' } }), []],
     [both('Job', 'etl', { metadata: { deletionTimestamp: now } }), []],
     [[worker('c', 'Job', 'etl')], []],
   ])('names each running job once (%#)', (pods, expected) => {
-    expect(check('RUNNING_JOB', pods).map(({ job }) => `${job?.name} on ${job?.nodes.join()}`)).toEqual(expected);
+    expect(
+      check('RUNNING_JOB', pods).map(({ job }) => `${job?.name} on ${job?.nodes.join()}`),
+    ).toEqual(expected);
   });
 
   const one = (traits?: Parameters<typeof worker>[3]) => [worker('a', 'Job', 'etl', traits)];
@@ -82,7 +113,12 @@ describe.each<[string, (pod: Pod) => Pod]>([
     [one({ metadata: { creationTimestamp: undefined } }), 'disrupts', 'is running'],
     [both('Job', 'etl'), 'disrupts', 'has been running for 5m on 2 nodes (a, b)'],
     [
-      one(using({ limits: { cpu: 4, 'hugepages-1Gi': '2Gi', 'nvidia.com/gpu': '0', 'a.io/b': 'many' } }, { limits: 7 })),
+      one(
+        using(
+          { limits: { cpu: 4, 'hugepages-1Gi': '2Gi', 'nvidia.com/gpu': '0', 'a.io/b': 'many' } },
+          { limits: 7 },
+        ),
+      ),
       'delays',
       'has been running for 5m',
     ],
@@ -109,7 +145,9 @@ describe.each<[string, (pod: Pod) => Pod]>([
       'has been running for 5m on 2 nodes (a, b) with 3 device claims',
     ],
   ])('gives its age, nodes and devices (%#)', (pods, effect, facts) => {
-    expect(check('RUNNING_JOB', pods, ['a'])).toMatchObject([{ pod: 'shop/etl-a', effect, detail: `belongs to Job etl, which ${facts}` }]);
+    expect(check('RUNNING_JOB', pods, ['a'])).toMatchObject([
+      { pod: 'shop/etl-a', effect, detail: `belongs to Job etl, which ${facts}` },
+    ]);
   });
 
   it('does not call the pod of a training job a single replica', () => {
@@ -128,7 +166,10 @@ describe.each<[string, (pod: Pod) => Pod]>([
     [{}, ['tmp, cache', 'host']],
     [{ 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'false' }, ['tmp, cache', 'host']],
     [{ 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'true' }, ['host']],
-    [{ 'cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes': 'other, tmp,cach' }, ['cache', 'host']],
+    [
+      { 'cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes': 'other, tmp,cach' },
+      ['cache', 'host'],
+    ],
   ])('with the annotations %j, takes these volumes for data: %j', (annotations, expected) => {
     const risks = check('LOCAL_DATA', [pod('a', { metadata: { annotations }, spec: { volumes } })]);
     expect(risks.map(({ detail }) => /\((.*)\)/.exec(detail)?.[1])).toEqual(expected);

@@ -12,7 +12,9 @@ const statuses = {
 type State = keyof typeof statuses;
 
 function budget(state: State, lastTransitionTime: string): PodDisruptionBudget {
-  const conditions = [{ type: 'DisruptionAllowed', status: state === 'open' ? 'True' : 'False', lastTransitionTime }] as const;
+  const conditions = [
+    { type: 'DisruptionAllowed', status: state === 'open' ? 'True' : 'False', lastTransitionTime },
+  ] as const;
   return {
     metadata: { namespace: 'apps', name: 'search', generation: 1 },
     spec: { selector: { matchLabels: { app: 'search' } } },
@@ -40,10 +42,14 @@ interface Facts {
 }
 
 /** The drain of the first node waits for the budget. */
-function waiting(kind: Kind, { state, since, pods = 1, peerRestartedAt = -5000, isForgetful }: Facts): Rollout {
+function waiting(
+  kind: Kind,
+  { state, since, pods = 1, peerRestartedAt = -5000, isForgetful }: Facts,
+): Rollout {
   const pool = kinds[kind]({}, 2);
   const { refusal } = pool;
-  const namesOn = (from: number) => Array.from({ length: pods }, (_, index) => `search-${from + index}`);
+  const namesOn = (from: number) =>
+    Array.from({ length: pods }, (_, index) => `search-${from + index}`);
   pool.pods = [
     ...namesOn(0).map((name) => member(name, first, pool.time(-5000))),
     ...namesOn(pods).map((name) => member(name, second, pool.time(peerRestartedAt))),
@@ -60,7 +66,8 @@ function givenBack(kind: Kind, facts: Facts): Rollout {
   return pool;
 }
 
-const open = (pool: Rollout): Rollout => Object.assign(pool, { budgets: [budget('open', pool.time())] });
+const open = (pool: Rollout): Rollout =>
+  Object.assign(pool, { budgets: [budget('open', pool.time())] });
 const remove = (pool: Rollout): Rollout => Object.assign(pool, { budgets: [] });
 const recovering: Facts = { state: 'closed', since: -20, peerRestartedAt: -20 };
 

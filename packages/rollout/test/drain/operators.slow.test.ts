@@ -10,7 +10,13 @@ const denial = 'admission webhook "brokers" denied the request: the operator res
 const budget = (desiredHealthy: number) => ({
   metadata: { namespace: 'apps', name: 'log', generation: 1 },
   spec: { selector: {} },
-  status: { observedGeneration: 1, expectedPods: 2, desiredHealthy, currentHealthy: desiredHealthy, disruptionsAllowed: 0 },
+  status: {
+    observedGeneration: 1,
+    expectedPods: 2,
+    desiredHealthy,
+    currentHealthy: desiredHealthy,
+    disruptionsAllowed: 0,
+  },
 });
 
 interface Facts {
@@ -30,9 +36,22 @@ function member(pool: Rollout, name: string, node: string, minute: number, owner
 
 /** The drain of the first node has just met the pod `log-1`. */
 function refused(kind: Kind, facts: Facts): Rollout {
-  const { policy = {}, owner, refusal = denial, budgets = [], created = [-5000, -20], peerOn = second } = facts;
-  const pool = Object.assign(kinds[kind](policy, peerOn === second ? 2 : 1), { evictions: {}, refusal: () => refusal });
-  pool.pods = [member(pool, 'log-1', first, created[0], owner), member(pool, 'log-2', peerOn, created[1], owner)];
+  const {
+    policy = {},
+    owner,
+    refusal = denial,
+    budgets = [],
+    created = [-5000, -20],
+    peerOn = second,
+  } = facts;
+  const pool = Object.assign(kinds[kind](policy, peerOn === second ? 2 : 1), {
+    evictions: {},
+    refusal: () => refusal,
+  });
+  pool.pods = [
+    member(pool, 'log-1', first, created[0], owner),
+    member(pool, 'log-2', peerOn, created[1], owner),
+  ];
   pool.after(0);
   pool.budgets = budgets;
   expect(pool.stateAfter(0)).toBe('away 1');
@@ -42,7 +61,11 @@ function refused(kind: Kind, facts: Facts): Rollout {
 describe.each(matrix(['Machines', 'conductor', 'planNodes', 'InPlacePool']))('%s', (kind, it) => {
   it.each<[string, Facts, number]>([
     ['a webhook refuses, and a peer has just been restarted', {}, 460],
-    ['its budget is closed, and a peer has just been restarted', { refusal: 'no', budgets: [budget(2)] }, 460],
+    [
+      'its budget is closed, and a peer has just been restarted',
+      { refusal: 'no', budgets: [budget(2)] },
+      460,
+    ],
     ['its budget is only used up', { refusal: 'no', budgets: [budget(1)] }, 120],
     ['the restart of the peer is long ago', { created: [-5000, -400] }, 120],
     ['the peer was deployed with it', { created: [-30, -20] }, 120],
@@ -75,6 +98,10 @@ describe.each(matrix(['Machines', 'conductor', 'planNodes', 'InPlacePool']))('%s
     const pool = refused(kind, { created: [-5000, -5000], peerOn: 'elsewhere' });
     expect(pool.stateAfter(121)).toBe('');
     pool.pods = [member(pool, 'log-3', first, 130), pool.pods[1]!];
-    expect([30, 240, 1].map((minutes) => pool.stateAfter(minutes))).toEqual(['away 1', 'away 1', '']);
+    expect([30, 240, 1].map((minutes) => pool.stateAfter(minutes))).toEqual([
+      'away 1',
+      'away 1',
+      '',
+    ]);
   });
 });

@@ -5,7 +5,10 @@ import { poolBeforeUpdate } from '../support/pool-builder.js';
 import { drive } from '../support/pool-driver.js';
 
 const cordoned = '2026-11-30T12:00:00.200Z';
-const made = (creationTimestamp: string, tolerations: NonNullable<Pod['spec']>['tolerations']): Pod => ({
+const made = (
+  creationTimestamp: string,
+  tolerations: NonNullable<Pod['spec']>['tolerations'],
+): Pod => ({
   metadata: { name: 'operator', namespace: 'kube-system', creationTimestamp },
   spec: { ...(tolerations === undefined ? {} : { tolerations }) },
   status: { phase: 'Running' },
@@ -14,12 +17,26 @@ const everything = [{ operator: 'Exists' }];
 
 describe('a pod on a cordoned node', () => {
   it.each<[string, Pod, string | undefined]>([
-    ['that stood there before leaves, whatever it tolerates', made('2026-11-30T11:00:00Z', everything), undefined],
-    ['that tolerates everything and came back stays', made('2026-11-30T12:00:30Z', everything), 'returned'],
-    ['that came back within the same second stays', made('2026-11-30T12:00:00Z', everything), 'returned'],
+    [
+      'that stood there before leaves, whatever it tolerates',
+      made('2026-11-30T11:00:00Z', everything),
+      undefined,
+    ],
+    [
+      'that tolerates everything and came back stays',
+      made('2026-11-30T12:00:30Z', everything),
+      'returned',
+    ],
+    [
+      'that came back within the same second stays',
+      made('2026-11-30T12:00:00Z', everything),
+      'returned',
+    ],
     [
       'that tolerates the cordon by its name stays',
-      made('2026-11-30T12:00:30Z', [{ key: 'node.kubernetes.io/unschedulable', operator: 'Exists', effect: 'NoSchedule' }]),
+      made('2026-11-30T12:00:30Z', [
+        { key: 'node.kubernetes.io/unschedulable', operator: 'Exists', effect: 'NoSchedule' },
+      ]),
       'returned',
     ],
     [
@@ -27,7 +44,11 @@ describe('a pod on a cordoned node', () => {
       made('2026-11-30T12:00:30Z', [{ key: 'dedicated', operator: 'Exists' }]),
       undefined,
     ],
-    ['that tolerates only another effect leaves', made('2026-11-30T12:00:30Z', [{ operator: 'Exists', effect: 'NoExecute' }]), undefined],
+    [
+      'that tolerates only another effect leaves',
+      made('2026-11-30T12:00:30Z', [{ operator: 'Exists', effect: 'NoExecute' }]),
+      undefined,
+    ],
     ['that tolerates nothing leaves', made('2026-11-30T12:00:30Z', undefined), undefined],
   ])('%s', (_, pod, reason) => {
     expect(staysBecause(pod, cordoned)).toBe(reason);
@@ -39,11 +60,27 @@ describe('a disruption budget that allows nothing is no obstacle for a pod', () 
   const budget = {
     metadata: { name: 'all', namespace: 'default', generation: 1 },
     spec: { selector: {} },
-    status: { observedGeneration: 1, expectedPods: 1, currentHealthy: 1, desiredHealthy: 1, disruptionsAllowed: 0 },
+    status: {
+      observedGeneration: 1,
+      expectedPods: 1,
+      currentHealthy: 1,
+      desiredHealthy: 1,
+      disruptionsAllowed: 0,
+    },
   };
-  const pod = (facts: Partial<Pod>): Pod => ({ ...facts, metadata: { name: 'web', namespace: 'default', ...facts.metadata } });
-  const daemon = [{ apiVersion: 'apps/v1', kind: 'DaemonSet', name: 'agent', uid: 'u', controller: true }];
-  const unready = { status: { phase: 'Running' as const, conditions: [{ type: 'Ready', status: 'False' as const }] } };
+  const pod = (facts: Partial<Pod>): Pod => ({
+    ...facts,
+    metadata: { name: 'web', namespace: 'default', ...facts.metadata },
+  });
+  const daemon = [
+    { apiVersion: 'apps/v1', kind: 'DaemonSet', name: 'agent', uid: 'u', controller: true },
+  ];
+  const unready = {
+    status: {
+      phase: 'Running' as const,
+      conditions: [{ type: 'Ready', status: 'False' as const }],
+    },
+  };
   it.each<[string, Pod, object, readonly string[]]>([
     ['unless it runs', pod({ status: { phase: 'Running' } }), {}, ['IMPOSSIBLE_BUDGET']],
     ['of a DaemonSet', pod({ metadata: { ownerReferences: daemon } }), {}, []],
@@ -51,9 +88,18 @@ describe('a disruption budget that allows nothing is no obstacle for a pod', () 
     ['that is over', pod({ status: { phase: 'Succeeded' } }), {}, []],
     ['that is on its way out', pod({ metadata: { deletionTimestamp: cordoned } }), {}, []],
     ['that is not ready while the budget is met', pod(unready), {}, []],
-    ['that is not ready, where the budget lets such pods go', pod(unready), { unhealthyPodEvictionPolicy: 'AlwaysAllow' }, []],
+    [
+      'that is not ready, where the budget lets such pods go',
+      pod(unready),
+      { unhealthyPodEvictionPolicy: 'AlwaysAllow' },
+      [],
+    ],
   ])('%s', (_, found, spec, codes) => {
-    expect(drainBlockers([found], [{ ...budget, spec: { ...budget.spec, ...spec } }]).map(({ code }) => code)).toEqual(codes);
+    expect(
+      drainBlockers([found], [{ ...budget, spec: { ...budget.spec, ...spec } }]).map(
+        ({ code }) => code,
+      ),
+    ).toEqual(codes);
   });
 });
 
@@ -62,7 +108,9 @@ describe('volumes that a kubelet has in use after a drain', () => {
     metadata: {
       name: phase,
       namespace: 'default',
-      ownerReferences: [{ apiVersion: 'apps/v1', kind: 'DaemonSet', name: 'd', uid: 'd', controller: true }],
+      ownerReferences: [
+        { apiVersion: 'apps/v1', kind: 'DaemonSet', name: 'd', uid: 'd', controller: true },
+      ],
     },
     spec: { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: phase } }] },
     status: { phase },

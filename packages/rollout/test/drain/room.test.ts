@@ -8,31 +8,60 @@ const labelSelector = { matchLabels: { app: 'web' } };
 
 /** 4 CPUs and 2 GPUs. Node c is in a zone of its own. */
 function host(name: string, traits: NodeTraits = {}, more: object = {}): Node {
-  const built = node(name, { labels: { host: name, zone: name === 'c' ? 'two' : 'one' }, ...traits });
-  return { ...built, status: { ...built.status, allocatable: { cpu: '4', memory: '8Gi', pods: '10', 'nvidia.com/gpu': '2', ...more } } };
+  const built = node(name, {
+    labels: { host: name, zone: name === 'c' ? 'two' : 'one' },
+    ...traits,
+  });
+  return {
+    ...built,
+    status: {
+      ...built.status,
+      allocatable: { cpu: '4', memory: '8Gi', pods: '10', 'nvidia.com/gpu': '2', ...more },
+    },
+  };
 }
 
 /** One replica for each letter, on the node of that name. A space is a pod without a node. */
-const replicas = (app: string, nodes: string, spec: object = {}, { metadata, status = {} }: Pod = {}): readonly Pod[] =>
+const replicas = (
+  app: string,
+  nodes: string,
+  spec: object = {},
+  { metadata, status = {} }: Pod = {},
+): readonly Pod[] =>
   nodes.split('').map((name, index) =>
     pod(name.trim(), {
-      metadata: { name: `${app}-${index}`, labels: { app }, ...ownedBy('ReplicaSet', app), ...metadata },
+      metadata: {
+        name: `${app}-${index}`,
+        labels: { app },
+        ...ownedBy('ReplicaSet', app),
+        ...metadata,
+      },
       spec: { containers: [{ name: 'main' }], ...spec },
       status: name === ' ' ? { phase: 'Pending' } : status,
     }),
   );
 
-const container = (cpu: string, more: object = {}) => ({ name: cpu, resources: { requests: { cpu } }, ...more });
+const container = (cpu: string, more: object = {}) => ({
+  name: cpu,
+  resources: { requests: { cpu } },
+  ...more,
+});
 const cpus = (cpu: string, more: object = {}) => ({ containers: [container(cpu)], ...more });
 const gpu = { containers: [{ name: 'main', resources: { limits: { 'nvidia.com/gpu': 1 } } }] };
-const port = (more: object = {}) => ({ containers: [{ name: 'main', ports: [{ containerPort: 80, hostPort: 80, ...more }] }] });
+const port = (more: object = {}) => ({
+  containers: [{ name: 'main', ports: [{ containerPort: 80, hostPort: 80, ...more }] }],
+});
 const spread = (more: object = {}) => ({
-  topologySpreadConstraints: [{ topologyKey: 'host', maxSkew: 1, whenUnsatisfiable: 'DoNotSchedule', labelSelector, ...more }],
+  topologySpreadConstraints: [
+    { topologyKey: 'host', maxSkew: 1, whenUnsatisfiable: 'DoNotSchedule', labelSelector, ...more },
+  ],
 });
 const avoids = (app: string, more: object = {}) => ({
   affinity: {
     podAntiAffinity: {
-      requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey: 'host', labelSelector: { matchLabels: { app } }, ...more }],
+      requiredDuringSchedulingIgnoredDuringExecution: [
+        { topologyKey: 'host', labelSelector: { matchLabels: { app } }, ...more },
+      ],
     },
   },
 });
@@ -40,7 +69,11 @@ const mounts = { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: '
 const disk = (...values: readonly string[]) => ({
   spec: {
     claimRef: { namespace: 'shop', name: 'data' },
-    nodeAffinity: { required: { nodeSelectorTerms: [{ matchExpressions: [{ key: 'zone', operator: 'In', values }] }] } },
+    nodeAffinity: {
+      required: {
+        nodeSelectorTerms: [{ matchExpressions: [{ key: 'zone', operator: 'In', values }] }],
+      },
+    },
   },
 });
 
@@ -56,13 +89,28 @@ interface Given extends Partial<DrainCheckOptions> {
 
 /** Drains node a. Trimmed pods must give the same answer as whole ones. */
 function check(given: Given) {
-  const { on = 'aabbcc', web, others = [], nodes = [host('a'), host('b'), host('c')], maxUnavailable = 1, status = {}, ...options } = given;
+  const {
+    on = 'aabbcc',
+    web,
+    others = [],
+    nodes = [host('a'), host('b'), host('c')],
+    maxUnavailable = 1,
+    status = {},
+    ...options
+  } = given;
   const budgets = [
-    { metadata: { namespace: 'shop', name: 'web', generation: 1 }, spec: { selector: labelSelector, maxUnavailable }, status },
+    {
+      metadata: { namespace: 'shop', name: 'web', generation: 1 },
+      spec: { selector: labelSelector, maxUnavailable },
+      status,
+    },
   ];
   function answerFor(pods: readonly Pod[]) {
     const notes: string[] = [];
-    const risks = checkDrain({ nodes, pods, budgets }, { nodeNames: ['a'], onNote: (note) => notes.push(note), ...options });
+    const risks = checkDrain(
+      { nodes, pods, budgets },
+      { nodeNames: ['a'], onNote: (note) => notes.push(note), ...options },
+    );
     return { notes, risks: risks.filter(({ kind }) => kind === 'NO_ROOM') };
   }
   const whole = [...replicas('web', on, web), ...others];
@@ -72,14 +120,20 @@ function check(given: Given) {
 }
 
 const elsewhere = { metadata: { namespace: 'other' } };
-const fillers = (traits?: Pod) => ({ web: cpus('1'), others: replicas('db', 'bc', cpus('2'), traits) });
+const fillers = (traits?: Pod) => ({
+  web: cpus('1'),
+  others: replicas('db', 'bc', cpus('2'), traits),
+});
 const withUnready = (reason: string): Given => ({
   web: cpus('2'),
   others: replicas(
     'web',
     'b',
     {},
-    { metadata: { name: 'late' }, status: { phase: 'Pending', containerStatuses: [{ state: { waiting: { reason } } }] } },
+    {
+      metadata: { name: 'late' },
+      status: { phase: 'Pending', containerStatuses: [{ state: { waiting: { reason } } }] },
+    },
   ),
 });
 /** It does not list GPUs at all. */
@@ -94,26 +148,61 @@ describe('the room for the pods of a drain', () => {
   it.each<[string, string, Given, Given]>([
     ['requests', 'too little cpu on 2 nodes', { web: cpus('1334m') }, { web: cpus('1333m') }],
     ['a budget that needs a replacement', 'cpu', { web: cpus('2') }, { maxUnavailable: 2 }],
-    ['room for too few replacements', 'cpu', { on: 'aaabbbbccc', web: cpus('1') }, { on: 'aaabbbccc' }],
-    ['a replacement that is Pending already', 'cpu', { on: 'a bbcc', web: cpus('2') }, { on: 'a bbc' }],
+    [
+      'room for too few replacements',
+      'cpu',
+      { on: 'aaabbbbccc', web: cpus('1') },
+      { on: 'aaabbbccc' },
+    ],
+    [
+      'a replacement that is Pending already',
+      'cpu',
+      { on: 'a bbcc', web: cpus('2') },
+      { on: 'a bbc' },
+    ],
     [
       'a budget whose other pod crashes',
       'cpu',
       { ...withUnready('CrashLoopBackOff'), maxUnavailable: 2 },
       withUnready('ContainerCreating'),
     ],
-    ['a budget whose other pod is starting', 'cpu', withUnready('ContainerCreating'), { maxUnavailable: 2 }],
+    [
+      'a budget whose other pod is starting',
+      'cpu',
+      withUnready('ContainerCreating'),
+      { maxUnavailable: 2 },
+    ],
     ['GPUs', 'too little nvidia.com/gpu', { web: gpu }, { on: 'aabbc' }],
-    ['GPUs, unless no node lists them', 'gpu', { web: gpu }, { nodes: ['a', 'b', 'c'].map(hostWithoutPlugin) }],
-    ['GPUs, unless every node lists 0', 'gpu', { web: gpu }, { nodes: ['a', 'b', 'c'].map((name) => host(name, {}, noGpus)) }],
-    ['GPUs, unless its own node does not list them', 'gpu', { web: gpu }, { nodes: [hostWithoutPlugin('a'), host('b'), host('c')] }],
+    [
+      'GPUs, unless no node lists them',
+      'gpu',
+      { web: gpu },
+      { nodes: ['a', 'b', 'c'].map(hostWithoutPlugin) },
+    ],
+    [
+      'GPUs, unless every node lists 0',
+      'gpu',
+      { web: gpu },
+      { nodes: ['a', 'b', 'c'].map((name) => host(name, {}, noGpus)) },
+    ],
+    [
+      'GPUs, unless its own node does not list them',
+      'gpu',
+      { web: gpu },
+      { nodes: [hostWithoutPlugin('a'), host('b'), host('c')] },
+    ],
     [
       'GPUs, unless another node serves them without listing them',
       'gpu',
       { on: 'aabb', web: gpu, nodes: [host('a'), host('b'), hostWithoutPlugin('c')] },
       { on: 'aabbc' },
     ],
-    ['GPUs that have failed', 'gpu', { web: gpu, nodes: [host('a', {}, noGpus), host('b'), host('c', {}, noGpus)] }, { on: 'aab' }],
+    [
+      'GPUs that have failed',
+      'gpu',
+      { web: gpu, nodes: [host('a', {}, noGpus), host('b'), host('c', {}, noGpus)] },
+      { on: 'aab' },
+    ],
     [
       'GPUs of a Pending pod, unless no node lists them',
       'gpu',
@@ -132,7 +221,12 @@ describe('the room for the pods of a drain', () => {
       { web: cpus('1', { initContainers: [container('2')] }) },
       { web: cpus('1', { initContainers: [container('1')] }) },
     ],
-    ['a sidecar', 'cpu', { web: cpus('1', { initContainers: [container('1', { restartPolicy: 'Always' })] }) }, { web: cpus('1') }],
+    [
+      'a sidecar',
+      'cpu',
+      { web: cpus('1', { initContainers: [container('1', { restartPolicy: 'Always' })] }) },
+      { web: cpus('1') },
+    ],
     ['overhead', 'cpu', { web: cpus('1', { overhead: { cpu: 1 } }) }, { web: cpus('1') }],
     [
       'requests of the whole pod',
@@ -140,21 +234,66 @@ describe('the room for the pods of a drain', () => {
       { web: { resources: { requests: { cpu: 2 } } } },
       { web: cpus('1', { resources: { requests: { cpu: 1 } } }) },
     ],
-    ['the number of pods', 'too many pods', { on: 'aab', nodes: [host('a'), host('b', {}, { pods: '1' })] }, { on: 'aa' }],
-    ['pods that have not finished', 'cpu', fillers(elsewhere), fillers({ status: { phase: 'Succeeded' } })],
+    [
+      'the number of pods',
+      'too many pods',
+      { on: 'aab', nodes: [host('a'), host('b', {}, { pods: '1' })] },
+      { on: 'aa' },
+    ],
+    [
+      'pods that have not finished',
+      'cpu',
+      fillers(elsewhere),
+      fillers({ status: { phase: 'Succeeded' } }),
+    ],
     [
       'pods that are not terminating',
       'cpu',
       fillers({ metadata: ownedBy('DaemonSet', 'db') }),
       fillers({ metadata: { deletionTimestamp: since } }),
     ],
-    ['a pod that cannot come back', 'cpu', { web: cpus('2') }, { web: cpus('2', { tolerations: [{ operator: 'Exists' }] }) }],
-    ['a pod that does not end by itself', 'cpu', { web: cpus('2') }, { web: cpus('2', { restartPolicy: 'Never' }) }],
-    ['a pod that has to leave', 'cpu', { web: cpus('2') }, { policy: { drainPodSelector: 'app=db' } }],
-    ['a cordon', 'a cordon or taint on 1 node', { ...onlyC, nodes: [host('a'), host('b'), host('c', { cordoned: true })] }, { on: 'aab' }],
-    ['a node that is down', 'not Ready on 1 node', { ...onlyC, nodes: [host('a'), host('b'), host('c', { ready: false })] }, { on: 'aab' }],
-    ['a node selector', 'node selector on 1 node', { on: 'aabb', web: cpus('2', { nodeSelector: { zone: 'one' } }) }, onlyC],
-    ['a declared feature', 'a missing feature', { requiredFeatures: () => ['X'] }, { nodes: [host('a'), host('b', { features: ['X'] })] }],
+    [
+      'a pod that cannot come back',
+      'cpu',
+      { web: cpus('2') },
+      { web: cpus('2', { tolerations: [{ operator: 'Exists' }] }) },
+    ],
+    [
+      'a pod that does not end by itself',
+      'cpu',
+      { web: cpus('2') },
+      { web: cpus('2', { restartPolicy: 'Never' }) },
+    ],
+    [
+      'a pod that has to leave',
+      'cpu',
+      { web: cpus('2') },
+      { policy: { drainPodSelector: 'app=db' } },
+    ],
+    [
+      'a cordon',
+      'a cordon or taint on 1 node',
+      { ...onlyC, nodes: [host('a'), host('b'), host('c', { cordoned: true })] },
+      { on: 'aab' },
+    ],
+    [
+      'a node that is down',
+      'not Ready on 1 node',
+      { ...onlyC, nodes: [host('a'), host('b'), host('c', { ready: false })] },
+      { on: 'aab' },
+    ],
+    [
+      'a node selector',
+      'node selector on 1 node',
+      { on: 'aabb', web: cpus('2', { nodeSelector: { zone: 'one' } }) },
+      onlyC,
+    ],
+    [
+      'a declared feature',
+      'a missing feature',
+      { requiredFeatures: () => ['X'] },
+      { nodes: [host('a'), host('b', { features: ['X'] })] },
+    ],
     [
       'a volume',
       'its volume on 1 node',
@@ -173,7 +312,12 @@ describe('the room for the pods of a drain', () => {
       { web: spread() },
       { web: spread({ nodeTaintsPolicy: 'Honor' }) },
     ],
-    ['a required spread', 'spread', { web: spread() }, { web: spread({ whenUnsatisfiable: 'ScheduleAnyway' }) }],
+    [
+      'a required spread',
+      'spread',
+      { web: spread() },
+      { web: spread({ whenUnsatisfiable: 'ScheduleAnyway' }) },
+    ],
     ['a small skew', 'spread', { web: spread() }, { web: spread({ maxSkew: 2 }) }],
     [
       'the only node of a zone',
@@ -196,30 +340,45 @@ describe('the room for the pods of a drain', () => {
     [
       'its anti-affinity in several namespaces',
       'anti-affinity',
-      { on: 'aa', web: avoids('db', { namespaces: ['lab', 'other'] }), others: replicas('db', 'bc', {}, elsewhere) },
+      {
+        on: 'aa',
+        web: avoids('db', { namespaces: ['lab', 'other'] }),
+        others: replicas('db', 'bc', {}, elsewhere),
+      },
       { others: replicas('db', 'bc') },
     ],
     [
       'the anti-affinity of others in several namespaces',
       'anti-affinity',
-      { on: 'aa', others: replicas('db', 'bc', avoids('web', { namespaces: ['lab', 'shop'] }), elsewhere) },
+      {
+        on: 'aa',
+        others: replicas('db', 'bc', avoids('web', { namespaces: ['lab', 'shop'] }), elsewhere),
+      },
       { others: replicas('db', 'bc', avoids('web', { namespaces: ['lab', 'other'] })) },
     ],
     [
       'the anti-affinity of others',
       'anti-affinity',
-      { on: 'aa', others: replicas('db', 'bc', avoids('web', { namespaceSelector: {} }), elsewhere) },
+      {
+        on: 'aa',
+        others: replicas('db', 'bc', avoids('web', { namespaceSelector: {} }), elsewhere),
+      },
       { others: replicas('db', 'bc', avoids('web'), elsewhere) },
     ],
   ])('can be lacking for %s', (_, why, hangs, ends) => {
     expect(check(hangs).risks).toMatchObject([
-      { effect: 'delays', detail: expect.stringMatching(`${why}.*will not end without more room$`) },
+      {
+        effect: 'delays',
+        detail: expect.stringMatching(`${why}.*will not end without more room$`),
+      },
     ]);
     expect(check({ ...hangs, ...ends }).risks).toEqual([]);
   });
 
   it('names the end of a drain that deletes pods', () => {
-    expect(check({ web: cpus('2'), policy: { onDrainTimeout: 'force' } }).risks[0]?.detail).toContain('times out and deletes the pod');
+    expect(
+      check({ web: cpus('2'), policy: { onDrainTimeout: 'force' } }).risks[0]?.detail,
+    ).toContain('times out and deletes the pod');
   });
 
   it('always names what it never considers', () => {
@@ -227,32 +386,60 @@ describe('the room for the pods of a drain', () => {
   });
 
   it.each<[string, Given]>([
-    ['stay Pending until their node is back, such as shop/web-0 on a', { on: 'abbcc', web: cpus('2') }],
-    ['the drain of a depends on', { on: 'aabbbbccc', web: cpus('1'), others: replicas('db', 'a', cpus('1')) }],
+    [
+      'stay Pending until their node is back, such as shop/web-0 on a',
+      { on: 'abbcc', web: cpus('2') },
+    ],
+    [
+      'the drain of a depends on',
+      { on: 'aabbbbccc', web: cpus('1'), others: replicas('db', 'a', cpus('1')) },
+    ],
     ['no other node is known', { nodes: [host('a')] }],
     ['1 node that pods run on', { on: 'abd' }],
     ['the size of 1 node', { on: 'aab', web: cpus('2'), nodes: [host('a'), node('b')] }],
     ['6 pods with an incomplete or malformed spec', { web: cpus('plenty') }],
-    ['their nodes do not list (nvidia.com/gpu)', { web: gpu, nodes: ['a', 'b', 'c'].map(hostWithoutPlugin) }],
+    [
+      'their nodes do not list (nvidia.com/gpu)',
+      { web: gpu, nodes: ['a', 'b', 'c'].map(hostWithoutPlugin) },
+    ],
     ['the PersistentVolumes of 2 pods', { web: mounts }],
-    ['selects namespaces by label', { web: avoids('web', { namespaceSelector: { matchLabels: { team: 'shop' } } }) }],
+    [
+      'selects namespaces by label',
+      { web: avoids('web', { namespaceSelector: { matchLabels: { team: 'shop' } } }) },
+    ],
     [
       'pods of 1 disruption budget',
-      { status: { observedGeneration: 1, expectedPods: 9, currentHealthy: 9, desiredHealthy: 8, disruptionsAllowed: 1 } },
+      {
+        status: {
+          observedGeneration: 1,
+          expectedPods: 9,
+          currentHealthy: 9,
+          desiredHealthy: 8,
+          disruptionsAllowed: 1,
+        },
+      },
     ],
   ])('has no finding but a note: %s', (note, given) => {
-    expect(check(given)).toEqual({ risks: [], notes: expect.arrayContaining([expect.stringContaining(note)]) });
+    expect(check(given)).toEqual({
+      risks: [],
+      notes: expect.arrayContaining([expect.stringContaining(note)]),
+    });
   });
 
   it("is left out of a controller's cache, as is the scheduler's reason", () => {
     const [pending] = replicas('web', ' ', cpus('2', { ...spread(), ...avoids('db') }));
-    const refused: Pod = { ...pending, status: { conditions: [{ type: 'PodScheduled', status: 'False', message: 'Insufficient' }] } };
+    const refused: Pod = {
+      ...pending,
+      status: { conditions: [{ type: 'PodScheduled', status: 'False', message: 'Insufficient' }] },
+    };
     const kept = (options: object) =>
-      JSON.stringify(createPodReader(options)(refused).value).match(/cpu|maxSkew|podAnti|Insufficient/g)?.length;
-    expect([{}, { keepsLocalVolumes: true, keepsPlacement: false }, { keepsLocalVolumes: true }].map(kept)).toEqual([
-      undefined,
-      undefined,
-      4,
-    ]);
+      JSON.stringify(createPodReader(options)(refused).value).match(
+        /cpu|maxSkew|podAnti|Insufficient/g,
+      )?.length;
+    expect(
+      [{}, { keepsLocalVolumes: true, keepsPlacement: false }, { keepsLocalVolumes: true }].map(
+        kept,
+      ),
+    ).toEqual([undefined, undefined, 4]);
   });
 });

@@ -7,21 +7,32 @@ import { rehearse } from '../../src/machines.js';
 import { resolvePolicy } from '../../src/policy.js';
 import { poolBeforeUpdate } from '../support/pool-builder.js';
 
-const at = (seconds: number): string => new Date(Date.parse('2026-11-30T12:00:00Z') + seconds * 1000).toISOString();
+const at = (seconds: number): string =>
+  new Date(Date.parse('2026-11-30T12:00:00Z') + seconds * 1000).toISOString();
 
 describe('transitionNode beside a planner', () => {
-  it.each(['gep', 'shipped'] as const)('is enough for an agent to answer planPool, in the %s vocabulary', (vocabulary) => {
-    const world = rehearse(poolBeforeUpdate({ nodes: 2 }));
-    for (let round = 0; round < 40; round += 1) {
-      for (const { writes } of planPool(world.snapshot(), { vocabulary }, at(round)))
-        writes.every((each) => world.perform(each, at(round)));
-      for (const node of world.snapshot().nodes) {
-        const next = transitionNode(node, decodeNode(node).phase === 'Ready' ? 'attempt-started' : 'update-succeeded', { now: at(round) });
-        for (const patch of next.ok ? next.patches : []) world.perform(patch, at(round));
+  it.each(['gep', 'shipped'] as const)(
+    'is enough for an agent to answer planPool, in the %s vocabulary',
+    (vocabulary) => {
+      const world = rehearse(poolBeforeUpdate({ nodes: 2 }));
+      for (let round = 0; round < 40; round += 1) {
+        for (const { writes } of planPool(world.snapshot(), { vocabulary }, at(round)))
+          writes.every((each) => world.perform(each, at(round)));
+        for (const node of world.snapshot().nodes) {
+          const next = transitionNode(
+            node,
+            decodeNode(node).phase === 'Ready' ? 'attempt-started' : 'update-succeeded',
+            { now: at(round) },
+          );
+          for (const patch of next.ok ? next.patches : []) world.perform(patch, at(round));
+        }
       }
-    }
-    expect(explain(world.snapshot(), { vocabulary }, at(40))).toMatchObject({ isComplete: true, updated: 2 });
-  });
+      expect(explain(world.snapshot(), { vocabulary }, at(40))).toMatchObject({
+        isComplete: true,
+        updated: 2,
+      });
+    },
+  );
 
   it('has the defaults of a policy, so that either can finish what the other began', () => {
     const candidate = { metadata: { name: 'n1', labels: { [marks.candidate]: 'true' } } };

@@ -1,8 +1,19 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { attemptPatch, readiness } from '@gardener-inplace/node-state/agent';
-import { type CheckedSnapshot, planNodeDrain, planRollout, readSnapshot } from '../../src/machines.js';
-import { explain, requeueAfter, planPool, type PoolSnapshot, poolSnapshots } from '../../src/index.js';
+import {
+  type CheckedSnapshot,
+  planNodeDrain,
+  planRollout,
+  readSnapshot,
+} from '../../src/machines.js';
+import {
+  explain,
+  requeueAfter,
+  planPool,
+  type PoolSnapshot,
+  poolSnapshots,
+} from '../../src/index.js';
 import { isFullMatrix } from '../support/matrix.js';
 import { pod, poolBeforeUpdate } from '../support/pool-builder.js';
 import { drive, type PoolDriver } from '../support/pool-driver.js';
@@ -13,7 +24,12 @@ const budget: PodDisruptionBudget = {
   apiVersion: 'policy/v1',
   kind: 'PodDisruptionBudget',
   metadata: { name: 'web', namespace: 'default', generation: 1 },
-  spec: { selector: { matchLabels: { app: 'web' }, matchExpressions: [{ key: 'app', operator: 'In', values: ['web'] }] } },
+  spec: {
+    selector: {
+      matchLabels: { app: 'web' },
+      matchExpressions: [{ key: 'app', operator: 'In', values: ['web'] }],
+    },
+  },
   status: {
     observedGeneration: 1,
     expectedPods: 2,
@@ -57,13 +73,32 @@ const states: Readonly<Record<string, PoolSnapshot>> = {
     pool.provideNodes();
     pool.settle();
     const node = pool.world.snapshot().nodes.find((each) => readiness(each).ready)!;
-    pool.patchNode(node.metadata!.name!, attemptPatch(node, { target: readiness(node).target!, bootID: 'b1', started: now }));
+    pool.patchNode(
+      node.metadata!.name!,
+      attemptPatch(node, { target: readiness(node).target!, bootID: 'b1', started: now }),
+    );
   }),
 };
 
 const cycle: Record<string, unknown> = {};
 cycle['itself'] = cycle;
-const hostile: readonly unknown[] = [undefined, null, 0, -1, 0.5, Number.NaN, '', '{', true, [], [null], {}, { a: null }, cycle, '150%'];
+const hostile: readonly unknown[] = [
+  undefined,
+  null,
+  0,
+  -1,
+  0.5,
+  Number.NaN,
+  '',
+  '{',
+  true,
+  [],
+  [null],
+  {},
+  { a: null },
+  cycle,
+  '150%',
+];
 
 type Path = readonly (string | number)[];
 
@@ -74,7 +109,12 @@ const pathsOf = (value: unknown, path: Path = []): readonly Path[] =>
 
 /** One path of each form: what holds for one node holds for all. */
 const formsOf = (value: unknown): readonly Path[] => [
-  ...new Map(pathsOf(value).map((path) => [path.map((key) => (/^\d+$/.test(String(key)) ? '#' : key)).join('/'), path])).values(),
+  ...new Map(
+    pathsOf(value).map((path) => [
+      path.map((key) => (/^\d+$/.test(String(key)) ? '#' : key)).join('/'),
+      path,
+    ]),
+  ).values(),
 ];
 
 const damage = (value: unknown, [key, ...rest]: Path, by: unknown): unknown => {
@@ -96,14 +136,20 @@ const asked: Readonly<Record<string, (snapshot: CheckedSnapshot) => unknown>> = 
 const sizesIn = (snapshot: CheckedSnapshot): readonly number[] =>
   planPool(snapshot, policy, now).flatMap(({ writes }) =>
     writes.flatMap((write) => {
-      const size = 'body' in write ? (write.body as { spec?: { replicas?: number } }).spec?.replicas : undefined;
+      const size =
+        'body' in write
+          ? (write.body as { spec?: { replicas?: number } }).spec?.replicas
+          : undefined;
       return size === undefined ? [] : [size];
     }),
   );
 
 describe.each(Object.entries(states))('a pool %s', (_, state) => {
   // What stands in the later states only differs in marks, which have a test of their own.
-  const values = state === start ? hostile : hostile.filter((value) => typeof value === 'object' || typeof value === 'string');
+  const values =
+    state === start
+      ? hostile
+      : hostile.filter((value) => typeof value === 'object' || typeof value === 'string');
   it('ends no question with an exception, whatever stands in one place, and is given no size that is none', () => {
     const found = new Set<string>();
     for (const [place, path] of formsOf(state)
@@ -129,43 +175,75 @@ describe.each(Object.entries(states))('a pool %s', (_, state) => {
 
 describe('what a pool is told when something can not be read', () => {
   const [deployment] = start.deployments;
-  const unclear = { ...start, deployments: [{ ...deployment!, spec: { ...deployment!.spec, replicas: '2' as never } }] };
+  const unclear = {
+    ...start,
+    deployments: [{ ...deployment!, spec: { ...deployment!.spec, replicas: '2' as never } }],
+  };
 
   it('a deployment: nothing is decided on a guess, and the place is named', () => {
     expect(planPool(unclear, {}, now)).toEqual([]);
     const { selection, unreadable } = explain(unclear, {}, now);
     expect(selection).toBe('UNREADABLE');
     expect(unreadable).toEqual([
-      { object: 'MachineDeployment/pool-z1', path: 'spec.replicas', detail: 'expected an integer that is not negative, found a string' },
+      {
+        object: 'MachineDeployment/pool-z1',
+        path: 'spec.replicas',
+        detail: 'expected an integer that is not negative, found a string',
+      },
     ]);
     expect(planRollout(unclear, {}, { now })).toMatchObject({ waves: [], isComplete: false });
   });
 
   it('a negative number of machines is none: no machine is deleted for it', () => {
-    const negative = { ...start, deployments: [{ ...deployment!, spec: { ...deployment!.spec, replicas: -1 } }] };
+    const negative = {
+      ...start,
+      deployments: [{ ...deployment!, spec: { ...deployment!.spec, replicas: -1 } }],
+    };
     expect(planPool(negative, {}, now)).toEqual([]);
     expect(explain(negative, {}, now).unreadable).toEqual([
-      { object: 'MachineDeployment/pool-z1', path: 'spec.replicas', detail: 'expected an integer that is not negative, found a number' },
+      {
+        object: 'MachineDeployment/pool-z1',
+        path: 'spec.replicas',
+        detail: 'expected an integer that is not negative, found a number',
+      },
     ]);
   });
 
   it('its status: the status is written anew, and the rest goes on', () => {
-    const odd = { ...start, deployments: [{ ...deployment!, status: { conditions: 'none' as never } }] };
-    expect(planPool(odd, {}, now).map(({ kind }) => kind)).toEqual(planPool(start, {}, now).map(({ kind }) => kind));
+    const odd = {
+      ...start,
+      deployments: [{ ...deployment!, status: { conditions: 'none' as never } }],
+    };
+    expect(planPool(odd, {}, now).map(({ kind }) => kind)).toEqual(
+      planPool(start, {}, now).map(({ kind }) => kind),
+    );
   });
 
   it('a part of a node: it counts as not there, and the place is named', () => {
     const [node, ...others] = start.nodes;
-    const odd = { ...start, nodes: [{ ...node!, status: { conditions: [null, { type: 'Ready', status: 'True' }] as never } }, ...others] };
+    const odd = {
+      ...start,
+      nodes: [
+        { ...node!, status: { conditions: [null, { type: 'Ready', status: 'True' }] as never } },
+        ...others,
+      ],
+    };
     expect(explain(odd, {}, now).unreadable).toEqual([
-      { object: 'Node/node-01', path: 'status.conditions[0]', detail: 'expected an entry, found null' },
+      {
+        object: 'Node/node-01',
+        path: 'status.conditions[0]',
+        detail: 'expected an entry, found null',
+      },
     ]);
     expect(planPool(odd, {}, now)).toEqual(planPool(start, {}, now));
   });
 
   it('nothing, where a writer says null for what is absent', () => {
     const [node, ...others] = start.nodes;
-    const odd = { ...start, nodes: [{ ...node!, metadata: { ...node!.metadata, annotations: null as never } }, ...others] };
+    const odd = {
+      ...start,
+      nodes: [{ ...node!, metadata: { ...node!.metadata, annotations: null as never } }, ...others],
+    };
     expect(explain(odd, {}, now).unreadable).toEqual([]);
   });
 });
@@ -177,7 +255,10 @@ it('a node called like something that every object has is selected as any other'
     nodes: nodes.map((node) => ({ ...node, metadata: { ...node.metadata, name: 'constructor' } })),
     machines: machines.map((machine) => ({
       ...machine,
-      metadata: { ...machine.metadata, labels: { ...machine.metadata?.labels, node: 'constructor' } },
+      metadata: {
+        ...machine.metadata,
+        labels: { ...machine.metadata?.labels, node: 'constructor' },
+      },
     })),
     blockers: {},
   });

@@ -6,7 +6,11 @@ const manager = 'machine-controller-manager';
 const ours = 'gardener-inplace-controller';
 const lease = (name: string, secondsAgo: number, holderIdentity = 'pod') => ({
   metadata: { name },
-  spec: { holderIdentity, renewTime: new Date(Date.parse(now) - secondsAgo * 1_000).toISOString(), leaseDurationSeconds: 15 },
+  spec: {
+    holderIdentity,
+    renewTime: new Date(Date.parse(now) - secondsAgo * 1_000).toISOString(),
+    leaseDurationSeconds: 15,
+  },
 });
 
 describe('who leads, told by Leases', () => {
@@ -14,11 +18,23 @@ describe('who leads, told by Leases', () => {
     ['the one that renews', [lease(manager, 2)], manager],
     ['ours, after the other was killed', [lease(manager, 30), lease(ours, 2)], ours],
     ['the other, after ours was killed', [lease(ours, 30), lease(manager, 2)], manager],
-    ['the one that holds, after the other gave its Lease back', [lease(manager, 1, ''), lease(ours, 2)], ours],
+    [
+      'the one that holds, after the other gave its Lease back',
+      [lease(manager, 1, ''), lease(ours, 2)],
+      ours,
+    ],
     ['nobody, where none was renewed for long', [lease(manager, 300), lease(ours, 200)], 'nobody'],
     ['nobody, where only ours was there and is down', [lease(ours, 200)], 'nobody'],
-    ['nothing is known where only the other one is down: ours may run without a Lease', [lease(manager, 300)], undefined],
-    ['nothing is known where only the other one gave its Lease back', [lease(manager, 1, '')], undefined],
+    [
+      'nothing is known where only the other one is down: ours may run without a Lease',
+      [lease(manager, 300)],
+      undefined,
+    ],
+    [
+      'nothing is known where only the other one gave its Lease back',
+      [lease(manager, 1, '')],
+      undefined,
+    ],
     ['nothing is known without Leases', [], undefined],
   ])('%s', (_, leases, leader) => expect(leadersOf(leases, now).leader).toBe(leader));
 });

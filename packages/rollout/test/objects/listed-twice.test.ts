@@ -28,7 +28,10 @@ const moments = (snapshot: PoolSnapshot): readonly PoolSnapshot[] => {
 describe.each(lists)('an object that the list of %s names twice', (field) => {
   it.each(ways)('costs no machine (%s)', (_, again) => {
     const doubled = moments(poolBeforeUpdate({ nodes: 2 })).map((snapshot) =>
-      deletions({ ...snapshot, [field]: [...snapshot[field], ...snapshot[field].map(again)] } as PoolSnapshot),
+      deletions({
+        ...snapshot,
+        [field]: [...snapshot[field], ...snapshot[field].map(again)],
+      } as PoolSnapshot),
     );
     expect(doubled).toEqual(Array.from({ length: 12 }, () => []));
   });
@@ -36,15 +39,23 @@ describe.each(lists)('an object that the list of %s names twice', (field) => {
 
 it('sets that a list names twice change no decision', () => {
   for (const snapshot of moments(poolBeforeUpdate({ nodes: 2 }))) {
-    const doubled = { ...snapshot, machineSets: [...snapshot.machineSets, ...structuredClone(snapshot.machineSets)] };
+    const doubled = {
+      ...snapshot,
+      machineSets: [...snapshot.machineSets, ...structuredClone(snapshot.machineSets)],
+    };
     expect(planPool(doubled, {}, now)).toEqual(planPool(snapshot, {}, now));
   }
 });
 
 it('machines that a list names twice are no surplus, also once their set has the size that was counted', () => {
-  const doubled = moments(poolBeforeUpdate({ nodes: 2 })).map(({ machineSets, machines, ...rest }) => {
-    const sized = machineSets.map((set) => ({ ...set, spec: { ...set.spec, replicas: 2 * (set.spec.replicas ?? 0) } }));
-    return deletions({ ...rest, machineSets: sized, machines: [...machines, ...machines] });
-  });
+  const doubled = moments(poolBeforeUpdate({ nodes: 2 })).map(
+    ({ machineSets, machines, ...rest }) => {
+      const sized = machineSets.map((set) => ({
+        ...set,
+        spec: { ...set.spec, replicas: 2 * (set.spec.replicas ?? 0) },
+      }));
+      return deletions({ ...rest, machineSets: sized, machines: [...machines, ...machines] });
+    },
+  );
   expect(doubled).toEqual(Array.from({ length: 12 }, () => []));
 });

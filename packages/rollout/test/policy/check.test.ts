@@ -14,8 +14,16 @@ function errorsOf(value: unknown): readonly string[] {
 describe('checkPolicy', () => {
   it.each([
     {},
-    { window: 'shoot', excludedDays: ['2028-02-29', '2026-12-24/2027-01-01'], timeZone: 'America/Argentina/Buenos_Aires' },
-    { window: [{ days: ['Sat'], start: '0:00', end: '24:00' }], soak: '1h30m', maxUnavailable: '25%' },
+    {
+      window: 'shoot',
+      excludedDays: ['2028-02-29', '2026-12-24/2027-01-01'],
+      timeZone: 'America/Argentina/Buenos_Aires',
+    },
+    {
+      window: [{ days: ['Sat'], start: '0:00', end: '24:00' }],
+      soak: '1h30m',
+      maxUnavailable: '25%',
+    },
     { drainTimeoutMilliseconds: 0, updateTimeout: '1.5h', canary: 0, soak: '0s' },
   ])('accepts %j', (value) => {
     expect(checkPolicy(value)).toEqual({ ok: true, value });
@@ -29,9 +37,15 @@ describe('checkPolicy', () => {
     [{ windows: [] }, 'windows is not a known key; did you mean window?'],
     [{ sok: '1h' }, 'sok is not a known key; did you mean soak?'],
     [{ 'max-unavailable': 1 }, 'did you mean maxUnavailable?'],
-    [{ window: { start: '1:00', end: '2:00', day: [] } }, 'window.day is not a known key; did you mean days?'],
+    [
+      { window: { start: '1:00', end: '2:00', day: [] } },
+      'window.day is not a known key; did you mean days?',
+    ],
     [{ limit: 1 }, 'order, maxUnavailable, maxUnavailablePer'],
-    [{ maxUnavailablePer: { 'example.com/rack': 0 } }, 'maxUnavailablePer.example.com/rack must be'],
+    [
+      { maxUnavailablePer: { 'example.com/rack': 0 } },
+      'maxUnavailablePer.example.com/rack must be',
+    ],
     [{ maxUnavailablePer: new Map([['rack', 1]]) }, 'maxUnavailablePer must be a plain object'],
     [{ window: [] }, 'window must be "shoot"'],
     [{ window: 'nightly' }, 'window has "nightly", which is not a window'],
@@ -51,23 +65,33 @@ describe('checkPolicy', () => {
   });
 
   it('also guards callers who skip it', () => {
-    expect(() => planRollout(poolBeforeUpdate({ nodes: 1 }), { soak: '1 month' }, { now })).toThrow('policy.soak must be a duration');
+    expect(() => planRollout(poolBeforeUpdate({ nodes: 1 }), { soak: '1 month' }, { now })).toThrow(
+      'policy.soak must be a duration',
+    );
   });
 
   it('takes timeouts as durations', () => {
-    expect(resolvePolicy({ drainTimeout: '1m' })).toMatchObject({ drainTimeoutMilliseconds: 60_000, isDrainTimeoutStated: true });
+    expect(resolvePolicy({ drainTimeout: '1m' })).toMatchObject({
+      drainTimeoutMilliseconds: 60_000,
+      isDrainTimeoutStated: true,
+    });
   });
 });
 
 describe('a hold', () => {
   it.each([
-    ['{"until":"2026-11-30T14:00:00+01:00","reason":"exam"}', { until: '2026-11-30T13:00:00Z', reason: 'exam' }],
+    [
+      '{"until":"2026-11-30T14:00:00+01:00","reason":"exam"}',
+      { until: '2026-11-30T13:00:00Z', reason: 'exam' },
+    ],
     ['{"until":"2026-11-30T12:00:00Z"}', undefined],
     ['{}', {}],
     ['ask Anna', { reason: 'ask Anna' }],
     ['{"until":"Friday"}', { reason: '{"until":"Friday"}' }],
   ])('%s is read as %j', (text, hold) => {
-    expect(holdOf({ metadata: { annotations: { 'inplace.gardener.cloud/hold': text } } }, now)).toEqual(hold);
+    expect(
+      holdOf({ metadata: { annotations: { 'inplace.gardener.cloud/hold': text } } }, now),
+    ).toEqual(hold);
   });
 
   it('is not written with an end that is not a time', () => {

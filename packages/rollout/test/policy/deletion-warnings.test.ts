@@ -22,7 +22,9 @@ describe.each<[PoolPolicy, readonly string[]]>([
 
   it('also once it is resolved, in words that an API server does not cut off', () => {
     const warnings = policyWarnings(resolvePolicy(policy), 'nodes');
-    expect(warnings.filter(({ detail, help }) => `spec.policy: ${detail}; ${help}`.length <= 120)).toHaveLength(keys.length);
+    expect(
+      warnings.filter(({ detail, help }) => `spec.policy: ${detail}; ${help}`.length <= 120),
+    ).toHaveLength(keys.length);
   });
 });
 
@@ -31,7 +33,17 @@ it('a pool that drains no pod deletes none', () => {
 });
 
 it('a Lease does not turn a resolved default into a stated timeout', () => {
-  const pool = { labels: {}, target: 'v2', nodes: [], policy: resolvePolicy({}), options: {}, refusals: new Map() };
+  const pool = {
+    labels: {},
+    target: 'v2',
+    nodes: [],
+    policy: resolvePolicy({}),
+    options: {},
+    refusals: new Map(),
+  };
   const stored = JSON.stringify([describeNodesLease(undefined, pool), splitPolicy(pool.policy)]);
-  expect([stored.includes('updateTimeout'), stored.includes('drainTimeout')]).toEqual([true, false]);
+  expect([stored.includes('updateTimeout'), stored.includes('drainTimeout')]).toEqual([
+    true,
+    false,
+  ]);
 });

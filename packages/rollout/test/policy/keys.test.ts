@@ -4,13 +4,18 @@ import { policySchema, policyWarnings, resolvePolicy } from '../../src/policy.js
 import { type DriverName, keyRows } from '../../src/policy/keys.js';
 import { ignoredKeys } from '../../src/policy/policy.js';
 
-const ignored = (policy: PoolPolicy, driver: DriverName): readonly string[] => ignoredKeys(policy, driver).map(({ key }) => key);
+const ignored = (policy: PoolPolicy, driver: DriverName): readonly string[] =>
+  ignoredKeys(policy, driver).map(({ key }) => key);
 
 describe('the table of policy keys', () => {
   it('gives each key a default, which is valid', () => {
     const rows = keyRows.filter(([, key]) => key.millisecondsOf === undefined);
-    expect(rows.filter(([, key]) => key.default === undefined && key.otherwise === undefined)).toEqual([]);
-    expect(checkPolicy(Object.fromEntries(rows.map(([name, key]) => [name, key.default])))).toMatchObject({ ok: true });
+    expect(
+      rows.filter(([, key]) => key.default === undefined && key.otherwise === undefined),
+    ).toEqual([]);
+    expect(
+      checkPolicy(Object.fromEntries(rows.map(([name, key]) => [name, key.default]))),
+    ).toMatchObject({ ok: true });
   });
 
   it('leaves the schedule out of a resolved policy, because stating podHoldTimeout has a meaning of its own', () => {
@@ -33,9 +38,18 @@ describe('the table of policy keys', () => {
   });
 
   it('marks second spellings as deprecated in the schema, and still accepts them', () => {
-    const names = Object.entries(policySchema.properties).flatMap(([name, { deprecated }]) => (deprecated ? [name] : []));
-    expect(names).toEqual(['failureBudget', 'drainTimeoutMilliseconds', 'updateTimeoutMilliseconds', 'healthTimeoutMilliseconds']);
-    expect(checkPolicy(Object.fromEntries(names.map((name) => [name, 1])))).toMatchObject({ ok: true });
+    const names = Object.entries(policySchema.properties).flatMap(([name, { deprecated }]) =>
+      deprecated ? [name] : [],
+    );
+    expect(names).toEqual([
+      'failureBudget',
+      'drainTimeoutMilliseconds',
+      'updateTimeoutMilliseconds',
+      'healthTimeoutMilliseconds',
+    ]);
+    expect(checkPolicy(Object.fromEntries(names.map((name) => [name, 1])))).toMatchObject({
+      ok: true,
+    });
   });
 });
 
@@ -54,18 +68,33 @@ describe('keys without effect', () => {
     [{ manualMaximumParallel: 0 }, ['nodes']],
     [{}, []],
     [{ skipForeignCordons: true, taintAfterUpdate: false, healthTimeout: '600s' }, []],
-    [{ soak: '1h', drainTimeout: '1h', updateTimeoutMilliseconds: 1, failureBudget: '10%', order: () => 0 }, []],
+    [
+      {
+        soak: '1h',
+        drainTimeout: '1h',
+        updateTimeoutMilliseconds: 1,
+        failureBudget: '10%',
+        order: () => 0,
+      },
+      [],
+    ],
   ])('%j is ignored by %j, also once it is resolved', (policy, drivers) => {
     for (const driver of ['machines', 'manual', 'nodes'] as const) {
       const expected = drivers.includes(driver) ? Object.keys(policy) : [];
-      expect([driver, ignored(policy, driver), ignored(resolvePolicy(policy), driver)]).toEqual([driver, expected, expected]);
+      expect([driver, ignored(policy, driver), ignored(resolvePolicy(policy), driver)]).toEqual([
+        driver,
+        expected,
+        expected,
+      ]);
     }
   });
 
   it('are warnings of explainNodePool', () => {
     const nodes = [{ metadata: { name: 'a', labels: { 'worker.gardener.cloud/pool': 'gpu' } } }];
     const [pool] = nodePools({ nodes, pods: [], budgets: [] });
-    expect(explainNodePool(pool!, { now: '2026-12-01T00:00:00Z', policy: { owner: 'me' } }).warnings).toEqual([
+    expect(
+      explainNodePool(pool!, { now: '2026-12-01T00:00:00Z', policy: { owner: 'me' } }).warnings,
+    ).toEqual([
       {
         code: 'KEY_IGNORED',
         detail: 'owner has no effect: kubectl inplace roll cordons under the name of its Lease',
@@ -75,6 +104,8 @@ describe('keys without effect', () => {
   });
 
   it('are not looked up for a misspelt driver', () => {
-    expect(() => policyWarnings({}, 'conductor' as never)).toThrow('driver must be one of machines, manual, nodes');
+    expect(() => policyWarnings({}, 'conductor' as never)).toThrow(
+      'driver must be one of machines, manual, nodes',
+    );
   });
 });

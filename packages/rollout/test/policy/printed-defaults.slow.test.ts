@@ -27,7 +27,9 @@ function descriptionsIn(schema: unknown, path = ''): readonly Description[] {
   return [
     [path.replace(/^\.(spec\.)?(policy\.)?/, ''), String(schema['description'])],
     ...descriptionsIn(schema['items'], `${path}[]`),
-    ...Object.entries(schema['properties'] ?? {}).flatMap(([key, inner]) => descriptionsIn(inner, `${path}.${key}`)),
+    ...Object.entries(schema['properties'] ?? {}).flatMap(([key, inner]) =>
+      descriptionsIn(inner, `${path}.${key}`),
+    ),
   ];
 }
 
@@ -41,7 +43,9 @@ function defaultsIn(descriptions: readonly Description[]): Readonly<Record<strin
 }
 
 const general = rowsOf('policy.md');
-const [version] = inPlacePoolDefinition.spec['versions'] as readonly { readonly schema: { readonly openAPIV3Schema: object } }[];
+const [version] = inPlacePoolDefinition.spec['versions'] as readonly {
+  readonly schema: { readonly openAPIV3Schema: object };
+}[];
 const ofPools = defaultsIn(descriptionsIn(version?.schema.openAPIV3Schema));
 
 it('the schema and the CRD print the defaults of the reference', () => {
@@ -58,7 +62,10 @@ function writtenOut(given: PoolPolicy, defaults: Readonly<Record<string, unknown
     const [key = '', inner] = path.split(/(?:\[\])?\./);
     if (!(key in policySchema.properties)) spec[key] = value;
     else if (inner === undefined) policy[key] ??= value;
-    else if (key in policy) policy[key] = [policy[key]].flat().map((entry) => mergePatch({ [inner]: value }, entry as object));
+    else if (key in policy)
+      policy[key] = [policy[key]]
+        .flat()
+        .map((entry) => mergePatch({ [inner]: value }, entry as object));
   }
   return { policy: policy as PoolPolicy, spec };
 }
@@ -74,7 +81,15 @@ function refusesEvictions(pool: Rollout): void {
 
 function marksPod(pool: Rollout): void {
   const pod = podOf('Job', 'train', first);
-  pool.pods = [{ ...pod, metadata: { ...pod.metadata, annotations: { 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'false' } } }];
+  pool.pods = [
+    {
+      ...pod,
+      metadata: {
+        ...pod.metadata,
+        annotations: { 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'false' },
+      },
+    },
+  ];
 }
 
 const situations: readonly (readonly [string, PoolPolicy, ((pool: Rollout) => unknown)?])[] = [
@@ -112,7 +127,12 @@ function courseOf(pool: Rollout, happens?: (pool: Rollout) => unknown) {
     pool.after(minutes);
     const { nodes, warnings } = pool.report();
     const seen = {
-      nodes: pool.nodes.map(({ metadata, spec, status }) => [metadata?.labels, metadata?.annotations, spec, status]),
+      nodes: pool.nodes.map(({ metadata, spec, status }) => [
+        metadata?.labels,
+        metadata?.annotations,
+        spec,
+        status,
+      ]),
       pods: pool.pods,
       calls: Object.keys(pool.answers).length,
       reasons: nodes.map(({ detail }) => detail),
@@ -127,28 +147,43 @@ function courseOf(pool: Rollout, happens?: (pool: Rollout) => unknown) {
 function settingsOf(policy: PoolPolicy) {
   const resolved = resolvePolicy(policy);
   return {
-    rules: { ...rulesOf(policy), policy: undefined, mayChange: undefined, countsWorkloadsIn: undefined },
+    rules: {
+      ...rulesOf(policy),
+      policy: undefined,
+      mayChange: undefined,
+      countsWorkloadsIn: undefined,
+    },
     resolved: Object.keys(resolvePolicy({})).map((key) => [key, Reflect.get(resolved, key)]),
     timeouts: [...(policy.checks ?? []), ...(policy.hooks ?? [])].map(timeoutOfAction),
   };
 }
 
-describe.each(situations.map(([title, policy, happens]) => ({ title, policy, happens })))('beside $title', ({ title, policy, happens }) => {
-  it('the printed defaults resolve to the same settings', () => {
-    expect(settingsOf(writtenOut(policy, defaultsIn(general)).policy)).toEqual(settingsOf(policy));
-  });
+describe.each(situations.map(([title, policy, happens]) => ({ title, policy, happens })))(
+  'beside $title',
+  ({ title, policy, happens }) => {
+    it('the printed defaults resolve to the same settings', () => {
+      expect(settingsOf(writtenOut(policy, defaultsIn(general)).policy)).toEqual(
+        settingsOf(policy),
+      );
+    });
 
-  it.each(sampledKinds(['Machines', 'conductor', 'planNodes', 'InPlacePool', 'manual InPlacePool'], title))(
-    'the printed defaults change nothing for %s',
-    (kind) => {
+    it.each(
+      sampledKinds(
+        ['Machines', 'conductor', 'planNodes', 'InPlacePool', 'manual InPlacePool'],
+        title,
+      ),
+    )('the printed defaults change nothing for %s', (kind) => {
       const expected = courseOf(kinds[kind](policy, 2), happens);
       const allowed = general.filter(([, text]) => !text.includes('Not allowed in an InPlacePool'));
-      for (const defaults of kind.endsWith('InPlacePool') ? [defaultsIn(allowed), ofPools] : [defaultsIn(general)]) {
+      for (const defaults of kind.endsWith('InPlacePool')
+        ? [defaultsIn(allowed), ofPools]
+        : [defaultsIn(general)]) {
         const written = writtenOut(policy, defaults);
         const pool = kinds[kind](written.policy, 2);
-        if (pool instanceof InPlace) pool.patchPool({ spec: { ...written.spec, ...pool.snapshot().pool.spec } });
+        if (pool instanceof InPlace)
+          pool.patchPool({ spec: { ...written.spec, ...pool.snapshot().pool.spec } });
         expect(courseOf(pool, happens)).toEqual(expected);
       }
-    },
-  );
-});
+    });
+  },
+);

@@ -31,10 +31,16 @@ describe('days', () => {
     ['Tues,Thurs.', ['Tue', 'Thu']],
     ['Mon-Wed, Tue-Fri', workdays],
   ])('%j mean the same in a string, as days and in a list of days', (text, days) => {
-    for (const window of [`${text} 22:00-04:00`, { ...night, days: text }, { ...night, days: [text] }]) {
+    for (const window of [
+      `${text} 22:00-04:00`,
+      { ...night, days: text },
+      { ...night, days: [text] },
+    ]) {
       const canonical = { window: { days, ...night } } as PoolPolicy;
       expect(checkPolicy({ window })).toEqual({ ok: true, value: canonical });
-      expect(windowIntervals({ window } as PoolPolicy, week)).toEqual(windowIntervals(canonical, week));
+      expect(windowIntervals({ window } as PoolPolicy, week)).toEqual(
+        windowIntervals(canonical, week),
+      );
     }
   });
 });
@@ -56,16 +62,23 @@ it.each<[object, object]>([
   expect(JSON.stringify(written)).toBe(before);
 });
 
-it.each(keyRows.filter(([, key]) => key.value === duration).map(([name]) => name))('%s takes days', (name) => {
-  expect(checkPolicy({ [name]: '3d14h' })).toEqual({ ok: true, value: { [name]: '86h' } });
-});
+it.each(keyRows.filter(([, key]) => key.value === duration).map(([name]) => name))(
+  '%s takes days',
+  (name) => {
+    expect(checkPolicy({ [name]: '3d14h' })).toEqual({ ok: true, value: { [name]: '86h' } });
+  },
+);
 
 it('a timeout in days is resolved without checkPolicy', () => {
   expect(resolvePolicy({ drainTimeout: '1d' }).drainTimeoutMilliseconds).toBe(86_400_000);
 });
 
 it('a policy in its canonical form is returned itself', () => {
-  const policy = { soak: '90m', window: [{ days: ['Sun', 'Sat'], start: '8:00', end: '24:00' }], excludedDays: ['2026-12-24'] };
+  const policy = {
+    soak: '90m',
+    window: [{ days: ['Sun', 'Sat'], start: '8:00', end: '24:00' }],
+    excludedDays: ['2026-12-24'],
+  };
   const checked = checkPolicy(policy);
   expect(checked.ok && checked.value).toBe(policy);
 });
@@ -77,14 +90,23 @@ it.each([
   [{ window: 'S 22:00-04:00' }, 'window has "S", which is not a day'],
   [{ window: '22:00-25:00' }, 'window has "25:00", which is not a time of day'],
   [{ window: '9-5' }, 'window has "9", which is not a time of day'],
-  [{ window: '22:00-04:00 CET' }, 'window has "CET" after the time; give a time zone with timeZone or --time-zone'],
-  [{ window: 'Sat 22:00-04:00 America/Port-au-Prince' }, 'window has "America/Port-au-Prince" after the time'],
+  [
+    { window: '22:00-04:00 CET' },
+    'window has "CET" after the time; give a time zone with timeZone or --time-zone',
+  ],
+  [
+    { window: 'Sat 22:00-04:00 America/Port-au-Prince' },
+    'window has "America/Port-au-Prince" after the time',
+  ],
   [{ window: '22:00-04:00 UTC+2' }, 'window has "UTC+2" after the time'],
   [{ window: '10:00 pm-11:00 pm' }, 'window has "10:00 pm", which is not a time of day'],
   [{ window: 'Sat 22:00' }, 'window has "22:00", which is not a start and an end'],
   [{ window: [night, 'Mon-Fri'] }, 'window[1] has "Mon-Fri", which is not a window'],
   [{ window: ['shoot'] }, 'window[0] must be a window'],
-  [{ window: [{ ...night, days: ['Sat', 'weekend'] }] }, 'window[0].days has "weekend", which is not a day'],
+  [
+    { window: [{ ...night, days: ['Sat', 'weekend'] }] },
+    'window[0].days has "weekend", which is not a day',
+  ],
   [{ window: { ...night, days: '' } }, 'window.days has "", which is not a day'],
   [{ window: { ...night, days: [] } }, 'window.days must be a list of 1 to 7 days'],
   [{ window: { ...night, days: [6] } }, 'window.days[0] must be one of Mon'],
@@ -96,19 +118,35 @@ it.each([
 });
 
 describe('the Lease', () => {
-  const written = { soak: '2d', drainTimeout: '1 day', window: 'Mon-Fri 8:00 - 24:00', excludedDays: '2026-12-24' } as object as PoolPolicy;
+  const written = {
+    soak: '2d',
+    drainTimeout: '1 day',
+    window: 'Mon-Fri 8:00 - 24:00',
+    excludedDays: '2026-12-24',
+  } as object as PoolPolicy;
   const pool = new Conducted(written);
   pool.after(0);
 
   it('gets the canonical form, which is all that 1330c7a reads', () => {
     const { policy } = JSON.parse(pool.record()) as { policy: unknown };
     const window = { days: workdays, start: '8:00', end: '24:00' };
-    expect(policy).toEqual({ soak: '48h', drainTimeout: '24h', window, excludedDays: ['2026-12-24'] });
+    expect(policy).toEqual({
+      soak: '48h',
+      drainTimeout: '24h',
+      window,
+      excludedDays: ['2026-12-24'],
+    });
     expect([validate(policy), validate(written)]).toEqual([true, false]);
   });
 
   it('is not written again because of a spelling', () => {
     const snapshot = { pool: 'gpu', lease: pool.lease, nodes: [], pods: [], budgets: [] };
-    expect(runningPolicyWrites(snapshot, { record: JSON.parse(pool.record()), maxUnavailable: 1 }, written)).toEqual([]);
+    expect(
+      runningPolicyWrites(
+        snapshot,
+        { record: JSON.parse(pool.record()), maxUnavailable: 1 },
+        written,
+      ),
+    ).toEqual([]);
   });
 });

@@ -28,8 +28,16 @@ it.each<PoolPolicy>([
 });
 
 it('the stored policy has every key that 1330c7a declares, and no other', () => {
-  const declared = readFileSync(new URL('../../../../tools/public-api/baselines/1330c7a/declarations.golden.txt', import.meta.url), 'utf8');
-  const bodies = [...declared.matchAll(/^export interface (?:RolloutSchedule|PoolPolicy) [^]*?^}/gm)].join();
+  const declared = readFileSync(
+    new URL(
+      '../../../../tools/public-api/baselines/1330c7a/declarations.golden.txt',
+      import.meta.url,
+    ),
+    'utf8',
+  );
+  const bodies = [
+    ...declared.matchAll(/^export interface (?:RolloutSchedule|PoolPolicy) [^]*?^}/gm),
+  ].join();
   const accepted = [...bodies.matchAll(/readonly (\w+)\?:/g)].map(([, key]) => key);
   const firstOf = (key: string) => Object.keys(splitPolicy({ [key]: true }).policy ?? {});
   expect(new Set(Object.keys(policySchema.properties).flatMap(firstOf))).toEqual(new Set(accepted));
@@ -41,14 +49,20 @@ it('what the first conductors would drop from the progress is stored beside it, 
     expect.not.stringContaining('tracked'),
     ['tracked', 'baselines'],
   ]);
-  expect(readConductorRecord(lease)).toMatchObject({ value: { progress: expect.stringContaining('nvidia.com/gpu') } });
-  expect(readConductorRecord(leaseWith({ ...record, moreProgress: { tracked: 1 } }))).toMatchObject({
-    error: { code: 'RECORD_UNREADABLE' },
+  expect(readConductorRecord(lease)).toMatchObject({
+    value: { progress: expect.stringContaining('nvidia.com/gpu') },
   });
+  expect(readConductorRecord(leaseWith({ ...record, moreProgress: { tracked: 1 } }))).toMatchObject(
+    {
+      error: { code: 'RECORD_UNREADABLE' },
+    },
+  );
 });
 
 it('a resolved policy can be read back', () => {
-  expect(runningPolicy(stored(resolvePolicy({ ...known, drainTimeout: '1h' })).lease)).toMatchObject({ ...known, drainTimeout: '1h' });
+  expect(
+    runningPolicy(stored(resolvePolicy({ ...known, drainTimeout: '1h' })).lease),
+  ).toMatchObject({ ...known, drainTimeout: '1h' });
 });
 
 it.each([
@@ -58,7 +72,9 @@ it.each([
   [{ morePolicy: 'soak' }, 'it must be an object'],
 ])('a running rollout with %j is not continued without its policy', (damage, error) => {
   const record = { ...stored(known).record, ...damage };
-  expect(readConductorRecord(leaseWith(record))).toMatchObject({ value: { policyError: expect.stringContaining(error) } });
+  expect(readConductorRecord(leaseWith(record))).toMatchObject({
+    value: { policyError: expect.stringContaining(error) },
+  });
   expect(() => runningPolicy(leaseWith(record))).toThrow(error);
   expect(runningPolicy(leaseWith({ ...record, endedAt: '2026-11-30T13:00:00Z' }))).toEqual({});
 });

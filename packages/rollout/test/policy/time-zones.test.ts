@@ -11,7 +11,11 @@ function refusalOf(timeZone: string): string | undefined {
   return result.ok ? undefined : result.errors.map(({ detail }) => detail).join();
 }
 
-it.each('UTC utc GMT CET EST PRC GB JST EST5EDT Etc/GMT+2 europe/berlin US/Eastern Asia/Kolkata'.split(' '))('%s is accepted', (name) => {
+it.each(
+  'UTC utc GMT CET EST PRC GB JST EST5EDT Etc/GMT+2 europe/berlin US/Eastern Asia/Kolkata'.split(
+    ' ',
+  ),
+)('%s is accepted', (name) => {
   expect(refusalOf(name)).toBeUndefined();
 });
 
@@ -19,16 +23,17 @@ it('every zone that Intl lists is accepted', () => {
   expect(Intl.supportedValuesOf('timeZone').filter(refusalOf)).toEqual([]);
 });
 
-it.each('ACT AET AGT ART AST BET BST CNT CST CTT ECT IET IST MIT NET NST PLT PNT PRT PST SST VST'.split(' '))(
-  "%s, one of ICU's own names, is refused, and any zone that is suggested is accepted",
-  (name) => {
-    const suggested =
-      refusalOf(name)!
-        .split('; ')[1]!
-        .match(/\w+\/[\w/]+/g) ?? [];
-    expect(suggested.filter(refusalOf)).toEqual([]);
-  },
-);
+it.each(
+  'ACT AET AGT ART AST BET BST CNT CST CTT ECT IET IST MIT NET NST PLT PNT PRT PST SST VST'.split(
+    ' ',
+  ),
+)("%s, one of ICU's own names, is refused, and any zone that is suggested is accepted", (name) => {
+  const suggested =
+    refusalOf(name)!
+      .split('; ')[1]!
+      .match(/\w+\/[\w/]+/g) ?? [];
+  expect(suggested.filter(refusalOf)).toEqual([]);
+});
 
 it.each([
   ['bst', 'Europe/London or Asia/Dhaka'],
@@ -52,7 +57,9 @@ it.each([
 });
 
 it('windowIntervals refuses an ambiguous zone', () => {
-  expect(() => windowIntervals({ window, timeZone: 'BST' }, { from: '2026-07-01', to: '2026-07-02' })).toThrow(/Europe\/London/);
+  expect(() =>
+    windowIntervals({ window, timeZone: 'BST' }, { from: '2026-07-01', to: '2026-07-02' }),
+  ).toThrow(/Europe\/London/);
 });
 
 it.each([
@@ -69,7 +76,8 @@ it.each([
 });
 
 const shootInfo = { maintenanceBegin: '220000+0200', maintenanceEnd: '230000+0200' };
-const blockerAt = (now: string, policy: PoolPolicy) => windowBlocker({ rules: rulesOf(policy), shootInfo, now }, 600_000);
+const blockerAt = (now: string, policy: PoolPolicy) =>
+  windowBlocker({ rules: rulesOf(policy), shootInfo, now }, 600_000);
 
 it.each<[PoolPolicy, string]>([
   [{ window, timeZone: 'Europe/Berlin' }, '2026-07-01T22:00:00+02:00 (Europe/Berlin)'],
@@ -81,9 +89,12 @@ it.each<[PoolPolicy, string]>([
   });
 });
 
-it.each(['2026-07-01T16:30:00Z', '2026-07-01T21:30:00Z'])('a window in BST opens neither for Dhaka nor for London: %s', (now) => {
-  expect(blockerAt(now, { window, timeZone: 'BST' })).toMatchObject({
-    code: 'WINDOW_UNKNOWN',
-    help: expect.stringContaining('Europe/London'),
-  });
-});
+it.each(['2026-07-01T16:30:00Z', '2026-07-01T21:30:00Z'])(
+  'a window in BST opens neither for Dhaka nor for London: %s',
+  (now) => {
+    expect(blockerAt(now, { window, timeZone: 'BST' })).toMatchObject({
+      code: 'WINDOW_UNKNOWN',
+      help: expect.stringContaining('Europe/London'),
+    });
+  },
+);

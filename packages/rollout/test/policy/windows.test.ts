@@ -14,9 +14,24 @@ it.each<[string, string, RolloutSchedule, string[]]>([
     { window: { ...night, days: ['Fri', 'Sun'] } },
     ['05T00:00 05T04:00', '06T22:00 07T00:00'],
   ],
-  ['adjacent windows are one', '2026-12-05', { window: { start: '00:00', end: '24:00' } }, ['05T00:00 07T00:00']],
-  ['the night is shorter in spring', '2026-03-28', { window: { ...night, days: ['Sat'] }, timeZone }, ['28T21:00 29T02:00']],
-  ['and longer in autumn', '2026-10-24', { window: { ...night, days: ['Sat'] }, timeZone }, ['24T20:00 25T03:00']],
+  [
+    'adjacent windows are one',
+    '2026-12-05',
+    { window: { start: '00:00', end: '24:00' } },
+    ['05T00:00 07T00:00'],
+  ],
+  [
+    'the night is shorter in spring',
+    '2026-03-28',
+    { window: { ...night, days: ['Sat'] }, timeZone },
+    ['28T21:00 29T02:00'],
+  ],
+  [
+    'and longer in autumn',
+    '2026-10-24',
+    { window: { ...night, days: ['Sat'] }, timeZone },
+    ['24T20:00 25T03:00'],
+  ],
   [
     'a skipped start moves forward',
     '2026-03-28',
@@ -41,7 +56,12 @@ it.each<[string, string, RolloutSchedule, string[]]>([
     { window: { ...night, days: ['Sat'] }, timeZone, excludedDays: ['2026-12-06'] },
     ['05T21:00 05T23:00'],
   ],
-  ['excluded days need no window', '2026-12-05', { excludedDays: ['2026-11-01/2026-12-05'] }, ['06T00:00 07T00:00']],
+  [
+    'excluded days need no window',
+    '2026-12-05',
+    { excludedDays: ['2026-11-01/2026-12-05'] },
+    ['06T00:00 07T00:00'],
+  ],
   [
     "the Shoot's window has its own offset",
     '2026-12-05',
@@ -49,6 +69,10 @@ it.each<[string, string, RolloutSchedule, string[]]>([
     ['05T00:00 05T01:30', '05T23:30 06T01:30', '06T23:30 07T00:00'],
   ],
 ])('%s', (_, saturday, policy, expected) => {
-  const open = windowIntervals(policy, { from: saturday, to: new Date(Date.parse(saturday) + 2 * 86_400_000) }, shootInfo);
+  const open = windowIntervals(
+    policy,
+    { from: saturday, to: new Date(Date.parse(saturday) + 2 * 86_400_000) },
+    shootInfo,
+  );
   expect(open.map(({ from, to }) => `${from.slice(8, 16)} ${to.slice(8, 16)}`)).toEqual(expected);
 });

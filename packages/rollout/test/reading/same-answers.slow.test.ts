@@ -1,7 +1,14 @@
 import type { Pod } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
-import { explain, explainNodePool, nodePools, type NodeReport, type PoolObjects, poolSnapshots } from '../../src/index.js';
+import {
+  explain,
+  explainNodePool,
+  nodePools,
+  type NodeReport,
+  type PoolObjects,
+  poolSnapshots,
+} from '../../src/index.js';
 import { type PodQuestion, readNeededPods } from '../../src/reading.js';
 import { isFullMatrix } from '../support/matrix.js';
 import { podServer } from './pod-server.js';
@@ -17,7 +24,12 @@ function reportOf({ objects, policy }: World, pods: readonly Pod[]) {
   );
 }
 
-const reasonOf = ({ notes: _notes, evacuations: _evacuations, podProblems: _podProblems, ...rest }: NodeReport) => rest;
+const reasonOf = ({
+  notes: _notes,
+  evacuations: _evacuations,
+  podProblems: _podProblems,
+  ...rest
+}: NodeReport) => rest;
 function reasonsOf(world: World, pods: readonly Pod[]) {
   const report = reportOf(world, pods);
   return { ...report, nodes: report.nodes.map(reasonOf) };
@@ -29,7 +41,8 @@ const answers = {
   'the report on a pool': [{ about: 'reports', subject: 'gpu' }, reportOf],
   'the report on a node': [
     { about: 'reports', subject: 'node-03' },
-    (world: World, pods: readonly Pod[]) => reportOf(world, pods).nodes.find((each) => each.node === 'node-03'),
+    (world: World, pods: readonly Pod[]) =>
+      reportOf(world, pods).nodes.find((each) => each.node === 'node-03'),
   ],
 } as const satisfies Record<string, readonly [Omit<PodQuestion, 'now'>, unknown]>;
 

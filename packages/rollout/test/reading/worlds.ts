@@ -12,15 +12,26 @@ const nodeNames = Array.from({ length: size }, (_, index) => `node-0${index + 1}
 const pool = labelledPool({ nodes: size, zones: 2 });
 const ready = { type: 'Ready', status: 'True' } as const;
 const inStep = (reason: string, lastTransitionTime: string) => ({
-  status: { conditions: [ready, { type: 'InPlaceUpdate', status: 'True', reason, lastTransitionTime }] },
+  status: {
+    conditions: [ready, { type: 'InPlaceUpdate', status: 'True', reason, lastTransitionTime }],
+  },
 });
-const away = (reason: string) => ({ metadata: { labels: selected }, spec: { unschedulable: true }, ...inStep(reason, now) });
+const away = (reason: string) => ({
+  metadata: { labels: selected },
+  spec: { unschedulable: true },
+  ...inStep(reason, now),
+});
 const back = (time: string) => ({
   metadata: { labels: { [marks.candidate]: null, [marks.selected]: null } },
   spec: { unschedulable: null },
   ...inStep('UpdateSuccessful', time),
 });
-const idleStates = [{}, {}, inStep('UpdateSuccessful', '2026-12-01T11:45:00Z'), { spec: { unschedulable: true } }];
+const idleStates = [
+  {},
+  {},
+  inStep('UpdateSuccessful', '2026-12-01T11:45:00Z'),
+  { spec: { unschedulable: true } },
+];
 const waiting = { metadata: { labels: candidate } };
 const longAgo = '2026-11-01T00:00:00Z';
 const rollingStates = [
@@ -31,7 +42,9 @@ const rollingStates = [
   ...['SelectedForUpdate', 'ReadyForUpdate', 'UpdateFailed'].map(away),
 ];
 const unready = { status: { conditions: [{ type: 'Ready', status: 'False' }] } };
-const tied = { spec: { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] } };
+const tied = {
+  spec: { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] },
+};
 const marked = { metadata: { annotations: { 'inplace.gardener.cloud/do-not-disturb': 'true' } } };
 const podStates = [
   {},
@@ -39,7 +52,12 @@ const podStates = [
   {},
   unready,
   { status: { ...unready.status, phase: 'Pending' } },
-  { status: { ...unready.status, containerStatuses: [{ ready: false, state: { waiting: { reason: 'CrashLoopBackOff' } } }] } },
+  {
+    status: {
+      ...unready.status,
+      containerStatuses: [{ ready: false, state: { waiting: { reason: 'CrashLoopBackOff' } } }],
+    },
+  },
   { spec: { nodeName: null }, status: { phase: 'Pending', conditions: [] } },
   { metadata: { labels: { role: 'primary' } } },
   marked,
@@ -58,9 +76,19 @@ const owners = [
   ['logs', 'DaemonSet'],
 ] as const;
 
-function budget(name: string, selector: object, [expectedPods, desiredHealthy, currentHealthy]: readonly number[]): PodDisruptionBudget {
+function budget(
+  name: string,
+  selector: object,
+  [expectedPods, desiredHealthy, currentHealthy]: readonly number[],
+): PodDisruptionBudget {
   const disruptionsAllowed = Math.max(0, currentHealthy! - desiredHealthy!);
-  const status = { observedGeneration: 1, expectedPods, desiredHealthy, currentHealthy, disruptionsAllowed };
+  const status = {
+    observedGeneration: 1,
+    expectedPods,
+    desiredHealthy,
+    currentHealthy,
+    disruptionsAllowed,
+  };
   return {
     metadata: { namespace: 'shop', name, generation: 1 },
     spec: { selector, minAvailable: 2 },
@@ -86,11 +114,19 @@ const policies: readonly PoolPolicy[] = [
 const tiedVolume = (host: string) => ({
   spec: {
     claimRef: { namespace: 'shop', name: 'data' },
-    nodeAffinity: { required: { nodeSelectorTerms: [{ matchFields: [{ key: 'metadata.name', operator: 'In', values: [host] }] }] } },
+    nodeAffinity: {
+      required: {
+        nodeSelectorTerms: [
+          { matchFields: [{ key: 'metadata.name', operator: 'In', values: [host] }] },
+        ],
+      },
+    },
   },
 });
 /** Reading all pods is cheaper in a small cluster. */
-const bystanders = Array.from({ length: 150 }, (_, index): Node => ({ metadata: { name: `other-${index}` } }));
+const bystanders = Array.from({ length: 150 }, (_, index): Node => ({
+  metadata: { name: `other-${index}` },
+}));
 
 interface Start {
   readonly nodes: readonly Node[];
@@ -108,7 +144,8 @@ function underController(start: Start, policy: PoolPolicy, steps: number, curren
   driver.pass(24 * 60 - 10 * steps);
   for (let step = 0; step < steps; step += 1) {
     driver.pass(10);
-    for (const [name, phase] of Object.entries(driver.phases())) if (step % 2 === 1 && phase === 'Ready') driver.report(name, 'successful');
+    for (const [name, phase] of Object.entries(driver.phases()))
+      if (step % 2 === 1 && phase === 'Ready') driver.report(name, 'successful');
     for (let round = 0; round < (step === 0 ? 3 : 8); round += 1) driver.writeOnly(100);
   }
   const { deployments, machineSets, machines, nodes } = driver.world.snapshot();
@@ -122,11 +159,14 @@ function underConductor(start: Start, policy: PoolPolicy, steps: number) {
     (nodes = nodes.map((each) => (isChanged(each) ? (mergePatch(each, patch) as Node) : each)));
   for (let step = 0; step < steps; step += 1) {
     const time = new Date(Date.parse(now) - minutesAgo(steps, step) * 60_000).toISOString();
-    if (step % 2 === 1) change(({ metadata }) => metadata?.labels?.[marks.selected] !== undefined, back(time));
+    if (step % 2 === 1)
+      change(({ metadata }) => metadata?.labels?.[marks.selected] !== undefined, back(time));
     // The conductor has yet to see the end of the last wave.
     if (step % 2 === 1 && step === steps - 1) break;
-    for (const write of planConductor({ ...start, pool: 'gpu', lease, nodes }, policy, time).writes) {
-      if (write.purpose === 'select') change(({ metadata }) => metadata?.name === write.object.name, away('SelectedForUpdate'));
+    for (const write of planConductor({ ...start, pool: 'gpu', lease, nodes }, policy, time)
+      .writes) {
+      if (write.purpose === 'select')
+        change(({ metadata }) => metadata?.name === write.object.name, away('SelectedForUpdate'));
       if (write.purpose === 'record' && 'body' in write)
         lease = mergePatch(lease ?? { metadata: { resourceVersion: '1' } }, write.body) as Node;
     }
@@ -134,13 +174,20 @@ function underConductor(start: Start, policy: PoolPolicy, steps: number) {
   return { deployments: [], machineSets: [], machines: [], nodes, leases: lease ? [lease] : [] };
 }
 
-const exactly = <T>(count: number, item: fc.Arbitrary<T>) => fc.array(item, { minLength: count, maxLength: count });
+const exactly = <T>(count: number, item: fc.Arbitrary<T>) =>
+  fc.array(item, { minLength: count, maxLength: count });
 
 const place = fc.constantFrom(...nodeNames, 'node-03', 'cpu-0', 'cpu-1', 'other-1', 'other-1');
 const podsIn = (states: readonly object[]) =>
-  fc.array(fc.tuple(place, fc.constantFrom(...owners), fc.constantFrom(...states)), { minLength: 6, maxLength: 30, size: 'max' });
+  fc.array(fc.tuple(place, fc.constantFrom(...owners), fc.constantFrom(...states)), {
+    minLength: 6,
+    maxLength: 30,
+    size: 'max',
+  });
 const budgetsIn = (states: readonly (readonly number[])[]) =>
-  fc.array(fc.tuple(fc.constantFrom<object>(...selectors), fc.constantFrom(...states)), { maxLength: 3 });
+  fc.array(fc.tuple(fc.constantFrom<object>(...selectors), fc.constantFrom(...states)), {
+    maxLength: 3,
+  });
 const nodesIn = (states: readonly object[]) => exactly(size, fc.constantFrom(...states));
 
 const anything = {
@@ -172,8 +219,18 @@ const beforeWave = {
   others: exactly(2, fc.constant(away('SelectedForUpdate'))),
   pods: podsIn([{}]),
 };
-const allResist = { ...beforeWave, nodes: nodesIn([waiting, {}]), others: anything.others, pods: podsIn([marked]) };
-const afterWave = { ...anything, nodes: nodesIn([waiting]), steps: fc.constantFrom(2, 4), pods: podsIn([{}, {}, {}, {}, unready]) };
+const allResist = {
+  ...beforeWave,
+  nodes: nodesIn([waiting, {}]),
+  others: anything.others,
+  pods: podsIn([marked]),
+};
+const afterWave = {
+  ...anything,
+  nodes: nodesIn([waiting]),
+  steps: fc.constantFrom(2, 4),
+  pods: podsIn([{}, {}, {}, {}, unready]),
+};
 const nothingStarts = {
   ...afterWave,
   hasMachines: fc.constant(true),
@@ -185,20 +242,41 @@ const nothingStarts = {
 /** The pool `gpu` at some point of a rollout or outside one, beside the pool `cpu`. */
 export const worlds = fc
   .oneof(
-    ...[anything, anything, anything, beforeUpdate, beforeUpdate, beforeWave, allResist, afterWave, nothingStarts].map(
-      (parts: typeof anything) => fc.record(parts),
-    ),
+    ...[
+      anything,
+      anything,
+      anything,
+      beforeUpdate,
+      beforeUpdate,
+      beforeWave,
+      allResist,
+      afterWave,
+      nothingStarts,
+    ].map((parts: typeof anything) => fc.record(parts)),
   )
   .map(({ policy, hasMachines, steps, showsWorkloads, ...given }) => {
     const nodes = pool.nodes.map((each, index) => mergePatch(each, given.nodes[index]!) as Node);
-    const others = given.others.map((state, index) => mergePatch(node(`cpu-${index}`, { labels: { [marks.pool]: 'cpu' } }), state) as Node);
+    const others = given.others.map(
+      (state, index) =>
+        mergePatch(node(`cpu-${index}`, { labels: { [marks.pool]: 'cpu' } }), state) as Node,
+    );
     const healthy = given.pods.map(([nodeName, [app, kind, hash]], index) => {
       const labels = { app, ...(hash && { 'pod-template-hash': hash }) };
-      const metadata = { name: `${app}-${index}`, uid: `${index}`, labels, creationTimestamp: '2026-12-01T11:00:00Z' };
-      return pod(nodeName, { status: { conditions: [ready] }, metadata: { ...metadata, ...ownedBy(kind, hash ? `${app}-${hash}` : app) } });
+      const metadata = {
+        name: `${app}-${index}`,
+        uid: `${index}`,
+        labels,
+        creationTimestamp: '2026-12-01T11:00:00Z',
+      };
+      return pod(nodeName, {
+        status: { conditions: [ready] },
+        metadata: { ...metadata, ...ownedBy(kind, hash ? `${app}-${hash}` : app) },
+      });
     });
     const pods = healthy.map((each, index) => mergePatch(each, given.pods[index]![2]) as Pod);
-    const budgets = given.budgets.map(([selector, state], index) => budget(`budget-${index}`, selector, state));
+    const budgets = given.budgets.map(([selector, state], index) =>
+      budget(`budget-${index}`, selector, state),
+    );
     // Pods and budgets were fine until now, or few rollouts would get far.
     const after = (hasMachines ? underController : underConductor)(
       { nodes, pods: healthy, budgets: [] },
@@ -206,13 +284,23 @@ export const worlds = fc
       steps,
       given.currentZones,
     );
-    const objects = { ...after, nodes: [...after.nodes, ...others, ...bystanders], budgets, volumes: given.hosts.map(tiedVolume) };
+    const objects = {
+      ...after,
+      nodes: [...after.nodes, ...others, ...bystanders],
+      budgets,
+      volumes: given.hosts.map(tiedVolume),
+    };
     return { policy, showsWorkloads, pods, objects };
   });
 
 /** The exception that `readNeededPods` states: no rollout runs, and a node was updated more than a day ago. */
 export const isLongAfterUpdate = ({ objects: { nodes } }: World): boolean =>
-  nodes.some(({ status }) => status?.conditions?.some(({ lastTransitionTime }) => lastTransitionTime === longAgo)) &&
-  !nodes.some(({ metadata }) => nodeNames.includes(metadata?.name ?? '') && metadata?.labels?.[marks.candidate] !== undefined);
+  nodes.some(({ status }) =>
+    status?.conditions?.some(({ lastTransitionTime }) => lastTransitionTime === longAgo),
+  ) &&
+  !nodes.some(
+    ({ metadata }) =>
+      nodeNames.includes(metadata?.name ?? '') && metadata?.labels?.[marks.candidate] !== undefined,
+  );
 
 export type World = typeof worlds extends fc.Arbitrary<infer T> ? T : never;

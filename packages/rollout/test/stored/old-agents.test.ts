@@ -16,7 +16,10 @@ interface Schema {
 
 /** Every key, field and listed value, such as `hooks when before`. */
 const wordsOf = ({ properties = {}, items, enum: values = [] }: Schema): readonly string[] => [
-  ...Object.entries(properties).flatMap(([key, each]) => [key, ...wordsOf(each).map((word) => `${key} ${word}`)]),
+  ...Object.entries(properties).flatMap(([key, each]) => [
+    key,
+    ...wordsOf(each).map((word) => `${key} ${word}`),
+  ]),
   ...(items === undefined ? [] : wordsOf(items)),
   ...values,
 ];
@@ -26,8 +29,12 @@ it('exactly the keys that the agent of 19d03a0 knows need no newer agent, and th
   const known = readFileSync(new URL('19d03a0/policy-words.golden.txt', import.meta.url), 'utf8');
   const later = ['checks headers', 'hooks headers', 'hooks body', 'hooks notification'];
   const first = keyRows.filter(([, { agentLevel = 1 }]) => agentLevel < 2);
-  const properties = Object.fromEntries(first.map(([key]) => [key, policySchema.properties[key] as Schema]));
-  expect(new Set(wordsOf({ properties }))).toEqual(new Set([...known.trim().split('\n'), ...later]));
+  const properties = Object.fromEntries(
+    first.map(([key]) => [key, policySchema.properties[key] as Schema]),
+  );
+  expect(new Set(wordsOf({ properties }))).toEqual(
+    new Set([...known.trim().split('\n'), ...later]),
+  );
 });
 
 describe('a pool with a key that needs agents of level 3', () => {
@@ -40,49 +47,89 @@ describe('a pool with a key that needs agents of level 3', () => {
     return cluster.patch(name, { metadata: { annotations: { [marks.hostReport]: report } } });
   };
 
-  it.each([undefined, 2])('updates the other nodes, names the key, and waits until an agent of level %s is upgraded', (level) => {
-    const cluster = new Cluster('abc', { policy }).report('abc', 'outdated');
-    for (const [name, each] of Object.entries({ a: level, b: 3, c: 4 })) withLevel(cluster, name, each);
-    expect([cluster.finish(), cluster.away(), cluster.waitsFor('a')]).toEqual([['b', 'c'], '', 'AGENT_TOO_OLD']);
-    expect(findCondition(cluster.pools.get('metal'), 'Complete')).toMatchObject({
-      status: 'False',
-      message: expect.stringMatching(/the agent on a does not know maximumParallelEvictions in spec.policy.*upgrade the agent/),
-    });
-    expect([withLevel(cluster, 'a', 3).finish(), cluster.conditions()]).toEqual([['a'], complete]);
-  });
+  it.each([undefined, 2])(
+    'updates the other nodes, names the key, and waits until an agent of level %s is upgraded',
+    (level) => {
+      const cluster = new Cluster('abc', { policy }).report('abc', 'outdated');
+      for (const [name, each] of Object.entries({ a: level, b: 3, c: 4 }))
+        withLevel(cluster, name, each);
+      expect([cluster.finish(), cluster.away(), cluster.waitsFor('a')]).toEqual([
+        ['b', 'c'],
+        '',
+        'AGENT_TOO_OLD',
+      ]);
+      expect(findCondition(cluster.pools.get('metal'), 'Complete')).toMatchObject({
+        status: 'False',
+        message: expect.stringMatching(
+          /the agent on a does not know maximumParallelEvictions in spec.policy.*upgrade the agent/,
+        ),
+      });
+      expect([withLevel(cluster, 'a', 3).finish(), cluster.conditions()]).toEqual([
+        ['a'],
+        complete,
+      ]);
+    },
+  );
 
   it('goes on with old agents once the key is removed', () => {
     const cluster = new Cluster('a', { policy }).report('a', 'outdated');
-    expect([cluster.finish(), cluster.apply({ policy: {} }).finish(), cluster.conditions()]).toEqual([[], ['a'], complete]);
+    expect([
+      cluster.finish(),
+      cluster.apply({ policy: {} }).finish(),
+      cluster.conditions(),
+    ]).toEqual([[], ['a'], complete]);
   });
 
   it('is complete if the hosts of its old agents need nothing', () => {
-    expect(new Cluster('ab', { policy }).report('ab', 'up-to-date').settle().conditions()).toBe(complete);
+    expect(new Cluster('ab', { policy }).report('ab', 'up-to-date').settle().conditions()).toBe(
+      complete,
+    );
   });
 
   it('does not start a node that a person selects', () => {
-    const cluster = new Cluster('a', { policy, orchestrationType: 'Manual' }).report('a', 'outdated').settle();
+    const cluster = new Cluster('a', { policy, orchestrationType: 'Manual' })
+      .report('a', 'outdated')
+      .settle();
     cluster.patch('a', label(marks.selected, 'true'));
-    expect([cluster.finish(), cluster.away(), cluster.waitsFor('a')]).toEqual([[], '', 'AGENT_TOO_OLD']);
+    expect([cluster.finish(), cluster.away(), cluster.waitsFor('a')]).toEqual([
+      [],
+      '',
+      'AGENT_TOO_OLD',
+    ]);
     expect(withLevel(cluster, 'a', 3).finish()).toEqual(['a']);
   });
 
   it('gives a draining node back when the key is added, and lets a running update end', () => {
     const cluster = new Cluster('ab', { policy: { maxUnavailable: 2 } }, [
       {
-        metadata: { namespace: 'lab', name: 'web', finalizers: ['slow'], deletionTimestamp: '2099-01-01T00:00:00Z' },
+        metadata: {
+          namespace: 'lab',
+          name: 'web',
+          finalizers: ['slow'],
+          deletionTimestamp: '2099-01-01T00:00:00Z',
+        },
         spec: { nodeName: 'b' },
       },
     ]);
     cluster.report('ab', 'outdated').settle();
     expect([cluster.inPhase('Ready'), cluster.inPhase('Draining')]).toEqual(['a', 'b']);
     cluster.apply({ policy }).update('a');
-    expect([cluster.away(), cluster.plan().status.updatedNodes, cluster.waitsFor('b')]).toEqual(['', 1, 'AGENT_TOO_OLD']);
+    expect([cluster.away(), cluster.plan().status.updatedNodes, cluster.waitsFor('b')]).toEqual([
+      '',
+      1,
+      'AGENT_TOO_OLD',
+    ]);
   });
 
   it('is forecast by the level that each agent last reported, also for other commands', () => {
-    const cluster = withLevel(new Cluster('abc', { policy }).report('ab', 'up-to-date'), 'b', 3).apply({ target: 'v2' });
-    expect(forecastPool(cluster.snapshot(), { now: cluster.now() })).toMatchObject({ rollout: { left: ['a'] } });
+    const cluster = withLevel(
+      new Cluster('abc', { policy }).report('ab', 'up-to-date'),
+      'b',
+      3,
+    ).apply({ target: 'v2' });
+    expect(forecastPool(cluster.snapshot(), { now: cluster.now() })).toMatchObject({
+      rollout: { left: ['a'] },
+    });
   });
 });
 
@@ -93,7 +140,9 @@ it.each([
 ])('runs %j with an agent of level %d on %j', (apply, agentLevel, updated) => {
   const cluster = new Cluster('a', { apply }).report('a', 'outdated');
   const report = JSON.stringify({ ...hostReportOf(cluster.node('a')), agentLevel });
-  expect(cluster.patch('a', { metadata: { annotations: { [marks.hostReport]: report } } }).finish()).toEqual(updated);
+  expect(
+    cluster.patch('a', { metadata: { annotations: { [marks.hostReport]: report } } }).finish(),
+  ).toEqual(updated);
 });
 
 it.each([
@@ -102,28 +151,39 @@ it.each([
   [{ url: 'http://chat/$(NODE_NAME)' }, undefined, 1, 'HOOK_DUE'],
   [{ url: 'http://chat/$(NODE)' }, '1h', 1, 'HOOK_DUE'],
   [{ body: {} }, '1h', 2, 'HOOK_DUE'],
-])('with the hook %j, the timeout %s and an agent of level %d, a node waits with %s', (hook, updateTimeout, agentLevel, code) => {
-  const policy = { ...(updateTimeout && { updateTimeout }), hooks: [{ name: 'chat', url: 'http://chat', ...hook }] };
-  const cluster = new Cluster('a', { policy }).report('a', 'outdated');
-  const report = JSON.stringify({ ...hostReportOf(cluster.node('a')), agentLevel });
-  expect(
-    cluster
-      .patch('a', { metadata: { annotations: { [marks.hostReport]: report } } })
-      .settle()
-      .waitsFor('a'),
-  ).toBe(code);
-});
+])(
+  'with the hook %j, the timeout %s and an agent of level %d, a node waits with %s',
+  (hook, updateTimeout, agentLevel, code) => {
+    const policy = {
+      ...(updateTimeout && { updateTimeout }),
+      hooks: [{ name: 'chat', url: 'http://chat', ...hook }],
+    };
+    const cluster = new Cluster('a', { policy }).report('a', 'outdated');
+    const report = JSON.stringify({ ...hostReportOf(cluster.node('a')), agentLevel });
+    expect(
+      cluster
+        .patch('a', { metadata: { annotations: { [marks.hostReport]: report } } })
+        .settle()
+        .waitsFor('a'),
+    ).toBe(code);
+  },
+);
 
 it.each([
   [3, 'AGENT_TOO_OLD'],
   [4, 'DONE'],
-])('takes the answer of an agent of level %d to an upToDate with a variable for %s', (agentLevel, code) => {
-  const cluster = new Cluster('a', { upToDate: ['test', '!', '-e', '/pending/$(TARGET)'] }).report('a', 'up-to-date');
-  const report = JSON.stringify({ ...hostReportOf(cluster.node('a')), agentLevel });
-  expect(
-    cluster
-      .patch('a', { metadata: { annotations: { [marks.hostReport]: report } } })
-      .settle()
-      .waitsFor('a'),
-  ).toBe(code);
-});
+])(
+  'takes the answer of an agent of level %d to an upToDate with a variable for %s',
+  (agentLevel, code) => {
+    const cluster = new Cluster('a', {
+      upToDate: ['test', '!', '-e', '/pending/$(TARGET)'],
+    }).report('a', 'up-to-date');
+    const report = JSON.stringify({ ...hostReportOf(cluster.node('a')), agentLevel });
+    expect(
+      cluster
+        .patch('a', { metadata: { annotations: { [marks.hostReport]: report } } })
+        .settle()
+        .waitsFor('a'),
+    ).toBe(code);
+  },
+);

@@ -7,7 +7,10 @@ import { gpus, nodeNamed, Pool } from '../drivers/nodes/pool.js';
 /** Each file holds the `record` and the nodes of a `Pool` at 12:01 or before. Never edit one: every later release must open it. */
 function open(name: string): Pool {
   const text = readFileSync(join(import.meta.dirname, `d3ebca1/${name}.golden.json`), 'utf8');
-  const { record, nodes } = JSON.parse(text) as { readonly record: string; readonly nodes: readonly Node[] };
+  const { record, nodes } = JSON.parse(text) as {
+    readonly record: string;
+    readonly nodes: readonly Node[];
+  };
   return Object.assign(new Pool(nodes, { canary: 1, soak: '1h' }), { record, minute: 2 });
 }
 
@@ -22,11 +25,19 @@ describe('a rollout that planNodes of d3ebca1 left half way', () => {
     const pool = open(name).settle();
     expect([pool.blockerOf('a')?.code, pool.inPhase('Candidate')]).toEqual([code, ['b', 'c']]);
     mend(pool);
-    expect([pool.finish(), pool.settle(60).finish(), pool.state()]).toEqual([[], ['b', 'c'], 'complete']);
+    expect([pool.finish(), pool.settle(60).finish(), pool.state()]).toEqual([
+      [],
+      ['b', 'c'],
+      'complete',
+    ]);
   });
 
   it('soaking: the soak ends at its stored time', () => {
     const pool = open('soaking');
-    expect([pool.settle(58).finish(), pool.settle(1).finish(), pool.state()]).toEqual([[], ['b', 'c'], 'complete']);
+    expect([pool.settle(58).finish(), pool.settle(1).finish(), pool.state()]).toEqual([
+      [],
+      ['b', 'c'],
+      'complete',
+    ]);
   });
 });

@@ -7,7 +7,8 @@ import { first, notReady, ready, type Rollout, second, third } from './world.js'
 
 const etcdRole = { 'node-role.kubernetes.io/etcd': 'true' };
 const labelled = (labels: object) => ({ metadata: { labels } });
-const accepts = (name: string, value = 'true') => changes(name, { metadata: { annotations: { [marks.acceptEtcdOutage]: value } } });
+const accepts = (name: string, value = 'true') =>
+  changes(name, { metadata: { annotations: { [marks.acceptEtcdOutage]: value } } });
 
 /** The ways in which a control plane node shows etcd. */
 const signs = {
@@ -16,7 +17,10 @@ const signs = {
     return labelled(controlPlane);
   },
   role: () => labelled(etcdRole),
-  condition: () => ({ ...labelled(controlPlane), status: { conditions: [ready, { type: 'EtcdIsVoter', status: 'True' }] } }),
+  condition: () => ({
+    ...labelled(controlPlane),
+    status: { conditions: [ready, { type: 'EtcdIsVoter', status: 'True' }] },
+  }),
 };
 
 type Sign = keyof typeof signs;
@@ -30,7 +34,10 @@ export const members =
 export const joins =
   (sign: Sign, patch: object = {}) =>
   (pool: Rollout) => {
-    const node = mergePatch({ metadata: { name: 'cp' }, status: { conditions: [ready] } }, signs[sign](pool, 'cp'));
+    const node = mergePatch(
+      { metadata: { name: 'cp' }, status: { conditions: [ready] } },
+      signs[sign](pool, 'cp'),
+    );
     pool.otherNodes = [mergePatch(node, patch) as Node];
   };
 
@@ -69,7 +76,9 @@ export const controlPlanes: readonly Story[] = [
         inTurn(
           members('condition', first, second),
           members('role', first, second),
-          joins('condition', { status: { conditions: [ready, { type: 'EtcdIsVoter', status: 'False' }] } }),
+          joins('condition', {
+            status: { conditions: [ready, { type: 'EtcdIsVoter', status: 'False' }] },
+          }),
         ),
         stopped,
       ],
@@ -95,14 +104,22 @@ export const controlPlanes: readonly Story[] = [
     notFor: 'twoEtcdMembers',
     policy: { order: 'zone-by-zone' },
     steps: [
-      [inTurn(members('role', first, second), changes(third, labelled({ ...controlPlane, [marks.zone]: 'z' }))), `3 ${stopped}`],
+      [
+        inTurn(
+          members('role', first, second),
+          changes(third, labelled({ ...controlPlane, [marks.zone]: 'z' })),
+        ),
+        `3 ${stopped}`,
+      ],
       [joins('role'), '1 2 → done'],
     ],
   },
   {
     title: 'one etcd member needs no agreement',
     size: 2,
-    steps: [[inTurn(members('role', first), changes(second, labelled(controlPlane))), '1 2 → done']],
+    steps: [
+      [inTurn(members('role', first), changes(second, labelled(controlPlane))), '1 2 → done'],
+    ],
   },
   {
     title: 'nor do two control plane nodes with an external database',
@@ -141,7 +158,10 @@ export const controlPlanes: readonly Story[] = [
     policy: { maxUnavailable: 2 },
     steps: [
       [inTurn(sole, held(second), changes(third, notReady)), '1 → waiting: 2 HELD'],
-      [inTurn(held(second, null), changes(third, { status: { conditions: [ready] } })), '2+3 → done'],
+      [
+        inTurn(held(second, null), changes(third, { status: { conditions: [ready] } })),
+        '2+3 → done',
+      ],
     ],
   },
   { title: 'the only control plane node needs no workers', size: 1, steps: [[sole, '1 → done']] },

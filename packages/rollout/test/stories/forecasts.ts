@@ -29,11 +29,17 @@ const assumedToPass: ReadonlySet<string> = new Set([
   'SCALED_DOWN',
 ]);
 
-export const predict = (pool: Rollout): Prediction => ({ forecast: pool.forecast(), minute: pool.minute, started: pool.started.length });
+export const predict = (pool: Rollout): Prediction => ({
+  forecast: pool.forecast(),
+  minute: pool.minute,
+  started: pool.started.length,
+});
 
 const expectedStarts = ({ forecast, minute }: Prediction, until: number): readonly Start[] =>
   forecast.waves
-    .flatMap(({ afterMinutes, nodes }) => nodes.map((node) => ({ node, minute: minute + afterMinutes })))
+    .flatMap(({ afterMinutes, nodes }) =>
+      nodes.map((node) => ({ node, minute: minute + afterMinutes })),
+    )
     .filter((start) => start.minute <= until);
 
 /** A node that the forecast leaves may be tried, as long as it is not updated. */
@@ -50,16 +56,28 @@ const textOf = (starts: readonly Start[]): string =>
     .join(', ') || 'no node';
 
 /** The same nodes start at the same minutes. */
-function aboutStarts(pool: Rollout, prediction: Prediction, mayBeBehind: boolean): string | undefined {
+function aboutStarts(
+  pool: Rollout,
+  prediction: Prediction,
+  mayBeBehind: boolean,
+): string | undefined {
   const expected = expectedStarts(prediction, pool.minute);
   const actual = actualStarts(pool, prediction);
-  const isAhead = actual.some(({ minute }, index) => minute < (expected[index]?.minute ?? Infinity));
+  const isAhead = actual.some(
+    ({ minute }, index) => minute < (expected[index]?.minute ?? Infinity),
+  );
   const agrees = mayBeBehind ? !isAhead : textOf(expected) === textOf(actual);
-  return agrees ? undefined : `the forecast starts ${textOf(expected)} instead of ${textOf(actual)}`;
+  return agrees
+    ? undefined
+    : `the forecast starts ${textOf(expected)} instead of ${textOf(actual)}`;
 }
 
 /** A rollout that the forecast finishes is done by then, and the nodes that it leaves are not updated. */
-function aboutEnd(pool: Rollout, { forecast }: Prediction, mayBeBehind: boolean): string | undefined {
+function aboutEnd(
+  pool: Rollout,
+  { forecast }: Prediction,
+  mayBeBehind: boolean,
+): string | undefined {
   const { isComplete, left, endsAt = pool.time() } = forecast;
   const { state, needsPerson: stop } = pool.report().poolStatus;
   const isDue = endsAt <= pool.time();
@@ -68,20 +86,28 @@ function aboutEnd(pool: Rollout, { forecast }: Prediction, mayBeBehind: boolean)
     const outdated = present.filter((name) => !pool.updated.has(name));
     const leftOut = present.filter((name) => left.includes(name));
     if (!isDue) return `the forecast ends at ${endsAt}`;
-    return leftOut.join() === outdated.join() ? undefined : `the forecast leaves ${leftOut.join(', ') || 'no node'}`;
+    return leftOut.join() === outdated.join()
+      ? undefined
+      : `the forecast leaves ${leftOut.join(', ') || 'no node'}`;
   }
   // A wait that only takes long also asks for a person, but still ends by itself.
   const isStopped = stop !== undefined && needsPerson(stop);
-  return isComplete && !mayBeBehind && (isDue || isStopped) ? `the forecast finishes at ${endsAt}` : undefined;
+  return isComplete && !mayBeBehind && (isDue || isStopped)
+    ? `the forecast finishes at ${endsAt}`
+    : undefined;
 }
 
 /** While only time passes, a node starts exactly if the forecast from before said so. It names the end of a hold instead of waiting. */
 function aboutWait(pool: Rollout, earlier: Prediction, end: number): string | undefined {
-  const holdEnds = earlier.forecast.nodes.flatMap(({ blocker }) => (blocker?.code === 'HELD' ? (blocker.until ?? []) : []));
+  const holdEnds = earlier.forecast.nodes.flatMap(({ blocker }) =>
+    blocker?.code === 'HELD' ? (blocker.until ?? []) : [],
+  );
   const expected = expectedStarts(earlier, end);
   const isDue = expected.length > 0 || holdEnds.some((until) => until <= pool.time(end));
   const hasStarted = actualStarts(pool, earlier).length > 0;
-  return isDue === hasStarted ? undefined : `the forecast before the wait starts ${textOf(expected)} by now`;
+  return isDue === hasStarted
+    ? undefined
+    : `the forecast before the wait starts ${textOf(expected)} by now`;
 }
 
 /**
@@ -91,7 +117,12 @@ function aboutWait(pool: Rollout, earlier: Prediction, end: number): string | un
  * @param prediction made after the step's event
  * @param earlier made before it, if the event is only that time passes
  */
-export function disagreements(pool: Rollout, code: string, prediction: Prediction, earlier: Prediction | undefined): readonly string[] {
+export function disagreements(
+  pool: Rollout,
+  code: string,
+  prediction: Prediction,
+  earlier: Prediction | undefined,
+): readonly string[] {
   const mayBeBehind = assumedToPass.has(code);
   return [
     aboutStarts(pool, prediction, mayBeBehind),

@@ -36,7 +36,8 @@ export class Controlled extends Rollout {
   /** With the pods as the controller caches them. */
   snapshot(): PoolSnapshot {
     const { nodes, otherNodes, replicas, budgets, answers, blockers } = this;
-    const isHere = ({ spec }: Pod): boolean => nodes.some((node) => nameOf(node) === spec?.nodeName);
+    const isHere = ({ spec }: Pod): boolean =>
+      nodes.some((node) => nameOf(node) === spec?.nodeName);
     const all = this.pods.map(trimPod);
     const [pods, otherPods] = [all.filter(isHere), all.filter((pod) => !isHere(pod))];
     return {
@@ -74,9 +75,16 @@ export class Controlled extends Rollout {
   /** A new machine has joined in its place by the next plan. */
   override remove(name: string): this {
     this.removeMachine(name).after(0);
-    const created = this.control.machines.find(({ metadata }) => metadata?.labels?.['node'] === undefined);
-    const joined = mergePatch(created, { metadata: { labels: { node: `new-${name}` } } }) as NonNullable<typeof created>;
-    this.control = { ...this.control, machines: this.control.machines.map((each) => (each === created ? joined : each)) };
+    const created = this.control.machines.find(
+      ({ metadata }) => metadata?.labels?.['node'] === undefined,
+    );
+    const joined = mergePatch(created, {
+      metadata: { labels: { node: `new-${name}` } },
+    }) as NonNullable<typeof created>;
+    this.control = {
+      ...this.control,
+      machines: this.control.machines.map((each) => (each === created ? joined : each)),
+    };
     this.updated.add(`new-${name}`);
     return this.register(`new-${name}`);
   }
@@ -88,7 +96,10 @@ export class Controlled extends Rollout {
   /** @param only a deployment that catches up with the others */
   override newVersion(only?: number): this {
     if (only === undefined) super.newVersion();
-    return this.patchDeployments({ spec: { template: { spec: { class: { name: `metal-v${this.version}` } } } } }, only);
+    return this.patchDeployments(
+      { spec: { template: { spec: { class: { name: `metal-v${this.version}` } } } } },
+      only,
+    );
   }
 
   override pause(paused: boolean): this {
@@ -96,14 +107,17 @@ export class Controlled extends Rollout {
   }
 
   patchDeployments(patch: object, only?: number): this {
-    const deployments = this.control.deployments.map((each, index) => ((only ?? index) === index ? mergePatch(each, patch) : each));
+    const deployments = this.control.deployments.map((each, index) =>
+      (only ?? index) === index ? mergePatch(each, patch) : each,
+    );
     this.control = { ...this.control, deployments: deployments as Control['deployments'] };
     return this;
   }
 
   setAside(name: string, decision: SetAside | undefined): string | undefined {
     const pool = { namespace: 'shoot', name: 'gpu', snapshot: this.snapshot() };
-    const ask = () => setAsideWrite(pool, name, decision, { now: this.time(), lease: this.decisions });
+    const ask = () =>
+      setAsideWrite(pool, name, decision, { now: this.time(), lease: this.decisions });
     const first = ask();
     const write = first.ok ? first.value : undefined;
     if (write?.resource.kind !== 'Lease' || !('body' in write)) return this.decide(first);
@@ -116,15 +130,23 @@ export class Controlled extends Rollout {
   }
 
   setRecord(text: string | undefined): this {
-    return this.patchDeployments({ metadata: { annotations: { [marks.poolRecord]: text ?? null } } }, 0);
+    return this.patchDeployments(
+      { metadata: { annotations: { [marks.poolRecord]: text ?? null } } },
+      0,
+    );
   }
 
   protected reconcile(): boolean {
-    return this.send(...planPool(this.snapshot(), this.policy, this.time()).map(({ writes }) => writes));
+    return this.send(
+      ...planPool(this.snapshot(), this.policy, this.time()).map(({ writes }) => writes),
+    );
   }
 
   private removeMachine(name: string): this {
-    this.control = { ...this.control, machines: this.control.machines.filter(({ metadata }) => metadata?.labels?.['node'] !== name) };
+    this.control = {
+      ...this.control,
+      machines: this.control.machines.filter(({ metadata }) => metadata?.labels?.['node'] !== name),
+    };
     return this.removeNode(name);
   }
 }
@@ -157,7 +179,11 @@ export class Conducted extends Rollout {
   }
 
   plan() {
-    return planConductor({ ...this.snapshot(), evictions: this.evictions }, this.policy, this.time());
+    return planConductor(
+      { ...this.snapshot(), evictions: this.evictions },
+      this.policy,
+      this.time(),
+    );
   }
 
   calls(): readonly Call[] {
@@ -166,7 +192,13 @@ export class Conducted extends Rollout {
 
   report(): Report {
     const { lease, replicas, policy } = this;
-    const report = explainNodePool(this.pool(), { lease, replicas, policy, now: this.time(), resourceSlices: this.facts.resourceSlices });
+    const report = explainNodePool(this.pool(), {
+      lease,
+      replicas,
+      policy,
+      now: this.time(),
+      resourceSlices: this.facts.resourceSlices,
+    });
     const { state, poolStatus } = this.plan();
     if (report.isComplete !== (state === 'done')) throw new Error('explain and the plan disagree');
     return { ...report, poolStatus };
@@ -178,7 +210,9 @@ export class Conducted extends Rollout {
 
   /** Their pods leave when the update ends. */
   override drained(): readonly string[] {
-    return this.nodes.filter((node) => ['Draining', 'Ready'].includes(decodeNode(node).phase)).map(nameOf);
+    return this.nodes
+      .filter((node) => ['Draining', 'Ready'].includes(decodeNode(node).phase))
+      .map(nameOf);
   }
 
   override retry(name: string): this {
@@ -186,12 +220,15 @@ export class Conducted extends Rollout {
   }
 
   override newVersion(): this {
-    for (const node of this.nodes) this.mark(nameOf(node), 'CandidateForUpdate', { [marks.candidate]: 'true' });
+    for (const node of this.nodes)
+      this.mark(nameOf(node), 'CandidateForUpdate', { [marks.candidate]: 'true' });
     return super.newVersion();
   }
 
   setAside(name: string, decision: SetAside | undefined): string | undefined {
-    return this.decide(setAsideWrite(this.pool(), name, decision, { lease: this.lease, now: this.time() }));
+    return this.decide(
+      setAsideWrite(this.pool(), name, decision, { lease: this.lease, now: this.time() }),
+    );
   }
 
   record(): string {
@@ -199,22 +236,32 @@ export class Conducted extends Rollout {
   }
 
   setRecord(text: string | undefined): this {
-    this.lease = mergePatch(this.lease, { metadata: { annotations: { [conductorRecord]: text ?? null } } }) as typeof this.lease;
+    this.lease = mergePatch(this.lease, {
+      metadata: { annotations: { [conductorRecord]: text ?? null } },
+    }) as typeof this.lease;
     return this;
   }
 
   protected reconcile(): boolean {
     const hasWritten = this.send(this.plan().writes);
     const selected = this.nodes.filter((node) => decodeNode(node).phase === 'Selected').map(nameOf);
-    const hasPods = (name: string) => this.pods.some((pod) => pod.spec?.nodeName === name && staysBecause(pod) === undefined);
-    for (const name of selected) this.mark(name, hasPods(name) ? 'SelectedForUpdate' : 'ReadyForUpdate', {}, { unschedulable: true });
+    const hasPods = (name: string) =>
+      this.pods.some((pod) => pod.spec?.nodeName === name && staysBecause(pod) === undefined);
+    for (const name of selected)
+      this.mark(
+        name,
+        hasPods(name) ? 'SelectedForUpdate' : 'ReadyForUpdate',
+        {},
+        { unschedulable: true },
+      );
     return hasWritten || selected.length > 0;
   }
 
   protected override store(write: Write): boolean | undefined {
     if (write.resource.kind !== 'Lease' || !('body' in write)) return undefined;
     const version = this.lease?.metadata?.resourceVersion;
-    if ((write.body as NonNullable<typeof this.lease>).metadata?.resourceVersion !== version) return false;
+    if ((write.body as NonNullable<typeof this.lease>).metadata?.resourceVersion !== version)
+      return false;
     const metadata = { resourceVersion: String(Number(version ?? 0) + 1) };
     this.lease = mergePatch(mergePatch(this.lease, write.body), { metadata }) as typeof this.lease;
     return true;
@@ -222,13 +269,18 @@ export class Conducted extends Rollout {
 
   protected override isStarted({ metadata, spec }: Node): boolean {
     return (
-      (metadata?.labels?.[marks.selected] ?? (spec?.unschedulable ? metadata?.annotations?.[marks.cordonOwner] : undefined)) !== undefined
+      (metadata?.labels?.[marks.selected] ??
+        (spec?.unschedulable ? metadata?.annotations?.[marks.cordonOwner] : undefined)) !==
+      undefined
     );
   }
 
   protected override end(name: string, result: 'successful' | 'failed'): this {
-    if (result === 'failed') return this.mark(name, 'UpdateFailed', { [marks.updateResult]: result });
-    this.pods = this.pods.filter((pod) => pod.spec?.nodeName !== name || staysBecause(pod) !== undefined);
+    if (result === 'failed')
+      return this.mark(name, 'UpdateFailed', { [marks.updateResult]: result });
+    this.pods = this.pods.filter(
+      (pod) => pod.spec?.nodeName !== name || staysBecause(pod) !== undefined,
+    );
     const labels = { [marks.candidate]: null, [marks.selected]: null, [marks.updateResult]: null };
     return this.mark(name, 'UpdateSuccessful', labels, { unschedulable: null });
   }
@@ -236,11 +288,20 @@ export class Conducted extends Rollout {
   private pool() {
     const { nodes, pods, budgets } = this.snapshot();
     const cluster = { nodes, pods, budgets };
-    return nodePools(cluster).find(({ name }) => name === 'gpu') ?? { name: 'gpu', members: [], isRolling: false, cluster };
+    return (
+      nodePools(cluster).find(({ name }) => name === 'gpu') ?? {
+        name: 'gpu',
+        members: [],
+        isRolling: false,
+        cluster,
+      }
+    );
   }
 
   private mark(name: string, reason: string, labels: object, spec: object = {}): this {
-    const conditions = [{ type: marks.inPlaceCondition, status: 'True', reason, lastTransitionTime: this.time() }];
+    const conditions = [
+      { type: marks.inPlaceCondition, status: 'True', reason, lastTransitionTime: this.time() },
+    ];
     return this.change(name, { metadata: { labels }, spec, status: { conditions } });
   }
 }

@@ -16,25 +16,35 @@ interface Period {
 const gate =
   (code: string) =>
   ({ nodes, now }: RolloutContext) => {
-    const text = nodes.map(({ node }) => node.metadata?.annotations?.[`example.com/${code}`]).find(Boolean);
+    const text = nodes
+      .map(({ node }) => node.metadata?.annotations?.[`example.com/${code}`])
+      .find(Boolean);
     if (text === undefined) return undefined;
     const { from, until } = JSON.parse(text) as { from: string; until?: string };
     const isOver = until !== undefined && Date.parse(now) >= Date.parse(until);
-    return Date.parse(now) < Date.parse(from) || isOver ? undefined : blockerOf({ code, cause: 'the pool must not change', until });
+    return Date.parse(now) < Date.parse(from) || isOver
+      ? undefined
+      : blockerOf({ code, cause: 'the pool must not change', until });
   };
 
 /** It spares the nodes that people select. */
-const audit = (rollout: RolloutContext, candidates: unknown) => (candidates === undefined ? undefined : gate('AUDIT')(rollout));
+const audit = (rollout: RolloutContext, candidates: unknown) =>
+  candidates === undefined ? undefined : gate('AUDIT')(rollout);
 
 /** Jest loads the sources anew for each test file, so no other file gets these gates. */
-export const addNewGates = (): unknown => Object.assign(poolGates, [...poolGates, gate('FREEZE'), gate('BACKUP'), audit]);
+export const addNewGates = (): unknown =>
+  Object.assign(poolGates, [...poolGates, gate('FREEZE'), gate('BACKUP'), audit]);
 
-const annotate = (code: string, text: string | null) => changes(third, { metadata: { annotations: { [`example.com/${code}`]: text } } });
+const annotate = (code: string, text: string | null) =>
+  changes(third, { metadata: { annotations: { [`example.com/${code}`]: text } } });
 
 export const holds =
   (code: 'FREEZE' | 'BACKUP' | 'AUDIT', { from = 0, until }: Period) =>
   (pool: Rollout) =>
-    annotate(code, JSON.stringify({ from: pool.time(from), until: until && pool.time(until) }))(pool);
+    annotate(
+      code,
+      JSON.stringify({ from: pool.time(from), until: until && pool.time(until) }),
+    )(pool);
 
 export const newGates: readonly Story[] = [
   {
@@ -48,7 +58,10 @@ export const newGates: readonly Story[] = [
   {
     title: 'so does a gate that is hidden behind it',
     steps: [
-      [inTurn(holds('FREEZE', { until: 20 }), holds('BACKUP', { from: 10, until: 40 })), '→ waiting: 1 FREEZE'],
+      [
+        inTurn(holds('FREEZE', { until: 20 }), holds('BACKUP', { from: 10, until: 40 })),
+        '→ waiting: 1 FREEZE',
+      ],
       [minutesPass(39), '→ waiting: 1 BACKUP'],
       [minutesPass(1), '1 2 3 → done'],
     ],

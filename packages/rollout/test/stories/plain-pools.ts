@@ -35,7 +35,9 @@ abstract class WithoutGardener extends Rollout {
   }
 
   protected refusals() {
-    return Object.fromEntries(Object.entries(this.blockers).map(([name, cause]) => [name, { code: 'BLOCKED', cause }]));
+    return Object.fromEntries(
+      Object.entries(this.blockers).map(([name, cause]) => [name, { code: 'BLOCKED', cause }]),
+    );
   }
 }
 
@@ -47,9 +49,27 @@ export class Plain extends WithoutGardener {
 
   snapshot(): NodesSnapshot {
     const { pods, budgets, replicas, answers, evictions, steering } = this;
-    const nodes = { nodes: this.nodes.filter(isMember), otherNodes: [...this.nodes, ...this.otherNodes], volumes: this.volumes };
-    const stored = { target: `v${this.version}`, record: this.stored, setAside: Object.fromEntries(this.aside) };
-    return { ...nodes, ...stored, ...this.facts, pods, budgets, replicas, answers, evictions, steering };
+    const nodes = {
+      nodes: this.nodes.filter(isMember),
+      otherNodes: [...this.nodes, ...this.otherNodes],
+      volumes: this.volumes,
+    };
+    const stored = {
+      target: `v${this.version}`,
+      record: this.stored,
+      setAside: Object.fromEntries(this.aside),
+    };
+    return {
+      ...nodes,
+      ...stored,
+      ...this.facts,
+      pods,
+      budgets,
+      replicas,
+      answers,
+      evictions,
+      steering,
+    };
   }
 
   plan() {
@@ -57,7 +77,10 @@ export class Plain extends WithoutGardener {
   }
 
   forecast(): RolloutForecast {
-    return forecastPool({ ...this.snapshot(), policy: this.policy, options: this.options() }, this.assumptions()).rollout;
+    return forecastPool(
+      { ...this.snapshot(), policy: this.policy, options: this.options() },
+      this.assumptions(),
+    ).rollout;
   }
 
   override pause(paused: boolean): this {
@@ -81,7 +104,9 @@ export class Plain extends WithoutGardener {
 
   protected reconcile(): boolean {
     const [before, { record, decisions }] = [this.stored, this.plan()];
-    return this.setRecord(record).send(...decisions.map(({ writes }) => writes)) || record !== before;
+    return (
+      this.setRecord(record).send(...decisions.map(({ writes }) => writes)) || record !== before
+    );
   }
 
   private options() {
@@ -99,7 +124,10 @@ export class InPlace extends WithoutGardener {
 
   snapshot(): InPlacePoolSnapshot {
     const { pods, budgets, replicas, answers, evictions } = this;
-    const pool = { ...this.object, spec: { ...this.object.spec, target: `v${this.version}`, policy: this.policy } } as InPlacePool;
+    const pool = {
+      ...this.object,
+      spec: { ...this.object.spec, target: `v${this.version}`, policy: this.policy },
+    } as InPlacePool;
     const review = { errors: [], refusals: this.refusals() };
     return {
       pool,
@@ -157,7 +185,9 @@ export class InPlace extends WithoutGardener {
   }
 
   protected override store(write: Write): boolean | undefined {
-    return write.resource.kind === 'InPlacePool' && 'body' in write ? Boolean(this.patchPool(write.body)) : undefined;
+    return write.resource.kind === 'InPlacePool' && 'body' in write
+      ? Boolean(this.patchPool(write.body))
+      : undefined;
   }
 
   private renewReports(): void {
@@ -165,10 +195,19 @@ export class InPlace extends WithoutGardener {
     for (const node of this.nodes.filter((each) => !this.silent.has(nameOf(each)))) {
       const [{ revision }, last] = [assignmentOf(node, pools), hostReportOf(node)];
       const state = this.updated.has(nameOf(node)) ? 'up-to-date' : 'outdated';
-      if (revision === undefined || (last?.revision === revision && last.state === state && last.at > this.time(this.minute - 360)))
+      if (
+        revision === undefined ||
+        (last?.revision === revision &&
+          last.state === state &&
+          last.at > this.time(this.minute - 360))
+      )
         continue;
       this.change(nameOf(node), {
-        metadata: { annotations: { [marks.hostReport]: JSON.stringify({ revision, state, at: this.time(), agentLevel: 2 }) } },
+        metadata: {
+          annotations: {
+            [marks.hostReport]: JSON.stringify({ revision, state, at: this.time(), agentLevel: 2 }),
+          },
+        },
       });
     }
   }

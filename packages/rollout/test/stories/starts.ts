@@ -14,13 +14,29 @@ const asControlPlane = { metadata: { labels: controlPlane } };
 const markedPod = (mark: string, spec: Pod['spec'] = {}) => {
   const pod = podOf('ReplicaSet', 'trainer', first);
   return (pool: Rollout) =>
-    (pool.pods = [{ ...pod, metadata: { ...pod.metadata, annotations: { [mark]: 'true' } }, spec: { ...pod.spec, ...spec } }]);
+    (pool.pods = [
+      {
+        ...pod,
+        metadata: { ...pod.metadata, annotations: { [mark]: 'true' } },
+        spec: { ...pod.spec, ...spec },
+      },
+    ]);
 };
 
 /** Of two replicas, one is on the first node, and one must stay. */
 export const healthyReplicas = (currentHealthy: number) => (pool: Rollout) => {
-  const status = { observedGeneration: 1, expectedPods: 2, desiredHealthy: 1, currentHealthy, disruptionsAllowed: currentHealthy - 1 };
-  const budget: PodDisruptionBudget = { metadata: { namespace: 'apps', name: 'web', generation: 1 }, spec: { selector: {} }, status };
+  const status = {
+    observedGeneration: 1,
+    expectedPods: 2,
+    desiredHealthy: 1,
+    currentHealthy,
+    disruptionsAllowed: currentHealthy - 1,
+  };
+  const budget: PodDisruptionBudget = {
+    metadata: { namespace: 'apps', name: 'web', generation: 1 },
+    spec: { selector: {} },
+    status,
+  };
   [pool.pods, pool.budgets] = [[podOf('ReplicaSet', 'web', first)], [budget]];
 };
 
@@ -28,20 +44,35 @@ export const healthyReplicas = (currentHealthy: number) => (pool: Rollout) => {
 const peer =
   (patch: object, pods: readonly Pod[] = []) =>
   (pool: Rollout) => {
-    const node = mergePatch({ metadata: { name: 'cp', labels: controlPlane }, ...isReady }, patch) as Node;
+    const node = mergePatch(
+      { metadata: { name: 'cp', labels: controlPlane }, ...isReady },
+      patch,
+    ) as Node;
     [pool.otherNodes, pool.pods] = [[node], pods];
   };
 
-const healthyPods = [mirrorPod('etcd', first), mirrorPod('etcd', 'cp'), mirrorPod('kube-vip', 'cp', 'False')];
-const acceptsOutage = { metadata: { annotations: { 'inplace.gardener.cloud/accept-etcd-outage': 'true' } } };
-const updating = { conditions: [ready, { type: 'InPlaceUpdate', status: 'True', reason: 'ReadyForUpdate' }] };
+const healthyPods = [
+  mirrorPod('etcd', first),
+  mirrorPod('etcd', 'cp'),
+  mirrorPod('kube-vip', 'cp', 'False'),
+];
+const acceptsOutage = {
+  metadata: { annotations: { 'inplace.gardener.cloud/accept-etcd-outage': 'true' } },
+};
+const updating = {
+  conditions: [ready, { type: 'InPlaceUpdate', status: 'True', reason: 'ReadyForUpdate' }],
+};
 const peerTroubles: readonly (readonly [string, object, (readonly Pod[])?])[] = [
   ['is not ready', notReady],
   ['is cordoned', cordon(true)],
   ['is being removed', { metadata: { deletionTimestamp: '2026-11-30T11:00:00Z' } }],
   ['is being updated', { metadata: { labels: selected }, ...cordon(true), status: updating }],
   ['has no etcd pod, unlike other control plane nodes', {}, [mirrorPod('etcd', first)]],
-  ['has the pod kube-system/kube-apiserver-cp, which is not ready', {}, [mirrorPod('kube-apiserver', 'cp', 'False')]],
+  [
+    'has the pod kube-system/kube-apiserver-cp, which is not ready',
+    {},
+    [mirrorPod('kube-apiserver', 'cp', 'False')],
+  ],
 ];
 
 const removals = {
@@ -49,7 +80,9 @@ const removals = {
   'Karpenter removes': taint('karpenter.sh/disrupted'),
   'an older Karpenter removes': taint('karpenter.sh/disruption'),
   'is being deleted': { metadata: { deletionTimestamp: '2026-11-30T11:00:00Z' } },
-  'has the condition Terminating': { status: { conditions: [{ type: 'Terminating', status: 'True' }] } },
+  'has the condition Terminating': {
+    status: { conditions: [{ type: 'Terminating', status: 'True' }] },
+  },
 };
 
 export const starts: readonly Story[] = [
@@ -151,7 +184,11 @@ export const starts: readonly Story[] = [
   {
     title: 'a node that is not ready uses the only slot',
     steps: [
-      [changes(third, notReady), '→ waiting: 1 NO_FREE_SLOT', { limit: '1 2 3 → rolling: 3 NODE_UNREACHABLE' }],
+      [
+        changes(third, notReady),
+        '→ waiting: 1 NO_FREE_SLOT',
+        { limit: '1 2 3 → rolling: 3 NODE_UNREACHABLE' },
+      ],
       [changes(third, isReady), '1 2 3 → done', { limit: '→ done' }],
     ],
   },
@@ -163,15 +200,22 @@ export const starts: readonly Story[] = [
       [
         changes(first, patch),
         '2 → waiting: 1 SCALED_DOWN',
-        { codes: `2 → waiting: 1 ${removal === 'is being deleted' ? 'OUT_OF_SERVICE' : 'MANAGED_ELSEWHERE'}` },
+        {
+          codes: `2 → waiting: 1 ${removal === 'is being deleted' ? 'OUT_OF_SERVICE' : 'MANAGED_ELSEWHERE'}`,
+        },
       ],
       [(pool) => pool.scaleDown(first), '→ done'],
     ],
   })),
   {
-    title: 'a node whose pod has no room in its disruption budget goes last, and the pod stays until there is room',
+    title:
+      'a node whose pod has no room in its disruption budget goes last, and the pod stays until there is room',
     steps: [
-      [healthyReplicas(1), '2 3 1 → rolling: 1 BUDGET_USED_UP', { budget: '2 3 → waiting: 1 BUDGET_IN_USE' }],
+      [
+        healthyReplicas(1),
+        '2 3 1 → rolling: 1 BUDGET_USED_UP',
+        { budget: '2 3 → waiting: 1 BUDGET_IN_USE' },
+      ],
       [inTurn(healthyReplicas(2), minutesPass(1)), '→ done', { budget: '1 → done' }],
     ],
   },
@@ -180,7 +224,10 @@ export const starts: readonly Story[] = [
     notFor: 'schedule',
     size: 1,
     steps: [
-      [inTurn(changes(first, asControlPlane), peer({ metadata: { labels: selected } })), '→ waiting: 1 CONTROL_PLANE'],
+      [
+        inTurn(changes(first, asControlPlane), peer({ metadata: { labels: selected } })),
+        '→ waiting: 1 CONTROL_PLANE',
+      ],
       [peer({}), '1 → done'],
     ],
     says: 'control plane node cp goes first',
@@ -188,7 +235,9 @@ export const starts: readonly Story[] = [
   {
     title: 'control plane nodes go one at a time, whatever the limit',
     policy: { maxUnavailable: 3 },
-    steps: [[inTurn(changes(first, asControlPlane), changes(second, asControlPlane)), '1+3 2 → done']],
+    steps: [
+      [inTurn(changes(first, asControlPlane), changes(second, asControlPlane)), '1+3 2 → done'],
+    ],
   },
   ...peerTroubles.map(([trouble, patch, pods]): Story => ({
     title: `a control plane node waits while one of another pool ${trouble}`,
@@ -202,7 +251,11 @@ export const starts: readonly Story[] = [
   {
     title: 'the node of a marked pod goes last, and waits for an hour',
     steps: [
-      [markedPod('inplace.gardener.cloud/do-not-disturb'), '2 3 → waiting: 1 HELD_BY_POD', { markedPods: '1 2 3 → done' }],
+      [
+        markedPod('inplace.gardener.cloud/do-not-disturb'),
+        '2 3 → waiting: 1 HELD_BY_POD',
+        { markedPods: '1 2 3 → done' },
+      ],
       [minutesPass(59), '→ waiting: 1 HELD_BY_POD', { markedPods: '→ done' }],
       [minutesPass(1), '1 → done', { markedPods: '→ done' }],
     ],

@@ -12,25 +12,31 @@ import { first, fourth, notReady, type Rollout, second, third, unready } from '.
 function describeReport(pool: Rollout): string {
   const { nodes, poolStatus } = pool.report();
   const reasons = nodes.map(({ blocker }) => blocker.shownAs ?? blocker.code).join(' ');
-  return poolStatus.needsPerson === undefined ? reasons : `${reasons}, needs ${poolStatus.needsPerson.code}`;
+  return poolStatus.needsPerson === undefined
+    ? reasons
+    : `${reasons}, needs ${poolStatus.needsPerson.code}`;
 }
 
 const hasStopped = (pool: Rollout): boolean => (pool as Conducted).plan().state === 'stopped';
 
 describe.each(stops)('$title', ({ policy, steps, remedy }) => {
-  it.each(['Machines', 'conductor'] as const)('%s gives each node its reason, and finishes after the remedy', (kind) => {
-    const pool = kinds[kind](policy, 4);
-    for (const [happens, report, roll, byDifference = {}] of steps) {
-      happens(pool);
-      pool.after(0);
-      const [, difference] = Object.entries(byDifference).find(([name]) => isAffected(kind, name)) ?? [];
-      expect(describeReport(pool)).toBe(difference ?? report);
-      expect(pool.said()).not.toMatch(/CrashLoopBackOff.*no action needed/);
-      if (pool instanceof Conducted) expect(hasStopped(pool) ? 'stopped' : 'waits').toBe(roll);
-    }
-    remedy(pool);
-    expect(finishes(pool)).toBe(true);
-  });
+  it.each(['Machines', 'conductor'] as const)(
+    '%s gives each node its reason, and finishes after the remedy',
+    (kind) => {
+      const pool = kinds[kind](policy, 4);
+      for (const [happens, report, roll, byDifference = {}] of steps) {
+        happens(pool);
+        pool.after(0);
+        const [, difference] =
+          Object.entries(byDifference).find(([name]) => isAffected(kind, name)) ?? [];
+        expect(describeReport(pool)).toBe(difference ?? report);
+        expect(pool.said()).not.toMatch(/CrashLoopBackOff.*no action needed/);
+        if (pool instanceof Conducted) expect(hasStopped(pool) ? 'stopped' : 'waits').toBe(roll);
+      }
+      remedy(pool);
+      expect(finishes(pool)).toBe(true);
+    },
+  );
 });
 
 describe('once a failing workload needs manual action, a conductor', () => {
@@ -44,7 +50,10 @@ describe('once a failing workload needs manual action, a conductor', () => {
   it('stops only after its notifications are sent', () => {
     const pool = withFailingWorkload();
     pool.policy = { hooks: [{ name: 'chat', url, when: 'after', notification: true }] };
-    expect([hasStopped(pool.run(16)), pool.report().poolStatus.needsPerson?.code]).toEqual([false, 'PODS_NOT_STARTING']);
+    expect([hasStopped(pool.run(16)), pool.report().poolStatus.needsPerson?.code]).toEqual([
+      false,
+      'PODS_NOT_STARTING',
+    ]);
     const caller = new Caller(pool);
     pool.after(0);
     expect([hasStopped(pool), caller.hooks]).toEqual([true, [`chat failed ${first} 0`]]);
@@ -60,18 +69,35 @@ describe('once a failing workload needs manual action, a conductor', () => {
 
   it('waits for ten minutes after the last crash of a pod that was repaired in place', () => {
     const pool = withFailingWorkload().run(40);
-    becomes(pool, app('web', first, { ...unready, containerStatuses: [{ ready: false, ...exited(1, pool.time()) }] }));
+    becomes(
+      pool,
+      app('web', first, {
+        ...unready,
+        containerStatuses: [{ ready: false, ...exited(1, pool.time()) }],
+      }),
+    );
     expect([hasStopped(pool.run(8)), hasStopped(pool.run(4))]).toEqual([false, true]);
   });
 
   it.each<[string, (pool: Rollout) => unknown, RegExp]>([
-    ['the window', (pool) => (pool.policy = { window: '22:00-23:00', timeZone: 'UTC' }), /^the fix waits, because .*window/],
-    ['an unavailable node', (pool) => pool.change(fourth, notReady), /^the fix waits until the unavailable nodes/],
+    [
+      'the window',
+      (pool) => (pool.policy = { window: '22:00-23:00', timeZone: 'UTC' }),
+      /^the fix waits, because .*window/,
+    ],
+    [
+      'an unavailable node',
+      (pool) => pool.change(fourth, notReady),
+      /^the fix waits until the unavailable nodes/,
+    ],
   ])('keeps waiting while the fix waits for %s, and says so', (_, obstruct, help) => {
     const pool = withFailingWorkload().run(16);
     obstruct(pool);
     pool.newVersion().run(20);
-    expect([hasStopped(pool), pool.report().poolStatus.needsPerson?.help]).toEqual([false, expect.stringMatching(help)]);
+    expect([hasStopped(pool), pool.report().poolStatus.needsPerson?.help]).toEqual([
+      false,
+      expect.stringMatching(help),
+    ]);
   });
 
   it('does not wait for a pod that never starts', () => {

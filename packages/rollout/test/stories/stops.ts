@@ -7,7 +7,12 @@ import { first, fourth, gpus, notReady, type Rollout, second } from './world.js'
  * Something happens, and then the pool reports the reason of each node, and the code for which it needs a user. `roll` has then either
  * stopped, which makes it exit with 1, or waits.
  */
-type Step = readonly [happens: (pool: Rollout) => unknown, report: string, roll: 'stopped' | 'waits', byDifference?: Differences];
+type Step = readonly [
+  happens: (pool: Rollout) => unknown,
+  report: string,
+  roll: 'stopped' | 'waits',
+  byDifference?: Differences,
+];
 
 type Differences = Readonly<Record<string, string>>;
 
@@ -55,7 +60,13 @@ function takesFix(pool: Rollout): void {
 const closedBudget = {
   metadata: { name: 'web', namespace: 'apps', generation: 1 },
   spec: { selector: {}, minAvailable: 2 },
-  status: { observedGeneration: 1, expectedPods: 3, currentHealthy: 1, desiredHealthy: 2, disruptionsAllowed: 0 },
+  status: {
+    observedGeneration: 1,
+    expectedPods: 3,
+    currentHealthy: 1,
+    desiredHealthy: 2,
+    disruptionsAllowed: 0,
+  },
 };
 
 /** A workload has stopped the pool for a quarter of an hour. */
@@ -72,7 +83,13 @@ export const stops: readonly Stop[] = [
   {
     title: 'the update of the canary fails',
     policy: withCanary,
-    steps: [[updateFails, 'FAILED CANARY_FAILED CANARY_FAILED CANARY_FAILED, needs CANARY_FAILED', 'stopped']],
+    steps: [
+      [
+        updateFails,
+        'FAILED CANARY_FAILED CANARY_FAILED CANARY_FAILED, needs CANARY_FAILED',
+        'stopped',
+      ],
+    ],
     remedy: retries,
   },
   {
@@ -91,7 +108,13 @@ export const stops: readonly Stop[] = [
   {
     title: 'a failed update reaches stopAfterFailures',
     policy: { stopAfterFailures: 1 },
-    steps: [[updateFails, 'FAILED TOO_MANY_FAILURES TOO_MANY_FAILURES TOO_MANY_FAILURES, needs TOO_MANY_FAILURES', 'stopped']],
+    steps: [
+      [
+        updateFails,
+        'FAILED TOO_MANY_FAILURES TOO_MANY_FAILURES TOO_MANY_FAILURES, needs TOO_MANY_FAILURES',
+        'stopped',
+      ],
+    ],
     remedy: retries,
   },
   {
@@ -113,7 +136,11 @@ export const stops: readonly Stop[] = [
     steps: [
       [losesGpus, 'STARTING STARTING STARTING STARTING', 'waits'],
       [minutesPass(6), 'NODE_WORSE CANARY_UNHEALTHY CANARY_UNHEALTHY CANARY_UNHEALTHY', 'waits'],
-      [minutesPass(30), 'NODE_WORSE CANARY_FAILED CANARY_FAILED CANARY_FAILED, needs CANARY_FAILED', 'stopped'],
+      [
+        minutesPass(30),
+        'NODE_WORSE CANARY_FAILED CANARY_FAILED CANARY_FAILED, needs CANARY_FAILED',
+        'stopped',
+      ],
     ],
     remedy: regainsGpus,
   },
@@ -122,7 +149,11 @@ export const stops: readonly Stop[] = [
     policy: {},
     steps: [
       [losesGpus, 'STARTING STARTING STARTING STARTING', 'waits'],
-      [minutesPass(36), 'NODE_WORSE NO_FREE_SLOT NO_FREE_SLOT NO_FREE_SLOT, needs NODE_WORSE', 'stopped'],
+      [
+        minutesPass(36),
+        'NODE_WORSE NO_FREE_SLOT NO_FREE_SLOT NO_FREE_SLOT, needs NODE_WORSE',
+        'stopped',
+      ],
     ],
     remedy: regainsGpus,
   },
@@ -131,9 +162,14 @@ export const stops: readonly Stop[] = [
     policy: withCanary,
     steps: [
       [(pool) => pool.update(first), 'DONE SOAKING SOAKING SOAKING', 'waits'],
-      [(pool) => pool.change(first, notReady).run(6), 'NODE_WORSE CANARY_UNHEALTHY CANARY_UNHEALTHY CANARY_UNHEALTHY', 'waits'],
+      [
+        (pool) => pool.change(first, notReady).run(6),
+        'NODE_WORSE CANARY_UNHEALTHY CANARY_UNHEALTHY CANARY_UNHEALTHY',
+        'waits',
+      ],
     ],
-    remedy: (pool) => pool.change(first, { status: { conditions: [{ type: 'Ready', status: 'True' }] } }),
+    remedy: (pool) =>
+      pool.change(first, { status: { conditions: [{ type: 'Ready', status: 'True' }] } }),
   },
   {
     title: 'the Node of a healthy canary is deleted during its soak',
@@ -154,7 +190,11 @@ export const stops: readonly Stop[] = [
     policy: withCanary,
     steps: [
       [applicationCrashes, 'DONE SOAKING SOAKING SOAKING', 'waits'],
-      [minutesPass(6), 'CANARY_UNHEALTHY CANARY_UNHEALTHY CANARY_UNHEALTHY CANARY_UNHEALTHY', 'waits'],
+      [
+        minutesPass(6),
+        'CANARY_UNHEALTHY CANARY_UNHEALTHY CANARY_UNHEALTHY CANARY_UNHEALTHY',
+        'waits',
+      ],
       [minutesPass(12), stoppedByApplication[1], 'stopped'],
       [applicationRuns, stoppedByApplication[1], 'waits'],
     ],
@@ -165,7 +205,11 @@ export const stops: readonly Stop[] = [
     policy: {},
     steps: [
       [applicationCrashes, 'DONE PODS_NOT_STARTING PODS_NOT_STARTING PODS_NOT_STARTING', 'waits'],
-      [minutesPass(16), 'PODS_NOT_STARTING PODS_NOT_STARTING PODS_NOT_STARTING PODS_NOT_STARTING, needs PODS_NOT_STARTING', 'stopped'],
+      [
+        minutesPass(16),
+        'PODS_NOT_STARTING PODS_NOT_STARTING PODS_NOT_STARTING PODS_NOT_STARTING, needs PODS_NOT_STARTING',
+        'stopped',
+      ],
     ],
     remedy: (pool) => takesFix(pool.newVersion()),
   },
@@ -174,8 +218,16 @@ export const stops: readonly Stop[] = [
     policy: {},
     steps: [
       [daemonCrashes, 'STARTING PODS_NOT_STARTING PODS_NOT_STARTING PODS_NOT_STARTING', 'waits'],
-      [minutesPass(16), 'NODE_WORSE PODS_NOT_STARTING PODS_NOT_STARTING PODS_NOT_STARTING, needs PODS_NOT_STARTING', 'stopped'],
-      [minutesPass(20), 'NODE_WORSE PODS_NOT_STARTING PODS_NOT_STARTING PODS_NOT_STARTING, needs NODE_WORSE', 'stopped'],
+      [
+        minutesPass(16),
+        'NODE_WORSE PODS_NOT_STARTING PODS_NOT_STARTING PODS_NOT_STARTING, needs PODS_NOT_STARTING',
+        'stopped',
+      ],
+      [
+        minutesPass(20),
+        'NODE_WORSE PODS_NOT_STARTING PODS_NOT_STARTING PODS_NOT_STARTING, needs NODE_WORSE',
+        'stopped',
+      ],
     ],
     remedy: (pool) => becomes(pool, daemon(first)),
   },
@@ -184,8 +236,16 @@ export const stops: readonly Stop[] = [
     policy: withCanary,
     steps: [
       stoppedByApplication,
-      [(pool) => pool.change(first, holdPatch({})).newVersion(), 'HELD PODS_NOT_STARTING PODS_NOT_STARTING PODS_NOT_STARTING', 'waits'],
-      [minutesPass(12), 'HELD PODS_NOT_STARTING PODS_NOT_STARTING PODS_NOT_STARTING, needs PODS_NOT_STARTING', 'stopped'],
+      [
+        (pool) => pool.change(first, holdPatch({})).newVersion(),
+        'HELD PODS_NOT_STARTING PODS_NOT_STARTING PODS_NOT_STARTING',
+        'waits',
+      ],
+      [
+        minutesPass(12),
+        'HELD PODS_NOT_STARTING PODS_NOT_STARTING PODS_NOT_STARTING, needs PODS_NOT_STARTING',
+        'stopped',
+      ],
     ],
     remedy: (pool) => takesFix(pool.change(first, holdPatch(undefined))),
   },
@@ -202,7 +262,10 @@ export const stops: readonly Stop[] = [
             .run(14),
         'FOREIGN_CORDON PODS_NOT_STARTING PODS_NOT_STARTING PODS_NOT_STARTING, needs PODS_NOT_STARTING',
         'stopped',
-        { codes: 'OUT_OF_SERVICE PODS_NOT_STARTING PODS_NOT_STARTING PODS_NOT_STARTING, needs PODS_NOT_STARTING' },
+        {
+          codes:
+            'OUT_OF_SERVICE PODS_NOT_STARTING PODS_NOT_STARTING PODS_NOT_STARTING, needs PODS_NOT_STARTING',
+        },
       ],
     ],
     remedy: (pool) => takesFix(pool.change(first, { spec: { unschedulable: null } })),
@@ -260,7 +323,10 @@ export const stops: readonly Stop[] = [
         (pool) => pool.newVersion(),
         'UPDATING PODS_NOT_STARTING PODS_NOT_STARTING',
         'stopped',
-        { unnoticedFix: 'PODS_NOT_STARTING PODS_NOT_STARTING PODS_NOT_STARTING, needs PODS_NOT_STARTING' },
+        {
+          unnoticedFix:
+            'PODS_NOT_STARTING PODS_NOT_STARTING PODS_NOT_STARTING, needs PODS_NOT_STARTING',
+        },
       ],
     ],
     remedy: (pool) => {

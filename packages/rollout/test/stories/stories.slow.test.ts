@@ -21,15 +21,25 @@ describe.each(stories)('$title', (story) => {
 });
 
 it('every story ends with a complete pool, because stopping for nothing is a fault too', () => {
-  const stopped = stories.filter((story) => everyKind.some((kind) => !expectedOf(story, kind).at(-1)!.includes('→ done')));
+  const stopped = stories.filter((story) =>
+    everyKind.some((kind) => !expectedOf(story, kind).at(-1)!.includes('→ done')),
+  );
   expect(stopped.map(({ title }) => title)).toEqual([]);
 });
 
 it('the manual lists exactly the differences that the stories show', () => {
   const shown = stories.flatMap(({ notFor = [], steps }) =>
-    steps.flatMap(([, usual, others = {}]) => Object.keys(others).filter((name) => others[name] !== usual)).concat(notFor),
+    steps
+      .flatMap(([, usual, others = {}]) =>
+        Object.keys(others).filter((name) => others[name] !== usual),
+      )
+      .concat(notFor),
   );
-  const shownByStops = stops.flatMap(({ steps }) => steps.flatMap(([, , , others = {}]) => Object.keys(others)));
+  const shownByStops = stops.flatMap(({ steps }) =>
+    steps.flatMap(([, , , others = {}]) => Object.keys(others)),
+  );
   expect(new Set([...shown, ...shownByStops])).toEqual(new Set(Object.keys(differences)));
-  expect(everyKind).toEqual(expect.arrayContaining(Object.values(differences).flatMap((each) => each.kinds)));
+  expect(everyKind).toEqual(
+    expect.arrayContaining(Object.values(differences).flatMap((each) => each.kinds)),
+  );
 });

@@ -7,9 +7,9 @@ import { type Kind, kinds } from './kinds.js';
 import type { Rollout } from './world.js';
 
 /** The intended differences between kinds of pool, by name. `npm run generate` writes them into docs/maintainers/kinds-of-pool.md. */
-export const differences = JSON.parse(readFileSync(new URL('differences.json', import.meta.url), 'utf8')) as Readonly<
-  Record<string, { readonly kinds: readonly Kind[] }>
->;
+export const differences = JSON.parse(
+  readFileSync(new URL('differences.json', import.meta.url), 'utf8'),
+) as Readonly<Record<string, { readonly kinds: readonly Kind[] }>>;
 
 /**
  * Something happens, and then the rollout runs until it rests. Each update takes ten minutes and succeeds, unless the step ends it.
@@ -43,7 +43,10 @@ export const isAffected = (kind: Kind, difference: string | undefined): boolean 
   difference !== undefined && differences[difference]!.kinds.includes(kind);
 
 export const expectedOf = ({ steps }: Story, kind: Kind): readonly string[] =>
-  steps.map(([, usual, byDifference = {}]) => Object.entries(byDifference).find(([name]) => isAffected(kind, name))?.[1] ?? usual);
+  steps.map(
+    ([, usual, byDifference = {}]) =>
+      Object.entries(byDifference).find(([name]) => isAffected(kind, name))?.[1] ?? usual,
+  );
 
 const numberOf = (node: string): string => node.replace('node-0', '');
 
@@ -60,7 +63,9 @@ function runUntilRest(pool: Rollout): void {
 
 function wavesOf({ started, startMinutes }: Rollout, from: number): string {
   const minutes = [...new Set(startMinutes.slice(from))];
-  const waves = minutes.map((minute) => started.filter((_, at) => at >= from && startMinutes[at] === minute));
+  const waves = minutes.map((minute) =>
+    started.filter((_, at) => at >= from && startMinutes[at] === minute),
+  );
   return waves.map((wave) => wave.map(numberOf).sort().join('+')).join(' ');
 }
 
@@ -70,7 +75,8 @@ function endOf(pool: Rollout): string {
   const { state, needsPerson } = poolStatus;
   const outdated = pool.nodes.map(nameOf).filter((name) => !pool.updated.has(name));
   if (needsPerson !== undefined) return `${state} by ${needsPerson.code}`;
-  if (state === 'done') return outdated.length === 0 ? 'done' : `done without ${outdated.map(numberOf).join(' ')}`;
+  if (state === 'done')
+    return outdated.length === 0 ? 'done' : `done without ${outdated.map(numberOf).join(' ')}`;
   const open = nodes.filter(({ waitsFor }) => !['DONE', 'IDLE', 'SET_ASIDE'].includes(waitsFor));
   const [next] = open.map(({ node, waitsFor }) => `${numberOf(node)} ${waitsFor}`).sort();
   return `${state}: ${next}`;
@@ -80,7 +86,10 @@ function endOf(pool: Rollout): string {
 const waits = new WeakSet<Step[0]>();
 
 /** The outcome of each step, and where the forecast disagrees with it. */
-export function tell({ policy = {}, size = 3, steps, says = '' }: Story, kind: Kind): readonly string[] {
+export function tell(
+  { policy = {}, size = 3, steps, says = '' }: Story,
+  kind: Kind,
+): readonly string[] {
   const pool = kinds[kind](policy, size);
   const caller = new Caller(pool);
   const hasCalls = policy.checks !== undefined || policy.hooks !== undefined;
@@ -97,7 +106,9 @@ export function tell({ policy = {}, size = 3, steps, says = '' }: Story, kind: K
     const end = endOf(pool);
     const wrong = disagreements(pool, end.split(' ').at(-1)!, prediction, earlier);
     const outcome = [`${wavesOf(pool, before)} → ${end}`.trim(), ...wrong].join(', but ');
-    return index > 0 || says === '' || pool.said().includes(says) ? outcome : `${outcome}, but says ${pool.said()}`;
+    return index > 0 || says === '' || pool.said().includes(says)
+      ? outcome
+      : `${outcome}, but says ${pool.said()}`;
   });
 }
 

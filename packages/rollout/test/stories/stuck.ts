@@ -26,7 +26,8 @@ const podsOnFirst =
 
 export const stuck: readonly Story[] = [
   {
-    title: 'a wait needs a person after an hour without progress, also across a restart, and that clears by itself',
+    title:
+      'a wait needs a person after an hour without progress, also across a restart, and that clears by itself',
     policy: { checks },
     steps: [
       [refusing(first), '→ waiting: 1 CHECK_FAILED'],
@@ -58,7 +59,10 @@ export const stuck: readonly Story[] = [
     title: 'so does a dead node that uses the only slot',
     notFor: 'limit',
     steps: [
-      [inTurn(changes(third, notReady), minutesPass(0), minutesPass(60)), '→ stopped by NO_FREE_SLOT'],
+      [
+        inTurn(changes(third, notReady), minutesPass(0), minutesPass(60)),
+        '→ stopped by NO_FREE_SLOT',
+      ],
       [changes(third, isReady), '1 2 3 → done'],
     ],
     says: 'node-03 (not ready)',
@@ -82,8 +86,14 @@ export const stuck: readonly Story[] = [
     size: 1,
     policy: { checks },
     steps: [
-      [inTurn(changes(first, holdPatch({})), refusing(first), minutesPass(0), minutesPass(600)), '→ held: 1 HELD'],
-      [inTurn(changes(first, holdPatch(undefined)), minutesPass(0), minutesPass(59)), '→ waiting: 1 CHECK_FAILED'],
+      [
+        inTurn(changes(first, holdPatch({})), refusing(first), minutesPass(0), minutesPass(600)),
+        '→ held: 1 HELD',
+      ],
+      [
+        inTurn(changes(first, holdPatch(undefined)), minutesPass(0), minutesPass(59)),
+        '→ waiting: 1 CHECK_FAILED',
+      ],
       [refusing(), '1 → done'],
     ],
   },
@@ -105,7 +115,11 @@ export const stuck: readonly Story[] = [
         '1 → stopped by DRAIN_IMPOSSIBLE',
         { budget: '→ stopped by BUDGET_IN_USE' },
       ],
-      [inTurn(minutesPass(31), minutesPass(121)), '1 → stopped by DRAIN_IMPOSSIBLE', { budget: '→ stopped by BUDGET_IN_USE' }],
+      [
+        inTurn(minutesPass(31), minutesPass(121)),
+        '1 → stopped by DRAIN_IMPOSSIBLE',
+        { budget: '→ stopped by BUDGET_IN_USE' },
+      ],
       [healthyReplicas(2), '1 → done'],
     ],
   },
@@ -114,7 +128,10 @@ export const stuck: readonly Story[] = [
     size: 1,
     policy: { updateTimeout: '5h' },
     steps: [
-      [inTurn(minutesPass(0), (pool) => pool.silent.add(first), minutesPass(240)), '1 → rolling: 1 AGENT'],
+      [
+        inTurn(minutesPass(0), (pool) => pool.silent.add(first), minutesPass(240)),
+        '1 → rolling: 1 AGENT',
+      ],
       [(pool) => pool.silent.clear(), '→ done'],
     ],
   },
@@ -124,7 +141,10 @@ export const stuck: readonly Story[] = [
     size: 2,
     notFor: 'schedule',
     steps: [
-      [inTurn((pool) => pool.update(first), minutesPass(40), flaps, minutesPass(40), flaps), '1 → waiting: 2 SOAKING'],
+      [
+        inTurn((pool) => pool.update(first), minutesPass(40), flaps, minutesPass(40), flaps),
+        '1 → waiting: 2 SOAKING',
+      ],
       [minutesPass(40), '→ stopped by SOAKING'],
       [minutesPass(10), '2 → done'],
     ],
@@ -135,7 +155,16 @@ export const stuck: readonly Story[] = [
     policy: { onDrainTimeout: 'wait' },
     notFor: 'budget',
     steps: [
-      [inTurn(healthyReplicas(1), spareNode, podsOnFirst('web', 'api'), minutesPass(0), minutesPass(50)), '1 → rolling: 1 BUDGET_USED_UP'],
+      [
+        inTurn(
+          healthyReplicas(1),
+          spareNode,
+          podsOnFirst('web', 'api'),
+          minutesPass(0),
+          minutesPass(50),
+        ),
+        '1 → rolling: 1 BUDGET_USED_UP',
+      ],
       [inTurn(podsOnFirst('web'), minutesPass(0), minutesPass(59)), '→ rolling: 1 BUDGET_USED_UP'],
       [minutesPass(1), '→ stopped by BUDGET_USED_UP'],
       [inTurn(healthyReplicas(2), minutesPass(1)), '→ done'],

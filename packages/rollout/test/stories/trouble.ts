@@ -6,17 +6,20 @@ import { changes, fails, inTurn, minutesPass, type Story } from './story.js';
 import { first, gpus, notReady, podOf, type Rollout, second, third, unready } from './world.js';
 
 const comesBack = (name: string, patch: object) => (pool: Rollout) => pool.update(name, patch);
-const setAside = (name: string, as: SetAside['as']) => (pool: Rollout) => pool.setAside(name, { as });
+const setAside = (name: string, as: SetAside['as']) => (pool: Rollout) =>
+  pool.setAside(name, { as });
 const retried = (name: string) => (pool: Rollout) => pool.retry(name);
 
 /** From the next minute on. */
-export const callsPass = (passes: (call: Call) => boolean | undefined) => (pool: Rollout, caller: Caller) => {
-  caller.respond = passes;
-  pool.minute += 1;
-};
+export const callsPass =
+  (passes: (call: Call) => boolean | undefined) => (pool: Rollout, caller: Caller) => {
+    caller.respond = passes;
+    pool.minute += 1;
+  };
 
 /** The first node is back, and the two applications that land on it have this status. */
-const newPods = (status: object) => (pool: Rollout) => (pool.pods = ['web', 'api'].map((app) => podOf('ReplicaSet', app, first, status)));
+const newPods = (status: object) => (pool: Rollout) =>
+  (pool.pods = ['web', 'api'].map((app) => podOf('ReplicaSet', app, first, status)));
 
 const firstSucceeds = (pool: Rollout) => pool.release(first);
 
@@ -27,7 +30,8 @@ const damages = {
 
 function damaged(damage: (text: string) => string) {
   return (pool: Rollout) => {
-    if (damage(pool.record()) === pool.record()) throw new Error(`the story could not damage ${pool.record()}`);
+    if (damage(pool.record()) === pool.record())
+      throw new Error(`the story could not damage ${pool.record()}`);
     pool.setRecord(damage(pool.record()));
   };
 }
@@ -54,7 +58,11 @@ export const trouble: readonly Story[] = [
     title: 'with stopAfterFailures it does not',
     policy: { maxUnavailable: 2, stopAfterFailures: 1 },
     steps: [
-      [fails(first), '1+2 → stopped by TOO_MANY_FAILURES', { schedule: '1+2 3 → stopped by FAILED' }],
+      [
+        fails(first),
+        '1+2 → stopped by TOO_MANY_FAILURES',
+        { schedule: '1+2 3 → stopped by FAILED' },
+      ],
       [retried(first), '3 → done', { schedule: '→ done' }],
     ],
   },
@@ -84,15 +92,20 @@ export const trouble: readonly Story[] = [
     ],
     says: 'node-01 SET_ASIDE',
   },
-  ...Object.entries({ 'is down': changes(first, notReady), 'has failed': fails(first) }).map(([state, befalls]): Story => ({
-    title: `a limit that is used up is not blamed on a node that ${state} and is set aside`,
-    notFor: 'limit',
-    steps: [
-      [inTurn(befalls, changes(third, notReady), setAside(first, 'repair')), `${state === 'is down' ? '' : '1 '}→ waiting: 2 NO_FREE_SLOT`],
-      [changes(third, isReady), '2 3 → done without 1'],
-    ],
-    says: 'maxUnavailable (1) is used up by node-03 (not ready)',
-  })),
+  ...Object.entries({ 'is down': changes(first, notReady), 'has failed': fails(first) }).map(
+    ([state, befalls]): Story => ({
+      title: `a limit that is used up is not blamed on a node that ${state} and is set aside`,
+      notFor: 'limit',
+      steps: [
+        [
+          inTurn(befalls, changes(third, notReady), setAside(first, 'repair')),
+          `${state === 'is down' ? '' : '1 '}→ waiting: 2 NO_FREE_SLOT`,
+        ],
+        [changes(third, isReady), '2 3 → done without 1'],
+      ],
+      says: 'maxUnavailable (1) is used up by node-03 (not ready)',
+    }),
+  ),
   {
     title: 'a node that has lost its GPUs keeps its slot until they are back',
     steps: [
@@ -135,7 +148,11 @@ export const trouble: readonly Story[] = [
     notFor: 'schedule',
     steps: [
       [inTurn(comesBack(first, {}), comesBack(second, gpus('0'))), '1 2 → rolling: 2 NODE_WORSE'],
-      [inTurn((pool) => pool.newVersion(), comesBack(second, gpus('8'))), '2 1 3 → done', { longestWaiter: '2 3 1 → done' }],
+      [
+        inTurn((pool) => pool.newVersion(), comesBack(second, gpus('8'))),
+        '2 1 3 → done',
+        { longestWaiter: '2 3 1 → done' },
+      ],
     ],
   },
   {
@@ -152,7 +169,13 @@ export const trouble: readonly Story[] = [
     notFor: 'schedule',
     steps: [
       [
-        inTurn(comesBack(first, {}), minutesPass(15), changes(first, gpus('0')), minutesPass(0), minutesPass(5)),
+        inTurn(
+          comesBack(first, {}),
+          minutesPass(15),
+          changes(first, gpus('0')),
+          minutesPass(0),
+          minutesPass(5),
+        ),
         '1 → rolling: 1 NODE_WORSE',
       ],
       [inTurn(changes(first, gpus('8')), minutesPass(0), minutesPass(19)), '→ waiting: 2 SOAKING'],
@@ -181,7 +204,10 @@ export const trouble: readonly Story[] = [
     policy: { waitForPods: true },
     notFor: 'schedule',
     steps: [
-      [(pool) => ([pool.pods, pool.replicas] = [[podOf('ReplicaSet', 'web', first)], { web: 1 }]), '1 → waiting: 2 PODS_NOT_READY'],
+      [
+        (pool) => ([pool.pods, pool.replicas] = [[podOf('ReplicaSet', 'web', first)], { web: 1 }]),
+        '1 → waiting: 2 PODS_NOT_READY',
+      ],
       [(pool) => (pool.pods = [podOf('ReplicaSet', 'web', first)]), '2 3 → done'],
     ],
   },

@@ -23,10 +23,18 @@ import { poolBeforeUpdate } from '../support/pool-builder.js';
 export const [first, second, third, fourth] = ['node-01', 'node-02', 'node-03', 'node-04'] as const;
 export const ready = { type: 'Ready', status: 'True' } as const;
 export const notReady = { status: { conditions: [{ type: 'Ready', status: 'Unknown' }] } };
-export const gpus = (amount: string | null) => ({ status: { allocatable: { 'nvidia.com/gpu': amount } } });
+export const gpus = (amount: string | null) => ({
+  status: { allocatable: { 'nvidia.com/gpu': amount } },
+});
 
 /** A ready pod of a workload with this kind and name. */
-export const podOf = (kind: string, owner: string, nodeName: string, status: object = {}, name = `${owner}-${nodeName}`): Pod => ({
+export const podOf = (
+  kind: string,
+  owner: string,
+  nodeName: string,
+  status: object = {},
+  name = `${owner}-${nodeName}`,
+): Pod => ({
   metadata: {
     name,
     namespace: 'apps',
@@ -37,7 +45,9 @@ export const podOf = (kind: string, owner: string, nodeName: string, status: obj
   status: { phase: 'Running', conditions: [ready], ...status },
 });
 
-export const unready = { conditions: [{ type: 'Ready', status: 'False', lastTransitionTime: '2026-11-01T00:00:00Z' }] };
+export const unready = {
+  conditions: [{ type: 'Ready', status: 'False', lastTransitionTime: '2026-11-01T00:00:00Z' }],
+};
 
 let lastVersion = 0;
 
@@ -68,7 +78,8 @@ export abstract class Rollout {
   /** Undefined if the program keeps no answers to evictions. */
   evictions: Readonly<Record<string, EvictionAnswer>> | undefined;
   /** Why the server refuses to evict a pod. By default every budget covers every pod. */
-  refusal = (_pod: string): string | undefined => (this.budgets.some(({ status }) => status?.disruptionsAllowed === 0) ? 'no' : undefined);
+  refusal = (_pod: string): string | undefined =>
+    this.budgets.some(({ status }) => status?.disruptionsAllowed === 0) ? 'no' : undefined;
   isAfterGap = false;
   /** In a manual pool: whether a person selects the candidates. */
   isAttended = true;
@@ -96,8 +107,13 @@ export abstract class Rollout {
     public policy: PoolPolicy = {},
     size = 4,
   ) {
-    const patch = { metadata: { labels: this.labels(), resourceVersion: '0' }, status: { allocatable } };
-    this.nodes = poolBeforeUpdate({ nodes: size }).nodes.map((node) => mergePatch(node, patch) as Node);
+    const patch = {
+      metadata: { labels: this.labels(), resourceVersion: '0' },
+      status: { allocatable },
+    };
+    this.nodes = poolBeforeUpdate({ nodes: size }).nodes.map(
+      (node) => mergePatch(node, patch) as Node,
+    );
   }
 
   time(minute = this.minute): string {
@@ -112,9 +128,17 @@ export abstract class Rollout {
   change(name: string, patch: object): this {
     const before = this.node(name);
     const added = (patch as Node).status?.conditions ?? [];
-    const conditions = [...(before.status?.conditions ?? []).filter(({ type }) => !added.some((each) => each.type === type)), ...added];
+    const conditions = [
+      ...(before.status?.conditions ?? []).filter(
+        ({ type }) => !added.some((each) => each.type === type),
+      ),
+      ...added,
+    ];
     const resourceVersion = `${before.metadata?.resourceVersion ?? ''}+`;
-    const after = mergePatch(mergePatch(before, patch), { metadata: { resourceVersion }, status: { conditions } }) as Node;
+    const after = mergePatch(mergePatch(before, patch), {
+      metadata: { resourceVersion },
+      status: { conditions },
+    }) as Node;
     this.nodes = this.nodes.map((node) => (node === before ? after : node));
     return this;
   }
@@ -125,7 +149,9 @@ export abstract class Rollout {
     this.writesLeft = writes;
     const hasChanged = this.reconcile();
     this.writesLeft = Infinity;
-    for (const node of this.nodes.filter((each) => this.isStarted(each) && !before.has(nameOf(each)))) {
+    for (const node of this.nodes.filter(
+      (each) => this.isStarted(each) && !before.has(nameOf(each)),
+    )) {
       this.started.push(nameOf(node));
       this.startMinutes.push(this.minute);
     }
@@ -135,7 +161,8 @@ export abstract class Rollout {
   /** Lets minutes pass, then plans and writes until nothing is left to do. Returns how many updates have started so far. */
   after(minutes: number): number {
     this.minute += minutes;
-    for (let round = 0; this.step() || this.onRest(); round += 1) if (round > 100) throw new Error('the plans never come to rest');
+    for (let round = 0; this.step() || this.onRest(); round += 1)
+      if (round > 100) throw new Error('the plans never come to rest');
     return this.started.length;
   }
 
@@ -213,7 +240,12 @@ export abstract class Rollout {
 
   /** A new Node object of that name, without any mark of an update. */
   register(name: string): this {
-    const metadata = { name, uid: `again-${name}`, resourceVersion: 'again', labels: this.labels() };
+    const metadata = {
+      name,
+      uid: `again-${name}`,
+      resourceVersion: 'again',
+      labels: this.labels(),
+    };
     this.nodes = [...this.nodes, { metadata, status: { allocatable, conditions: [ready] } }];
     return this;
   }
@@ -225,15 +257,21 @@ export abstract class Rollout {
   }
 
   state(): string {
-    const closed = this.nodes.filter(({ spec }) => spec?.taints?.some(({ key }) => key === marks.closed));
+    const closed = this.nodes.filter(({ spec }) =>
+      spec?.taints?.some(({ key }) => key === marks.closed),
+    );
     const away = this.nodes.filter(({ spec }) => spec?.unschedulable);
     const groups = Object.entries({ closed, away }).filter(([, nodes]) => nodes.length > 0);
-    return groups.map(([state, nodes]) => `${state} ${nodes.map((node) => nameOf(node).at(-1)).join('')}`).join(', ');
+    return groups
+      .map(([state, nodes]) => `${state} ${nodes.map((node) => nameOf(node).at(-1)).join('')}`)
+      .join(', ');
   }
 
   /** The pod of that name gets this phase. */
   setPhase(name: string, phase: 'Running' | 'Succeeded'): this {
-    this.pods = this.pods.map((pod) => (nameOf(pod) === name ? { ...pod, status: { phase } } : pod));
+    this.pods = this.pods.map((pod) =>
+      nameOf(pod) === name ? { ...pod, status: { phase } } : pod,
+    );
     return this;
   }
 
@@ -251,7 +289,12 @@ export abstract class Rollout {
   /** Sends the writes of each decision until one is refused. Returns whether anything was written. */
   send(...decisions: readonly (readonly Write[])[]): boolean {
     if (decisions.every((writes) => writes.length === 0)) return false;
-    const server = rehearse({ ...this.control, nodes: this.nodes, pods: this.pods, budgets: this.budgets });
+    const server = rehearse({
+      ...this.control,
+      nodes: this.nodes,
+      pods: this.pods,
+      budgets: this.budgets,
+    });
     let hasWritten = false;
     for (const writes of decisions)
       for (const write of writes) {
@@ -259,12 +302,21 @@ export abstract class Rollout {
         if (detail !== undefined) {
           this.evictions &&= {
             ...this.evictions,
-            [write.object.name]: { outcome: 'blocked', detail, retryAt: this.time(this.minute + 1) },
+            [write.object.name]: {
+              outcome: 'blocked',
+              detail,
+              retryAt: this.time(this.minute + 1),
+            },
           };
           hasWritten ||= this.evictions !== undefined;
           continue;
         }
-        if ((this.writesLeft -= 1) < 0 || !this.admits(write) || !(this.store(write) ?? server.perform(write, this.time()))) break;
+        if (
+          (this.writesLeft -= 1) < 0 ||
+          !this.admits(write) ||
+          !(this.store(write) ?? server.perform(write, this.time()))
+        )
+          break;
         hasWritten ||= !write.verb.startsWith('check');
       }
     const { deployments, machineSets, machines, nodes, pods = [] } = server.snapshot();
@@ -315,9 +367,15 @@ export abstract class Rollout {
   }
 
   protected end(name: string, result: 'successful' | 'failed'): this {
-    const [vocabulary, { target = '' }] = [this.policy.vocabulary ?? this.vocabulary, readiness(this.node(name))];
+    const [vocabulary, { target = '' }] = [
+      this.policy.vocabulary ?? this.vocabulary,
+      readiness(this.node(name)),
+    ];
     const attempt = { target, bootID: 'after', started: this.time(), ended: this.time() };
-    return this.change(name, resultPatch(this.node(name), vocabulary, { result, attempt, message: 'no space left' }));
+    return this.change(
+      name,
+      resultPatch(this.node(name), vocabulary, { result, attempt, message: 'no space left' }),
+    );
   }
 
   protected event(name: string, event: NodeEvent): this {

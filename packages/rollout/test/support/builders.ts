@@ -16,15 +16,34 @@ export interface NodeTraits {
 
 export const node = (
   name: string,
-  { labels, annotations = {}, reason, cordoned = false, ready = true, taint, features = [] }: NodeTraits = {},
+  {
+    labels,
+    annotations = {},
+    reason,
+    cordoned = false,
+    ready = true,
+    taint,
+    features = [],
+  }: NodeTraits = {},
 ): Node => ({
-  metadata: { name, uid: name, resourceVersion: '1', labels: { [marks.pool]: 'gpu', ...labels }, annotations },
-  spec: { unschedulable: cordoned, taints: taint === undefined ? [] : [{ key: taint, effect: 'NoSchedule' }] },
+  metadata: {
+    name,
+    uid: name,
+    resourceVersion: '1',
+    labels: { [marks.pool]: 'gpu', ...labels },
+    annotations,
+  },
+  spec: {
+    unschedulable: cordoned,
+    taints: taint === undefined ? [] : [{ key: taint, effect: 'NoSchedule' }],
+  },
   status: {
     declaredFeatures: features,
     conditions: [
       { type: 'Ready', status: ready ? 'True' : 'Unknown' },
-      ...(reason === undefined ? [] : [{ type: 'InPlaceUpdate', status: 'True' as const, reason, lastTransitionTime: since }]),
+      ...(reason === undefined
+        ? []
+        : [{ type: 'InPlaceUpdate', status: 'True' as const, reason, lastTransitionTime: since }]),
     ],
   },
 });
@@ -35,12 +54,22 @@ export const ownedBy = (kind: string, name: string) => ({
 
 /** A ready replica of `web`. */
 export const pod = (nodeName: string, { metadata, spec, status }: Pod = {}): Pod => ({
-  metadata: { namespace: 'shop', name: `web-${nodeName}`, creationTimestamp: since, ...ownedBy('ReplicaSet', 'web'), ...metadata },
+  metadata: {
+    namespace: 'shop',
+    name: `web-${nodeName}`,
+    creationTimestamp: since,
+    ...ownedBy('ReplicaSet', 'web'),
+    ...metadata,
+  },
   spec: { nodeName, ...spec },
   status: { phase: 'Running', ...status },
 });
 
-export const budget = (currentHealthy: number, disruptionsAllowed: number, name = 'web'): PodDisruptionBudget => ({
+export const budget = (
+  currentHealthy: number,
+  disruptionsAllowed: number,
+  name = 'web',
+): PodDisruptionBudget => ({
   metadata: { namespace: 'shop', name, generation: 1 },
   spec: { selector: {} },
   status: {
@@ -54,8 +83,16 @@ export const budget = (currentHealthy: number, disruptionsAllowed: number, name 
 
 export const controlPlane = { [marks.controlPlane]: '' };
 
-export const mirrorPod = (component: string, nodeName: string, status: 'True' | 'False' = 'True'): Pod => ({
-  metadata: { namespace: 'kube-system', name: `${component}-${nodeName}`, annotations: { 'kubernetes.io/config.mirror': 'hash' } },
+export const mirrorPod = (
+  component: string,
+  nodeName: string,
+  status: 'True' | 'False' = 'True',
+): Pod => ({
+  metadata: {
+    namespace: 'kube-system',
+    name: `${component}-${nodeName}`,
+    annotations: { 'kubernetes.io/config.mirror': 'hash' },
+  },
   spec: { nodeName },
   status: { phase: 'Running', conditions: [{ type: 'Ready', status }] },
 });

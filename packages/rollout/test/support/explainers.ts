@@ -16,7 +16,11 @@ export function labelledPool(options: Parameters<typeof poolBeforeUpdate>[0]): P
   const pool = poolBeforeUpdate(options);
   const label = <T extends Pick<Node, 'metadata'>>(object: T): T => ({
     ...object,
-    metadata: { resourceVersion: '1', ...object.metadata, labels: { ...object.metadata?.labels, [marks.pool]: 'gpu' } },
+    metadata: {
+      resourceVersion: '1',
+      ...object.metadata,
+      labels: { ...object.metadata?.labels, [marks.pool]: 'gpu' },
+    },
   });
   return { ...pool, deployments: pool.deployments.map(label), nodes: pool.nodes.map(label) };
 }
@@ -27,9 +31,17 @@ export interface Objects {
   readonly budgets: readonly PodDisruptionBudget[];
 }
 
-export const objectsOf = ({ nodes, pods = [], budgets = [] }: PoolSnapshot): Objects => ({ nodes, pods, budgets });
+export const objectsOf = ({ nodes, pods = [], budgets = [] }: PoolSnapshot): Objects => ({
+  nodes,
+  pods,
+  budgets,
+});
 
-type Explainer = (pool: PoolSnapshot, policy: PoolPolicy, now: string) => Readonly<Record<string, Blocker | undefined>>;
+type Explainer = (
+  pool: PoolSnapshot,
+  policy: PoolPolicy,
+  now: string,
+) => Readonly<Record<string, Blocker | undefined>>;
 
 const byNode = (reports: readonly { readonly node: string; readonly blocker: Blocker }[]) =>
   Object.fromEntries(reports.map(({ node, blocker }) => [node, blocker]));
@@ -39,10 +51,14 @@ export const explainers = {
   explain: (pool, policy, now) => byNode(explain(pool, policy, now).nodes),
   'explain under machine-controller-manager': (pool, policy, now) =>
     byNode(explain({ ...pool, leader: 'machine-controller-manager' }, policy, now).nodes),
-  explainNodePool: (pool, policy, now) => byNode(explainNodePool(nodePools(objectsOf(pool))[0]!, { policy, now }).nodes),
-  planNodes: (pool, policy, now) => byNode(planNodes({ ...objectsOf(pool), target: 'v2', record: undefined }, policy, now).nodes),
+  explainNodePool: (pool, policy, now) =>
+    byNode(explainNodePool(nodePools(objectsOf(pool))[0]!, { policy, now }).nodes),
+  planNodes: (pool, policy, now) =>
+    byNode(planNodes({ ...objectsOf(pool), target: 'v2', record: undefined }, policy, now).nodes),
   planConductor: (pool, policy, now) =>
     Object.fromEntries(
-      planConductor({ ...objectsOf(pool), pool: 'gpu', lease: undefined }, policy, now).nodes.map(({ name, blocker }) => [name, blocker]),
+      planConductor({ ...objectsOf(pool), pool: 'gpu', lease: undefined }, policy, now).nodes.map(
+        ({ name, blocker }) => [name, blocker],
+      ),
     ),
 } satisfies Readonly<Record<string, Explainer>>;

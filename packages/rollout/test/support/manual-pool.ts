@@ -1,5 +1,11 @@
 import { marks, type Node, type ObjectMeta } from '@gardener-inplace/api';
-import { type ConductorPlan, type ConductorSnapshot, type ConductorWrite, planConductor, type PoolPolicy } from '../../src/index.js';
+import {
+  type ConductorPlan,
+  type ConductorSnapshot,
+  type ConductorWrite,
+  planConductor,
+  type PoolPolicy,
+} from '../../src/index.js';
 
 export interface NodeFacts {
   readonly candidate?: boolean;
@@ -15,11 +21,17 @@ export interface NodeFacts {
 }
 
 export const candidate = { candidate: true, reason: 'CandidateForUpdate' };
-export const draining = { candidate: true, selected: true, cordoned: true, reason: 'SelectedForUpdate' };
+export const draining = {
+  candidate: true,
+  selected: true,
+  cordoned: true,
+  reason: 'SelectedForUpdate',
+};
 export const failed = { ...draining, result: 'failed', reason: 'UpdateFailed' };
 export const updated = { reason: 'UpdateSuccessful' };
 
-export const at = (minute: number): string => new Date(Date.UTC(2026, 0, 1, 0, minute)).toISOString();
+export const at = (minute: number): string =>
+  new Date(Date.UTC(2026, 0, 1, 0, minute)).toISOString();
 
 export const selections = ({ writes }: ConductorPlan): readonly string[] =>
   writes.filter(({ purpose }) => purpose === 'select').map(({ object }) => object.name);
@@ -74,11 +86,17 @@ export class ManualPool {
     return writes.every(({ resource, object, body }) => {
       const { metadata } = body as { readonly metadata: ObjectMeta };
       const node = this.nodes.get(object.name);
-      if (metadata.resourceVersion !== (node?.version ?? this.lease?.metadata.resourceVersion)) return false;
-      if (resource.kind === 'Lease') this.lease = { metadata: { ...metadata, resourceVersion: String(++this.version) } };
+      if (metadata.resourceVersion !== (node?.version ?? this.lease?.metadata.resourceVersion))
+        return false;
+      if (resource.kind === 'Lease')
+        this.lease = { metadata: { ...metadata, resourceVersion: String(++this.version) } };
       else if (metadata.labels === undefined)
-        this.set(object.name, { ...node, annotations: { ...node?.annotations, ...metadata.annotations } });
-      else this.set(object.name, { ...node, selected: metadata.labels?.[marks.selected] === 'true' });
+        this.set(object.name, {
+          ...node,
+          annotations: { ...node?.annotations, ...metadata.annotations },
+        });
+      else
+        this.set(object.name, { ...node, selected: metadata.labels?.[marks.selected] === 'true' });
       return true;
     });
   }
@@ -95,7 +113,10 @@ const nodeOf = (name: string, resourceVersion: string, facts: NodeFacts): Node =
       ...(facts.selected && { [marks.selected]: 'true' }),
       ...(facts.result && { [marks.updateResult]: facts.result }),
     },
-    annotations: { ...facts.annotations, ...(facts.held && { 'inplace.gardener.cloud/hold': '{"reason":"exam"}' }) },
+    annotations: {
+      ...facts.annotations,
+      ...(facts.held && { 'inplace.gardener.cloud/hold': '{"reason":"exam"}' }),
+    },
   },
   spec: {
     unschedulable: facts.cordoned ?? false,
@@ -105,7 +126,14 @@ const nodeOf = (name: string, resourceVersion: string, facts: NodeFacts): Node =
     conditions: [
       { type: 'Ready', status: facts.notReady ? 'Unknown' : 'True' },
       ...(facts.reason
-        ? [{ type: marks.inPlaceCondition, status: 'True', reason: facts.reason, lastTransitionTime: facts.since ?? '' } as const]
+        ? [
+            {
+              type: marks.inPlaceCondition,
+              status: 'True',
+              reason: facts.reason,
+              lastTransitionTime: facts.since ?? '',
+            } as const,
+          ]
         : []),
     ],
   },

@@ -26,7 +26,8 @@ export function sampledKinds(among: readonly Kind[], title: string, row = 0): re
 }
 
 function casesOf(kind: Kind, among: readonly Kind[]): Cases {
-  const runs = (title: string, row?: number): boolean => sampledKinds(among, title, row).includes(kind);
+  const runs = (title: string, row?: number): boolean =>
+    sampledKinds(among, title, row).includes(kind);
   const each = (table: readonly unknown[]) => (title: string, body: () => void) => {
     const rows = table.filter((_, row) => runs(title, row));
     if (rows.length > 0) it.each(rows)(title, body);
@@ -39,8 +40,11 @@ function casesOf(kind: Kind, among: readonly Kind[]): Cases {
  * Rows for `describe.each`, with the `it` to use in the block. A case that only some kinds declare may run for the InPlacePool alone.
  * @example describe.each(matrix(every))('%s', (kind, it) => {})
  */
-export const matrix = (among: readonly Kind[]): [Kind, Cases][] => among.map((kind) => [kind, casesOf(kind, among)]);
+export const matrix = (among: readonly Kind[]): [Kind, Cases][] =>
+  among.map((kind) => [kind, casesOf(kind, among)]);
 
 /** The same with a policy in each row. */
-export const matrixWith = (among: readonly Kind[], policy: PoolPolicy): [Kind, PoolPolicy, Cases][] =>
-  matrix(among).map(([kind, cases]) => [kind, policy, cases]);
+export const matrixWith = (
+  among: readonly Kind[],
+  policy: PoolPolicy,
+): [Kind, PoolPolicy, Cases][] => matrix(among).map(([kind, cases]) => [kind, policy, cases]);

@@ -25,7 +25,11 @@ export function poolBeforeUpdate({
     Array.from({ length: nodes }, (__, index) => index).filter((index) => index % zones === zone),
   );
   const deployments = perZone.map((members, zone) =>
-    deployment(`pool-z${zone + 1}`, 'metal-v2', members.length, { maxUnavailable, maxSurge, orchestrationType }),
+    deployment(`pool-z${zone + 1}`, 'metal-v2', members.length, {
+      maxUnavailable,
+      maxSurge,
+      orchestrationType,
+    }),
   );
   const machineSets = perZone.map((members, zone) => oldSet(`pool-z${zone + 1}`, members.length));
   const members = perZone.flatMap((indices, zone) => indices.map((index) => ({ index, zone })));
@@ -39,15 +43,28 @@ export function poolBeforeUpdate({
   };
 }
 
-const deployment = (deploymentName: string, className: string, replicas: number, inPlaceUpdate: object): MachineDeployment => ({
+const deployment = (
+  deploymentName: string,
+  className: string,
+  replicas: number,
+  inPlaceUpdate: object,
+): MachineDeployment => ({
   apiVersion,
   kind: 'MachineDeployment',
-  metadata: { name: deploymentName, namespace: 'shoot', uid: `uid-${deploymentName}`, generation: 2 },
+  metadata: {
+    name: deploymentName,
+    namespace: 'shoot',
+    uid: `uid-${deploymentName}`,
+    generation: 2,
+  },
   spec: {
     replicas,
     selector: { matchLabels: { name: deploymentName } },
     strategy: { type: 'InPlaceUpdate', inPlaceUpdate },
-    template: { metadata: { labels: { name: deploymentName } }, spec: { class: { kind: 'MachineClass', name: className } } },
+    template: {
+      metadata: { labels: { name: deploymentName } },
+      spec: { class: { kind: 'MachineClass', name: className } },
+    },
   },
 });
 
@@ -63,9 +80,21 @@ function oldSet(deploymentName: string, replicas: number): MachineSet {
       uid: `uid-${deploymentName}-old`,
       creationTimestamp: '2026-01-01T00:00:00Z',
       labels: { name: deploymentName, 'machine-template-hash': hash },
-      ownerReferences: [{ apiVersion, kind: 'MachineDeployment', name: deploymentName, uid: `uid-${deploymentName}`, controller: true }],
+      ownerReferences: [
+        {
+          apiVersion,
+          kind: 'MachineDeployment',
+          name: deploymentName,
+          uid: `uid-${deploymentName}`,
+          controller: true,
+        },
+      ],
     },
-    spec: { replicas, selector: { matchLabels: { ...selector?.matchLabels, 'machine-template-hash': hash } }, template },
+    spec: {
+      replicas,
+      selector: { matchLabels: { ...selector?.matchLabels, 'machine-template-hash': hash } },
+      template,
+    },
   };
 }
 
@@ -78,7 +107,13 @@ const machine = (index: number, deploymentName: string): Machine => ({
     uid: `uid-machine-${index + 1}`,
     labels: { name: deploymentName, node: name(index) },
     ownerReferences: [
-      { apiVersion, kind: 'MachineSet', name: `${deploymentName}-old`, uid: `uid-${deploymentName}-old`, controller: true },
+      {
+        apiVersion,
+        kind: 'MachineSet',
+        name: `${deploymentName}-old`,
+        uid: `uid-${deploymentName}-old`,
+        controller: true,
+      },
     ],
   },
   spec: { class: { kind: 'MachineClass', name: 'metal-v1' } },
@@ -88,7 +123,11 @@ const machine = (index: number, deploymentName: string): Machine => ({
 const node = (nodeName: string, zone: number): Node => ({
   apiVersion: 'v1',
   kind: 'Node',
-  metadata: { name: nodeName, uid: `uid-${nodeName}`, labels: { 'topology.kubernetes.io/zone': `zone-${zone}` } },
+  metadata: {
+    name: nodeName,
+    uid: `uid-${nodeName}`,
+    labels: { 'topology.kubernetes.io/zone': `zone-${zone}` },
+  },
   spec: {},
   status: { conditions: [{ type: 'Ready', status: 'True' }] },
 });

@@ -38,8 +38,10 @@ export function drive(start: PoolSnapshot, policy: PoolPolicy = {}): PoolDriver 
   const world = rehearse(start);
   const writes: Write[] = [];
   let minutes = 0;
-  const now = (): string => new Date(Date.parse('2026-11-30T12:00:00Z') + minutes * 60_000).toISOString();
-  const node = (name: string): Node => world.snapshot().nodes.find(({ metadata }) => metadata?.name === name)!;
+  const now = (): string =>
+    new Date(Date.parse('2026-11-30T12:00:00Z') + minutes * 60_000).toISOString();
+  const node = (name: string): Node =>
+    world.snapshot().nodes.find(({ metadata }) => metadata?.name === name)!;
   const perform = (write: Write): boolean => {
     const isDone = world.perform(write, now());
     if (isDone && !write.verb.startsWith('check')) writes.push(write);
@@ -69,20 +71,29 @@ export function drive(start: PoolSnapshot, policy: PoolPolicy = {}): PoolDriver 
     report: (name, result, target) => {
       const told = readiness(node(name));
       const claimed = target ?? told.target ?? node(name).metadata?.annotations?.[marks.target];
-      const attempt = { ...(claimed === undefined ? {} : { target: claimed }), bootID: 'b2', started: now(), ended: now() };
+      const attempt = {
+        ...(claimed === undefined ? {} : { target: claimed }),
+        bootID: 'b2',
+        started: now(),
+        ended: now(),
+      };
       world.change(
         'nodes',
         name,
-        resultPatch(node(name), told.vocabulary, result === 'failed' ? { result, attempt, message: 'no space left' } : { result, attempt }),
+        resultPatch(
+          node(name),
+          told.vocabulary,
+          result === 'failed' ? { result, attempt, message: 'no space left' } : { result, attempt },
+        ),
       );
     },
     patchNode: (name, patch) => world.change('nodes', name, patch),
     useClass: (name) =>
-      world
-        .snapshot()
-        .deployments.forEach(({ metadata }) =>
-          world.change('machinedeployments', metadata?.name ?? '', { spec: { template: { spec: { class: { name } } } } }),
-        ),
+      world.snapshot().deployments.forEach(({ metadata }) =>
+        world.change('machinedeployments', metadata?.name ?? '', {
+          spec: { template: { spec: { class: { name } } } },
+        }),
+      ),
     patchDeployment: (patch, name = 'pool-z1') => world.change('machinedeployments', name, patch),
     pass: (more) => {
       minutes += more;
@@ -94,19 +105,37 @@ export function drive(start: PoolSnapshot, policy: PoolPolicy = {}): PoolDriver 
       }
     },
     provideNodes: () => {
-      for (const { metadata } of world.snapshot().machines.filter((machine) => machine.metadata?.labels?.['node'] === undefined)) {
+      for (const { metadata } of world
+        .snapshot()
+        .machines.filter((machine) => machine.metadata?.labels?.['node'] === undefined)) {
         const name = `node-of-${metadata?.name}`;
-        const body = { metadata: { name }, spec: {}, status: { conditions: [{ type: 'Ready', status: 'True' }] } };
-        world.perform({ store: 'target', resource: nodes, object: { name }, verb: 'create', body }, now());
+        const body = {
+          metadata: { name },
+          spec: {},
+          status: { conditions: [{ type: 'Ready', status: 'True' }] },
+        };
+        world.perform(
+          { store: 'target', resource: nodes, object: { name }, verb: 'create', body },
+          now(),
+        );
         world.change('machines', metadata?.name ?? '', {
           metadata: { labels: { node: name } },
           status: { currentStatus: { phase: 'Running' } },
         });
       }
     },
-    phases: () => Object.fromEntries(world.snapshot().nodes.map((each) => [each.metadata?.name ?? '', decodeNode(each).phase])),
-    selected: () => names(world.snapshot().nodes.filter(({ metadata }) => metadata?.annotations?.[marks.target] !== undefined)),
-    cordoned: () => names(world.snapshot().nodes.filter(({ spec }) => spec?.unschedulable === true)),
+    phases: () =>
+      Object.fromEntries(
+        world.snapshot().nodes.map((each) => [each.metadata?.name ?? '', decodeNode(each).phase]),
+      ),
+    selected: () =>
+      names(
+        world
+          .snapshot()
+          .nodes.filter(({ metadata }) => metadata?.annotations?.[marks.target] !== undefined),
+      ),
+    cordoned: () =>
+      names(world.snapshot().nodes.filter(({ spec }) => spec?.unschedulable === true)),
     classes: () => world.snapshot().machines.map(({ spec }) => spec.class.name),
   };
   return driver;
@@ -118,9 +147,16 @@ export function askedUntil(snapshot: PoolSnapshot, askedAt: string): PoolSnapsho
     const since = node.metadata?.annotations?.[marks.selectedSince];
     if (since === undefined) return node;
     const note = JSON.stringify({ ...drainNoteOf(node, since), since, askedAt });
-    return { ...node, metadata: { ...node.metadata, annotations: { ...node.metadata?.annotations, [marks.drain]: note } } };
+    return {
+      ...node,
+      metadata: {
+        ...node.metadata,
+        annotations: { ...node.metadata?.annotations, [marks.drain]: note },
+      },
+    };
   };
   return { ...snapshot, nodes: snapshot.nodes.map(noted) };
 }
 
-const names = (objects: readonly (Node | Pod)[]): readonly string[] => objects.map(({ metadata }) => metadata?.name ?? '').sort();
+const names = (objects: readonly (Node | Pod)[]): readonly string[] =>
+  objects.map(({ metadata }) => metadata?.name ?? '').sort();

@@ -28,7 +28,10 @@ export type Surroundings = SimulationOptions;
 export interface ActorOptions {
   readonly name: string;
   readonly informers: readonly Informer<never>[];
-  readonly reconcile: (key: string, signal: AbortSignal) => Promise<ReconcileResult> | ReconcileResult;
+  readonly reconcile: (
+    key: string,
+    signal: AbortSignal,
+  ) => Promise<ReconcileResult> | ReconcileResult;
   readonly log: Logger;
   readonly clock?: Clock | undefined;
   readonly concurrency?: number;
@@ -46,7 +49,13 @@ export function startActor(
   { name, informers, reconcile, log, clock = systemClock, concurrency = 1 }: ActorOptions,
   signal: AbortSignal,
 ): Actor {
-  const queue = createWorkQueue({ clock, baseMilliseconds: 10, maximumMilliseconds: 1000, perSecond: 1000, burst: 1000 });
+  const queue = createWorkQueue({
+    clock,
+    baseMilliseconds: 10,
+    maximumMilliseconds: 1000,
+    perSecond: 1000,
+    burst: 1000,
+  });
   const watching = informers.map((informer) => informer.start(signal));
   const running = runController({
     name,
@@ -59,14 +68,23 @@ export function startActor(
     onReconciled: ({ key, error }) => {
       if (error === undefined || signal.aborted) return;
       const isOvertaken = isKubeError(error) && (error.code === 409 || error.code === 404);
-      log[isOvertaken ? 'debug' : 'warn']({ actor: name, key, err: error }, 'Simulation step failed');
+      log[isOvertaken ? 'debug' : 'warn'](
+        { actor: name, key, err: error },
+        'Simulation step failed',
+      );
     },
   });
-  return { wake: (key) => queue.add(key), stopped: Promise.all([running, ...watching]).then(() => undefined) };
+  return {
+    wake: (key) => queue.add(key),
+    stopped: Promise.all([running, ...watching]).then(() => undefined),
+  };
 }
 
 /** An informer's handlers that wake one key per change. */
-export const waking = <T extends KubeObject>(keyOf: (object: T) => string | undefined, wake: (key: string) => void) => {
+export const waking = <T extends KubeObject>(
+  keyOf: (object: T) => string | undefined,
+  wake: (key: string) => void,
+) => {
   const on = (object: T): void => {
     const key = keyOf(object);
     if (key !== undefined) wake(key);
@@ -74,8 +92,9 @@ export const waking = <T extends KubeObject>(keyOf: (object: T) => string | unde
   return { added: on, updated: on, deleted: on };
 };
 
-export const asInformers = (...informers: readonly Informer<KubeObject & never>[] | readonly unknown[]): readonly Informer<never>[] =>
-  informers as readonly Informer<never>[];
+export const asInformers = (
+  ...informers: readonly Informer<KubeObject & never>[] | readonly unknown[]
+): readonly Informer<never>[] => informers as readonly Informer<never>[];
 
 /** Ignores that an object is gone already. */
 export async function unlessGone<T>(call: Promise<T>): Promise<T | undefined> {

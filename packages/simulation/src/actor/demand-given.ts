@@ -3,7 +3,9 @@ type Check = (value: unknown) => boolean;
 const has =
   (...methods: readonly string[]): Check =>
   (value) =>
-    typeof value === 'object' && value !== null && methods.every((method) => typeof (value as never)[method] === 'function');
+    typeof value === 'object' &&
+    value !== null &&
+    methods.every((method) => typeof (value as never)[method] === 'function');
 
 /** What something in the simulation may need, and how it is recognised. */
 export const isClient = has('get', 'list', 'watch', 'create', 'patch', 'delete');
@@ -19,7 +21,12 @@ const isSignal = has('addEventListener', 'removeEventListener');
  *
  * @throws TypeError naming it.
  */
-export function demandGiven(starter: string, options: object, needed: Readonly<Record<string, Check>>, signal: AbortSignal): void {
+export function demandGiven(
+  starter: string,
+  options: object,
+  needed: Readonly<Record<string, Check>>,
+  signal: AbortSignal,
+): void {
   const fields = (options ?? {}) as Readonly<Record<string, unknown>>;
   const missing = Object.entries(needed).find(([name, isGiven]) => !isGiven(fields[name]));
   if (missing !== undefined) throw new TypeError(`${starter} needs the option ${missing[0]}`);

@@ -1,7 +1,13 @@
 import { type Node, resources } from '@gardener-inplace/api';
 import { createInformer, type ReconcileResult, systemClock } from '@gardener-inplace/kube-runtime';
 import { attemptPatch, readiness, resultPatch } from '@gardener-inplace/node-state/agent';
-import { asInformers, startActor, type SimulationOptions, unlessGone, waking } from '../actor/actor.js';
+import {
+  asInformers,
+  startActor,
+  type SimulationOptions,
+  unlessGone,
+  waking,
+} from '../actor/actor.js';
 import { createStager, type SimulatedStaging } from './staging.js';
 import type { HostFacts, MemoryHost, Reboot } from '../kubelets/host.js';
 import { demandGiven, isClient, isFunction, isLog } from '../actor/demand-given.js';
@@ -14,7 +20,9 @@ export interface AgentsOptions extends SimulationOptions {
    * Returns the host's state after the update, or the reason why the update fails. `later` is for a fault that takes time to show.
    * A host that is down reports nothing.
    */
-  readonly update: (node: Node) => (Partial<Omit<HostFacts, 'bootID'>> & Pick<Reboot, 'later'>) | { readonly failure: string };
+  readonly update: (
+    node: Node,
+  ) => (Partial<Omit<HostFacts, 'bootID'>> & Pick<Reboot, 'later'>) | { readonly failure: string };
   /**
    * Returns what the node's agent stages before the drain, or undefined if no config is held back. It is asked at the start and whenever
    * the Node changes. Default: the agents report nothing about staging, like Gardener's.
@@ -37,8 +45,21 @@ export function startAgents(
   /** Resolves when the signal has aborted and all work has ended. */
   readonly stopped: Promise<void>;
 } {
-  demandGiven('startAgents', options, { client: isClient, log: isLog, hosts: isFunction, update: isFunction }, signal);
-  const { client, log, clock = systemClock, hosts, update, rebootMilliseconds = 60_000, concurrency = 8 } = options;
+  demandGiven(
+    'startAgents',
+    options,
+    { client: isClient, log: isLog, hosts: isFunction, update: isFunction },
+    signal,
+  );
+  const {
+    client,
+    log,
+    clock = systemClock,
+    hosts,
+    update,
+    rebootMilliseconds = 60_000,
+    concurrency = 8,
+  } = options;
   const nodes = createInformer<Node>(client, resources.nodes);
   /** Claims whose machine is away, by node. */
   const away = new Map<string, string>();
@@ -58,7 +79,8 @@ export function startAgents(
     const wanted = update(node);
     const { bootID, isUp } = await host.facts();
     if (!isUp) return;
-    const isBegun = attempt !== undefined && attempt.ended === undefined && attempt.target === target;
+    const isBegun =
+      attempt !== undefined && attempt.ended === undefined && attempt.target === target;
     if (!isBegun) {
       const begun = { ...(target === undefined ? {} : { target }), bootID, started: time() };
       await patch(name, attemptPatch(node, begun), abort);
@@ -67,22 +89,38 @@ export function startAgents(
     const ended = { ...attempt, ended: time() };
     if ('failure' in wanted) {
       const message = wanted.failure;
-      return patch(name, resultPatch(node, vocabulary, { result: 'failed', attempt: ended, message }), abort);
+      return patch(
+        name,
+        resultPatch(node, vocabulary, { result: 'failed', attempt: ended, message }),
+        abort,
+      );
     }
-    if (attempt.bootID !== bootID) return patch(name, resultPatch(node, vocabulary, { result: 'successful', attempt: ended }), abort);
+    if (attempt.bootID !== bootID)
+      return patch(
+        name,
+        resultPatch(node, vocabulary, { result: 'successful', attempt: ended }),
+        abort,
+      );
     away.set(name, claim);
     const { later, ...facts } = wanted;
-    void host.reboot({ milliseconds: rebootMilliseconds, facts, ...(later && { later }), clock, signal }).then(() => {
-      away.delete(name);
-      actor.wake(name);
-    });
+    void host
+      .reboot({ milliseconds: rebootMilliseconds, facts, ...(later && { later }), clock, signal })
+      .then(() => {
+        away.delete(name);
+        actor.wake(name);
+      });
   };
 
   const patch = async (name: string, body: object, abort: AbortSignal): Promise<void> => {
-    await unlessGone(client.patch(resources.nodes, { name }, { type: 'merge', body }, { signal: abort }));
+    await unlessGone(
+      client.patch(resources.nodes, { name }, { type: 'merge', body }, { signal: abort }),
+    );
   };
 
-  const actor = startActor({ name: 'agents', informers: asInformers(nodes), reconcile, log, clock, concurrency }, signal);
+  const actor = startActor(
+    { name: 'agents', informers: asInformers(nodes), reconcile, log, clock, concurrency },
+    signal,
+  );
   nodes.onChange(waking((node: Node) => node.metadata?.name, actor.wake));
   return { stopped: actor.stopped };
 }

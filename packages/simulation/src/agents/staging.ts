@@ -24,18 +24,29 @@ interface StagingStep {
 const retryMilliseconds = 15_000;
 
 /** Follows the downloads of many nodes, and writes the reports that our agent would. */
-export function createStager(clock: Pick<Clock, 'now'>): (node: Node, wanted: SimulatedStaging | undefined) => StagingStep {
+export function createStager(
+  clock: Pick<Clock, 'now'>,
+): (node: Node, wanted: SimulatedStaging | undefined) => StagingStep {
   const downloads = new Map<string, { readonly checksum: string; readonly since: number }>();
   return (node, wanted) => {
     const name = node.metadata?.name ?? '';
     if (wanted?.checksum !== downloads.get(name)?.checksum) downloads.delete(name);
-    if (wanted === undefined) return { body: patchOf(node, undefined), againAfterMilliseconds: undefined };
+    if (wanted === undefined)
+      return { body: patchOf(node, undefined), againAfterMilliseconds: undefined };
     const { checksum, milliseconds, hasOs = false, failure } = wanted;
-    const mayBegin = !hasOs || readMarks(node).selected || stagingOf(node).request?.checksum === checksum;
+    const mayBegin =
+      !hasOs || readMarks(node).selected || stagingOf(node).request?.checksum === checksum;
     if (mayBegin && !downloads.has(name)) downloads.set(name, { checksum, since: clock.now() });
     const since = downloads.get(name)?.since;
     const left = since === undefined ? undefined : since + milliseconds - clock.now();
-    const state = left === undefined ? 'waiting' : left > 0 ? 'staging' : failure === undefined ? 'staged' : 'failed';
+    const state =
+      left === undefined
+        ? 'waiting'
+        : left > 0
+          ? 'staging'
+          : failure === undefined
+            ? 'staged'
+            : 'failed';
     const report: StagingReport = {
       state,
       checksum,
@@ -45,7 +56,8 @@ export function createStager(clock: Pick<Clock, 'now'>): (node: Node, wanted: Si
     };
     return {
       body: patchOf(node, report),
-      againAfterMilliseconds: state === 'failed' ? retryMilliseconds : state === 'staging' ? left : undefined,
+      againAfterMilliseconds:
+        state === 'failed' ? retryMilliseconds : state === 'staging' ? left : undefined,
     };
   };
 }
@@ -53,5 +65,12 @@ export function createStager(clock: Pick<Clock, 'now'>): (node: Node, wanted: Si
 function patchOf({ metadata }: Node, report: StagingReport | undefined): object | undefined {
   const text = report && JSON.stringify(report);
   if (metadata?.annotations?.[marks.staging] === text) return undefined;
-  return { metadata: { annotations: { [marks.staging]: text ?? null, ...(text === undefined && { [marks.stagingRequest]: null }) } } };
+  return {
+    metadata: {
+      annotations: {
+        [marks.staging]: text ?? null,
+        ...(text === undefined && { [marks.stagingRequest]: null }),
+      },
+    },
+  };
 }

@@ -33,8 +33,12 @@ const tenYears = 10 * 365 * 86_400_000;
  * @param now Milliseconds since 1970.
  * @throws TypeError if the name is empty or `now` is not a valid time.
  */
-export async function createCertificateAuthority(name: string, now: number = Date.now()): Promise<CertificateAuthority> {
-  if (typeof name !== 'string' || name === '') throw new TypeError('createCertificateAuthority needs a name');
+export async function createCertificateAuthority(
+  name: string,
+  now: number = Date.now(),
+): Promise<CertificateAuthority> {
+  if (typeof name !== 'string' || name === '')
+    throw new TypeError('createCertificateAuthority needs a name');
   if (!Number.isFinite(now) || Number.isNaN(new Date(now + tenYears).getTime()))
     throw new TypeError(`now is not a valid time: ${String(now)}`);
   const keys = await crypto.subtle.generateKey(algorithm, false, ['sign', 'verify']);
@@ -66,7 +70,9 @@ export async function createCertificateAuthority(name: string, now: number = Dat
         notBefore: new Date(at - skewMilliseconds),
         notAfter: new Date(at + lifetimeSeconds * 1000),
         extensions: [
-          ...request.extensions.filter((extension) => extension instanceof x509.SubjectAlternativeNameExtension),
+          ...request.extensions.filter(
+            (extension) => extension instanceof x509.SubjectAlternativeNameExtension,
+          ),
           new x509.ExtendedKeyUsageExtension(usages.flatMap((usage) => purposes.get(usage) ?? [])),
         ],
       });

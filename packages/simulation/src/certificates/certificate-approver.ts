@@ -1,5 +1,11 @@
 import { type Node, resources } from '@gardener-inplace/api';
-import { createInformer, type KubeObject, keyOf, type ReconcileResult, systemClock } from '@gardener-inplace/kube-runtime';
+import {
+  createInformer,
+  type KubeObject,
+  keyOf,
+  type ReconcileResult,
+  systemClock,
+} from '@gardener-inplace/kube-runtime';
 import { asInformers, startActor, type SimulationOptions, unlessGone } from '../actor/actor.js';
 import { judge, signers } from './approval.js';
 import type { CertificateAuthority } from './authority.js';
@@ -23,7 +29,10 @@ interface SigningRequest extends KubeObject {
     readonly usages?: readonly string[];
     readonly expirationSeconds?: number;
   };
-  readonly status?: { readonly certificate?: string; readonly conditions?: readonly { readonly type: string }[] };
+  readonly status?: {
+    readonly certificate?: string;
+    readonly conditions?: readonly { readonly type: string }[];
+  };
 }
 
 /** Of a certificate, as kube-controller-manager bounds them; who asks for none gets the longest. */
@@ -34,7 +43,10 @@ const { certificateSigningRequests: requests } = resources;
  * Approves or denies the signing requests of kubelets and node agents, using the checks of the real approvers. Other requests stay
  * pending. With `authority` it also issues the certificates, valid for 10 minutes to a year.
  */
-export function startCertificateApprover(options: CertificateApproverOptions, signal: AbortSignal): { readonly stopped: Promise<void> } {
+export function startCertificateApprover(
+  options: CertificateApproverOptions,
+  signal: AbortSignal,
+): { readonly stopped: Promise<void> } {
   demandGiven('startCertificateApprover', options, { client: isClient, log: isLog }, signal);
   const { client, log, clock = systemClock, authority } = options;
   const signing = createInformer<SigningRequest>(client, requests);
@@ -53,12 +65,31 @@ export function startCertificateApprover(options: CertificateApproverOptions, si
     const { signerName, username, groups, usages } = request.spec ?? {};
     const facts = await factsOf(pemOf(request));
     if (facts === undefined) return;
-    const question = { signerName: textOf(signerName), username: textOf(username), groups: textsOf(groups), usages: textsOf(usages) };
+    const question = {
+      signerName: textOf(signerName),
+      username: textOf(username),
+      groups: textsOf(groups),
+      usages: textsOf(usages),
+    };
     const verdict = judge({ ...question, facts, node: nodes.get });
     if (verdict === undefined) return;
-    const condition = { ...verdict, status: 'True', lastUpdateTime: new Date(clock.now()).toISOString() };
-    const body = { metadata: precondition(request), status: { conditions: [...conditionsOf(request), condition] } };
-    await unlessGone(client.patch(requests, nameOf(request), { type: 'merge', body }, { signal: abort, subresource: 'approval' }));
+    const condition = {
+      ...verdict,
+      status: 'True',
+      lastUpdateTime: new Date(clock.now()).toISOString(),
+    };
+    const body = {
+      metadata: precondition(request),
+      status: { conditions: [...conditionsOf(request), condition] },
+    };
+    await unlessGone(
+      client.patch(
+        requests,
+        nameOf(request),
+        { type: 'merge', body },
+        { signal: abort, subresource: 'approval' },
+      ),
+    );
   };
 
   const issue = async (request: SigningRequest, abort: AbortSignal): Promise<void> => {
@@ -68,14 +99,32 @@ export function startCertificateApprover(options: CertificateApproverOptions, si
     const usages = textsOf(request.spec?.usages);
     const pem = pemOf(request);
     // What a person approved may be another signer's, or nothing that can be signed.
-    if (!isOurs(signerName) || usages.length === 0 || !Number.isFinite(expirationSeconds) || (await factsOf(pem)) === undefined) return;
+    if (
+      !isOurs(signerName) ||
+      usages.length === 0 ||
+      !Number.isFinite(expirationSeconds) ||
+      (await factsOf(pem)) === undefined
+    )
+      return;
     const lifetimeSeconds = Math.min(Math.max(expirationSeconds, shortestSeconds), longestSeconds);
-    const certificate = Buffer.from(await authority.sign(pem, { usages, lifetimeSeconds, now: clock.now() })).toString('base64');
+    const certificate = Buffer.from(
+      await authority.sign(pem, { usages, lifetimeSeconds, now: clock.now() }),
+    ).toString('base64');
     const body = { metadata: precondition(request), status: { certificate } };
-    await unlessGone(client.patch(requests, nameOf(request), { type: 'merge', body }, { signal: abort, subresource: 'status' }));
+    await unlessGone(
+      client.patch(
+        requests,
+        nameOf(request),
+        { type: 'merge', body },
+        { signal: abort, subresource: 'status' },
+      ),
+    );
   };
 
-  const actor = startActor({ name: 'certificate-approver', informers: asInformers(signing, nodes), reconcile, log, clock }, signal);
+  const actor = startActor(
+    { name: 'certificate-approver', informers: asInformers(signing, nodes), reconcile, log, clock },
+    signal,
+  );
   const wake = (request: SigningRequest): void => actor.wake(keyOf(request));
   signing.onChange({ added: wake, updated: wake });
   return { stopped: actor.stopped };
@@ -83,11 +132,18 @@ export function startCertificateApprover(options: CertificateApproverOptions, si
 
 // Servers differ in what they check: what is of another type was not asked for.
 const textOf = (value: unknown): string => (typeof value === 'string' ? value : '');
-const textsOf = (value: unknown): readonly string[] => (Array.isArray(value) ? value.filter((each) => typeof each === 'string') : []);
+const textsOf = (value: unknown): readonly string[] =>
+  Array.isArray(value) ? value.filter((each) => typeof each === 'string') : [];
 const conditionsOf = ({ status }: SigningRequest): readonly { readonly type: string }[] =>
-  Array.isArray(status?.conditions) ? status.conditions.filter((each) => typeof each === 'object' && each !== null) : [];
+  Array.isArray(status?.conditions)
+    ? status.conditions.filter((each) => typeof each === 'object' && each !== null)
+    : [];
 
-const isOurs = (signerName: string | undefined): boolean => Object.values<string | undefined>(signers).includes(signerName);
+const isOurs = (signerName: string | undefined): boolean =>
+  Object.values<string | undefined>(signers).includes(signerName);
 const nameOf = ({ metadata }: SigningRequest) => ({ name: metadata?.name ?? '' });
-const precondition = ({ metadata }: SigningRequest) => ({ resourceVersion: metadata?.resourceVersion });
-const pemOf = ({ spec }: SigningRequest): string => Buffer.from(textOf(spec?.request), 'base64').toString('utf8');
+const precondition = ({ metadata }: SigningRequest) => ({
+  resourceVersion: metadata?.resourceVersion,
+});
+const pemOf = ({ spec }: SigningRequest): string =>
+  Buffer.from(textOf(spec?.request), 'base64').toString('utf8');

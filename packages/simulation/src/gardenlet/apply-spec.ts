@@ -1,4 +1,11 @@
-import { type MachineDeployment, resources, type Result, type Shoot, type ShootWorker, type Worker } from '@gardener-inplace/api';
+import {
+  type MachineDeployment,
+  resources,
+  type Result,
+  type Shoot,
+  type ShootWorker,
+  type Worker,
+} from '@gardener-inplace/api';
 import {
   addPendingPools,
   buildMachineDeployments,
@@ -23,18 +30,30 @@ export interface Applied {
 }
 
 /** The pools that will be updated are told first; only then the Worker is touched. Undefined: a problem that only another Shoot mends. */
-export async function applySpec(shoot: Shoot, options: GardenletOptions, signal: AbortSignal): Promise<Applied | undefined> {
+export async function applySpec(
+  shoot: Shoot,
+  options: GardenletOptions,
+  signal: AbortSignal,
+): Promise<Applied | undefined> {
   const { control, technicalID, cloudProfile, log } = options;
   const name = shoot.metadata?.name ?? '';
-  const existing = await find<Worker>(control, resources.workers, { namespace: technicalID, name }, signal);
+  const existing = await find<Worker>(
+    control,
+    resources.workers,
+    { namespace: technicalID, name },
+    signal,
+  );
   const pending = addPendingPools(prunePendingPools(shoot), existing);
-  const built = pending.ok ? buildWorker({ shoot: pending.value, namespace: technicalID, cloudProfile }) : pending;
+  const built = pending.ok
+    ? buildWorker({ shoot: pending.value, namespace: technicalID, cloudProfile })
+    : pending;
   if (!pending.ok || !built.ok) {
     log.error({ shoot: name, problem: built }, 'Shoot cannot be turned into a Worker');
     return undefined;
   }
   const marked = await writeShootStatus(control, shoot, pending.value, signal);
-  for (const pool of marked.spec.provider.workers ?? []) await applyOperatingSystem(marked, pool, options, signal);
+  for (const pool of marked.spec.provider.workers ?? [])
+    await applyOperatingSystem(marked, pool, options, signal);
   const worker = await apply(control, resources.workers, built.value, signal);
   if (wantsHibernation(marked)) await markForForcedDeletion(options, signal);
   const machineDeployments = await applyMachines(marked, built.value, options, signal);
@@ -53,7 +72,12 @@ async function applyOperatingSystem(
   const status = operatingSystem(osc, pool, shoot);
   const at = { namespace: technicalID, name: osc.metadata?.name ?? '' };
   if (JSON.stringify(applied.status) !== JSON.stringify(status)) {
-    await control.patch(resources.operatingSystemConfigs, at, { type: 'merge', body: { status } }, { signal, subresource: 'status' });
+    await control.patch(
+      resources.operatingSystemConfigs,
+      at,
+      { type: 'merge', body: { status } },
+      { signal, subresource: 'status' },
+    );
   }
   await apply(target, resources.secrets, nodeAgentSecretOf({ ...osc, status }), signal);
 }
@@ -64,14 +88,27 @@ async function applyMachines(
   { control, technicalID, minReadySeconds }: GardenletOptions,
   signal: AbortSignal,
 ): Promise<readonly MachineDeployment[]> {
-  const { items: existing } = await control.list<MachineDeployment>(resources.machineDeployments, { namespace: technicalID, signal });
-  const overrides = { ...(minReadySeconds !== undefined && { minReadySeconds }), ...(wantsHibernation(shoot) && { replicas: 0 }) };
+  const { items: existing } = await control.list<MachineDeployment>(resources.machineDeployments, {
+    namespace: technicalID,
+    signal,
+  });
+  const overrides = {
+    ...(minReadySeconds !== undefined && { minReadySeconds }),
+    ...(wantsHibernation(shoot) && { replicas: 0 }),
+  };
   const applied: MachineDeployment[] = [];
   for (const pool of worker.spec.pools) {
     const { machineClasses, machineDeployments } = valueOf(
-      buildMachineDeployments({ worker, pool, technicalID, existing, credentials: shoot.status?.credentials }),
+      buildMachineDeployments({
+        worker,
+        pool,
+        technicalID,
+        existing,
+        credentials: shoot.status?.credentials,
+      }),
     );
-    for (const machineClass of machineClasses) await apply(control, resources.machineClasses, machineClass, signal);
+    for (const machineClass of machineClasses)
+      await apply(control, resources.machineClasses, machineClass, signal);
     for (const { spec, ...deployment } of machineDeployments) {
       const wanted = { ...deployment, spec: { ...spec, ...overrides } };
       applied.push(await apply(control, resources.machineDeployments, wanted, signal));
@@ -87,11 +124,19 @@ async function removePools(
   signal: AbortSignal,
 ): Promise<boolean> {
   const names = new Set(wanted.map(({ metadata }) => metadata?.name));
-  const { items } = await control.list<MachineDeployment>(resources.machineDeployments, { namespace: technicalID, signal });
+  const { items } = await control.list<MachineDeployment>(resources.machineDeployments, {
+    namespace: technicalID,
+    signal,
+  });
   const unwanted = items.filter(({ metadata }) => !names.has(metadata?.name));
   for (const { metadata } of unwanted) {
     const reference = { namespace: technicalID, name: metadata?.name ?? '' };
-    await unlessGone(control.delete(resources.machineDeployments, reference, { signal, preconditions: { uid: metadata?.uid } }));
+    await unlessGone(
+      control.delete(resources.machineDeployments, reference, {
+        signal,
+        preconditions: { uid: metadata?.uid },
+      }),
+    );
   }
   return unwanted.length > 0;
 }

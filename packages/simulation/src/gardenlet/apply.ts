@@ -1,8 +1,18 @@
 import { isRecord } from '@gardener-inplace/api';
-import { isKubeError, type KubeClient, type KubeObject, type Resource } from '@gardener-inplace/kube-runtime';
+import {
+  isKubeError,
+  type KubeClient,
+  type KubeObject,
+  type Resource,
+} from '@gardener-inplace/kube-runtime';
 
 /** Creates an object, or patches it where it differs from what is wanted. Returns what then stands. */
-export async function apply<T extends KubeObject>(client: KubeClient, resource: Resource, wanted: T, signal: AbortSignal): Promise<T> {
+export async function apply<T extends KubeObject>(
+  client: KubeClient,
+  resource: Resource,
+  wanted: T,
+  signal: AbortSignal,
+): Promise<T> {
   const at = { namespace: wanted.metadata?.namespace, name: wanted.metadata?.name ?? '' };
   const present = await find<T>(client, resource, at, signal);
   if (present === undefined) return client.create(resource, wanted, { signal });
@@ -15,7 +25,9 @@ export async function apply<T extends KubeObject>(client: KubeClient, resource: 
     kind: undefined,
     status: undefined,
   };
-  return covers(present, body) ? present : client.patch<T>(resource, at, { type: 'merge', body }, { signal });
+  return covers(present, body)
+    ? present
+    : client.patch<T>(resource, at, { type: 'merge', body }, { signal });
 }
 
 /** Reads an object; undefined where there is none. */
@@ -36,8 +48,16 @@ export async function find<T extends KubeObject>(
 /** Whether everything wanted stands already; members that are only present are someone else's. */
 function covers(present: unknown, wanted: unknown): boolean {
   if (wanted === undefined) return true;
-  if (isRecord(wanted)) return isRecord(present) && Object.entries(wanted).every(([key, value]) => covers(present[key], value));
+  if (isRecord(wanted))
+    return (
+      isRecord(present) &&
+      Object.entries(wanted).every(([key, value]) => covers(present[key], value))
+    );
   if (Array.isArray(wanted))
-    return Array.isArray(present) && present.length === wanted.length && wanted.every((value, index) => covers(present[index], value));
+    return (
+      Array.isArray(present) &&
+      present.length === wanted.length &&
+      wanted.every((value, index) => covers(present[index], value))
+    );
   return present === wanted;
 }

@@ -26,7 +26,11 @@ import { withConstraint, writeShootStatus } from './shoot-status.js';
  * Once the deployments are where they should be: hashes recorded, pending pools released, the operation closed.
  * @returns whether the operation is over; if not, another look is due
  */
-export async function closeOperation(applied: Applied, options: GardenletOptions, signal: AbortSignal): Promise<boolean> {
+export async function closeOperation(
+  applied: Applied,
+  options: GardenletOptions,
+  signal: AbortSignal,
+): Promise<boolean> {
   const { shoot, worker, machineDeployments } = applied;
   const { control, log, clock = systemClock } = options;
   const state = await stateOf(applied, options, signal);
@@ -42,7 +46,10 @@ export async function closeOperation(applied: Applied, options: GardenletOptions
     current: worker.status?.inPlaceUpdates?.workerPoolToHashMap,
   });
   if (!hashes.ok) {
-    log.error({ shoot: shoot.metadata?.name, problem: hashes.error }, 'Hashes of worker pools cannot be computed');
+    log.error(
+      { shoot: shoot.metadata?.name, problem: hashes.error },
+      'Hashes of worker pools cannot be computed',
+    );
     return true;
   }
   const recorded = await recordHashes(worker, hashes.value, control, signal);
@@ -50,8 +57,16 @@ export async function closeOperation(applied: Applied, options: GardenletOptions
   const after = released.ok ? released.value : shoot;
   // gardenlet releases the pools first, and then waits for the nodes.
   const isOver = await areConfigsApplied(options, signal);
-  const reported = withOperation(constrained(withHibernated(after), now), isOver ? 'Succeeded' : 'Processing');
-  await writeOperation(control, await writeShootStatus(control, shoot, reported, signal), after, signal);
+  const reported = withOperation(
+    constrained(withHibernated(after), now),
+    isOver ? 'Succeeded' : 'Processing',
+  );
+  await writeOperation(
+    control,
+    await writeShootStatus(control, shoot, reported, signal),
+    after,
+    signal,
+  );
   return isOver;
 }
 
@@ -70,30 +85,52 @@ async function stateOf(
 
 function withHibernated(shoot: Shoot): Shoot {
   const hibernated = wantsHibernation(shoot);
-  return hibernated === (shoot.status?.hibernated ?? false) ? shoot : { ...shoot, status: { ...shoot.status, hibernated } };
+  return hibernated === (shoot.status?.hibernated ?? false)
+    ? shoot
+    : { ...shoot, status: { ...shoot.status, hibernated } };
 }
 
 const withOperation = (shoot: Shoot, state: State): Shoot => {
   const { lastOperation, observedGeneration } = shoot.status ?? {};
   const type =
-    lastOperation === undefined || (lastOperation.type === 'Create' && lastOperation.state === 'Processing') ? 'Create' : 'Reconcile';
+    lastOperation === undefined ||
+    (lastOperation.type === 'Create' && lastOperation.state === 'Processing')
+      ? 'Create'
+      : 'Reconcile';
   const generation = shoot.metadata?.generation ?? 0;
   if (lastOperation?.state === state && observedGeneration === generation) return shoot;
-  return { ...shoot, status: { ...shoot.status, lastOperation: { type, state }, observedGeneration: generation } };
+  return {
+    ...shoot,
+    status: { ...shoot.status, lastOperation: { type, state }, observedGeneration: generation },
+  };
 };
 
 const constrained = (shoot: Shoot, now: string): Shoot => {
   const found = manualConstraint(shoot);
-  if (found === undefined) return withConstraint(shoot, 'ManualInPlaceWorkersUpdated', undefined, now);
+  if (found === undefined)
+    return withConstraint(shoot, 'ManualInPlaceWorkersUpdated', undefined, now);
   const { pools: _, status, ...constraint } = found;
   // A constraint is a condition upstream, but for the value Progressing.
-  return withConstraint(shoot, constraint.type, { ...constraint, status: status as Condition['status'] }, now);
+  return withConstraint(
+    shoot,
+    constraint.type,
+    { ...constraint, status: status as Condition['status'] },
+    now,
+  );
 };
 
 /** A force that was used up, or a reconcile that a rotation waits for. */
-async function writeOperation(control: GardenletOptions['control'], written: Shoot, after: Shoot, signal: AbortSignal): Promise<void> {
+async function writeOperation(
+  control: GardenletOptions['control'],
+  written: Shoot,
+  after: Shoot,
+  signal: AbortSignal,
+): Promise<void> {
   const key = 'gardener.cloud/operation';
-  const [before, wanted] = [written.metadata?.annotations?.[key], after.metadata?.annotations?.[key]];
+  const [before, wanted] = [
+    written.metadata?.annotations?.[key],
+    after.metadata?.annotations?.[key],
+  ];
   if (before === wanted) return;
   const { namespace, name = '', resourceVersion } = written.metadata ?? {};
   const body = { metadata: { resourceVersion, annotations: { [key]: wanted ?? null } } };
@@ -109,7 +146,9 @@ async function recordHashes(
   const current = worker.status?.inPlaceUpdates?.workerPoolToHashMap ?? {};
   const names = new Set([...Object.keys(current), ...Object.keys(hashes)]);
   if ([...names].every((name) => current[name] === hashes[name])) return worker;
-  const workerPoolToHashMap = Object.fromEntries([...names].map((name) => [name, hashes[name] ?? null]));
+  const workerPoolToHashMap = Object.fromEntries(
+    [...names].map((name) => [name, hashes[name] ?? null]),
+  );
   const { namespace, name = '' } = worker.metadata ?? {};
   return control.patch<Worker>(
     resources.workers,
@@ -122,15 +161,22 @@ async function recordHashes(
 /** How long the Worker controller waits in the reconciliation that created a class. In the next one, the class is no longer new. */
 const workerWaitMilliseconds = 5 * 60_000;
 
-const createdAt = (object: KubeObject | undefined): number => Date.parse(object?.metadata?.creationTimestamp ?? '');
+const createdAt = (object: KubeObject | undefined): number =>
+  Date.parse(object?.metadata?.creationTimestamp ?? '');
 
 async function rolloutsOf(
   deployments: readonly MachineDeployment[],
   { control, technicalID: namespace, clock = systemClock }: GardenletOptions,
   signal: AbortSignal,
 ): Promise<readonly DeploymentRollout[]> {
-  const { items: sets } = await control.list<MachineSet>(resources.machineSets, { namespace, signal });
-  const { items: machines } = await control.list<Machine>(resources.machines, { namespace, signal });
+  const { items: sets } = await control.list<MachineSet>(resources.machineSets, {
+    namespace,
+    signal,
+  });
+  const { items: machines } = await control.list<Machine>(resources.machines, {
+    namespace,
+    signal,
+  });
   const { items: classes } = await control.list(resources.machineClasses, { namespace, signal });
   const ownedBy =
     (uid: string | undefined) =>
@@ -142,7 +188,9 @@ async function rolloutsOf(
     const old = machineSets.filter(({ spec }) => spec.template?.spec.class.name !== className);
     const oldMachines = old.flatMap(({ metadata }) => machines.filter(ownedBy(metadata?.uid)));
     const classCreated = createdAt(classes.find(({ metadata }) => metadata?.name === className));
-    const isClassNew = classCreated > createdAt(machineDeployment) && clock.now() - classCreated < workerWaitMilliseconds;
+    const isClassNew =
+      classCreated > createdAt(machineDeployment) &&
+      clock.now() - classCreated < workerWaitMilliseconds;
     return { machineDeployment, machineSets, oldMachines, isClassNew };
   });
 }

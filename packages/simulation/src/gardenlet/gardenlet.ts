@@ -27,24 +27,43 @@ export function startGardenlet(
   demandGiven(
     'startGardenlet',
     options,
-    { control: isClient, target: isClient, log: isLog, technicalID: isText, operatingSystem: isFunction },
+    {
+      control: isClient,
+      target: isClient,
+      log: isLog,
+      technicalID: isText,
+      operatingSystem: isFunction,
+    },
     signal,
   );
   const { control, technicalID, log, clock } = options;
   const shoots = createInformer<Shoot>(control, resources.shoots);
   const workers = createInformer<Worker>(control, resources.workers, { namespace: technicalID });
-  const deployments = createInformer<MachineDeployment>(control, resources.machineDeployments, { namespace: technicalID });
+  const deployments = createInformer<MachineDeployment>(control, resources.machineDeployments, {
+    namespace: technicalID,
+  });
 
   const reconcile = async (key: string, abort: AbortSignal): Promise<ReconcileResult> => {
     const shoot = shoots.get(key);
-    if (shoot === undefined || shoot.metadata?.deletionTimestamp !== undefined || hasFailed(shoot)) return;
+    if (shoot === undefined || shoot.metadata?.deletionTimestamp !== undefined || hasFailed(shoot))
+      return;
     const applied = await applySpec(shoot, options, abort);
     if (applied === undefined) return;
     // Sets and machines are not watched, and health is a matter of time too.
-    if (!(await closeOperation(applied, options, abort))) return { againAfterMilliseconds: requeueMilliseconds };
+    if (!(await closeOperation(applied, options, abort)))
+      return { againAfterMilliseconds: requeueMilliseconds };
   };
 
-  const actor = startActor({ name: 'gardenlet', informers: asInformers(shoots, workers, deployments), reconcile, log, clock }, signal);
+  const actor = startActor(
+    {
+      name: 'gardenlet',
+      informers: asInformers(shoots, workers, deployments),
+      reconcile,
+      log,
+      clock,
+    },
+    signal,
+  );
   const wakeAll = (): void => shoots.list().forEach((shoot) => actor.wake(keyOf(shoot)));
   shoots.onChange({ added: wakeAll, updated: wakeAll });
   workers.onChange({ added: wakeAll, updated: wakeAll });

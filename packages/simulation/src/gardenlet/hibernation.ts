@@ -7,12 +7,17 @@ export const wantsHibernation = ({ spec }: Shoot): boolean => spec.hibernation?.
 const forceDeletion = 'force-deletion';
 
 /** The label tells the provider's machine controller to delete a machine without waiting for its pods. */
-export async function markForForcedDeletion({ control, technicalID: namespace }: GardenletOptions, signal: AbortSignal): Promise<void> {
+export async function markForForcedDeletion(
+  { control, technicalID: namespace }: GardenletOptions,
+  signal: AbortSignal,
+): Promise<void> {
   const { items } = await control.list<Machine>(resources.machines, { namespace, signal });
   const body = { metadata: { labels: { [forceDeletion]: 'True' } } };
   for (const { metadata: { name = '', labels } = {} } of items) {
     if (labels?.[forceDeletion] === 'True') continue;
-    await unlessGone(control.patch(resources.machines, { namespace, name }, { type: 'merge', body }, { signal }));
+    await unlessGone(
+      control.patch(resources.machines, { namespace, name }, { type: 'merge', body }, { signal }),
+    );
   }
 }
 
@@ -28,10 +33,16 @@ export async function hibernationState(
   signal: AbortSignal,
 ): Promise<'Processing' | 'Succeeded' | 'Failed'> {
   if (deployments.some(({ status }) => (status?.replicas ?? 0) > 0)) return 'Processing';
-  const { items: machines } = await control.list<Machine>(resources.machines, { namespace, signal });
+  const { items: machines } = await control.list<Machine>(resources.machines, {
+    namespace,
+    signal,
+  });
   if (machines.length > 0) {
     const names = machines.map(({ metadata }) => metadata?.name);
-    log.error({ machines: names }, 'Hibernation failed: the MachineDeployments report no replicas, but Machines still exist');
+    log.error(
+      { machines: names },
+      'Hibernation failed: the MachineDeployments report no replicas, but Machines still exist',
+    );
     return 'Failed';
   }
   const { items: nodes } = await target.list(resources.nodes, { signal });

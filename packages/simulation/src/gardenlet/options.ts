@@ -1,9 +1,19 @@
-import type { CloudProfile, OperatingSystemConfig, OperatingSystemConfigStatus, Shoot, ShootWorker } from '@gardener-inplace/api';
+import type {
+  CloudProfile,
+  OperatingSystemConfig,
+  OperatingSystemConfigStatus,
+  Shoot,
+  ShootWorker,
+} from '@gardener-inplace/api';
 import type { KubeClient } from '@gardener-inplace/kube-runtime';
 import type { SimulationOptions } from '../actor/actor.js';
 
 /** What an operating system's extension adds to a configuration. */
-export type OperatingSystemExtension = (osc: OperatingSystemConfig, pool: ShootWorker, shoot: Shoot) => OperatingSystemConfigStatus;
+export type OperatingSystemExtension = (
+  osc: OperatingSystemConfig,
+  pool: ShootWorker,
+  shoot: Shoot,
+) => OperatingSystemConfigStatus;
 
 /** The two clusters that `startGardenlet` connects, and what the extensions would contribute. */
 export interface GardenletOptions extends Omit<SimulationOptions, 'client'> {

@@ -28,7 +28,9 @@ export interface HostFacts {
    * `crash-looping` its containers exit with 1 every five minutes. With `completing` they exit with 0 every ten, and the pod stays
    * ready. Default: `healthy`.
    */
-  readonly podBehavior?: (pod: Pod) => 'healthy' | 'rejected' | 'unready' | 'crash-looping' | 'completing';
+  readonly podBehavior?: (
+    pod: Pod,
+  ) => 'healthy' | 'rejected' | 'unready' | 'crash-looping' | 'completing';
 }
 
 /** The machine that a simulated kubelet runs on. */
@@ -46,7 +48,10 @@ export interface Reboot {
   /** What has changed after the reboot. With `isUp: false` the host does not come back. */
   readonly facts?: Partial<Omit<HostFacts, 'bootID'>>;
   /** What changes so many milliseconds after the reboot, unless the host reboots again first. Default: nothing. */
-  readonly later?: { readonly milliseconds: number; readonly facts: Partial<Omit<HostFacts, 'bootID'>> };
+  readonly later?: {
+    readonly milliseconds: number;
+    readonly facts: Partial<Omit<HostFacts, 'bootID'>>;
+  };
   /** Default: the system clock. */
   readonly clock?: Clock;
   readonly signal?: AbortSignal;
@@ -64,7 +69,9 @@ export interface MemoryHost extends Host {
  * Creates the machine behind a simulated kubelet. A test can reboot it or change its state.
  * @example const host = memoryHost({ osImage: 'Garden Linux 1592.1.0', kubeletVersion: '1.35.4' });
  */
-export function memoryHost(start: Partial<HostFacts> & Pick<HostFacts, 'osImage' | 'kubeletVersion'>): MemoryHost {
+export function memoryHost(
+  start: Partial<HostFacts> & Pick<HostFacts, 'osImage' | 'kubeletVersion'>,
+): MemoryHost {
   let current: HostFacts = { isUp: true, bootID: 'boot-1', ...start };
   let boots = 1;
   let reboots = 0;

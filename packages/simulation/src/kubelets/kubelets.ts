@@ -1,6 +1,21 @@
-import { type Input, type Node, type Pod, resources, type Taint, toPlain } from '@gardener-inplace/api';
+import {
+  type Input,
+  type Node,
+  type Pod,
+  resources,
+  type Taint,
+  toPlain,
+} from '@gardener-inplace/api';
 import { createInformer, type ReconcileResult, systemClock } from '@gardener-inplace/kube-runtime';
-import { type Actor, asInformers, startActor, type SimulationOptions, unlessGone, unlessThere, waking } from '../actor/actor.js';
+import {
+  type Actor,
+  asInformers,
+  startActor,
+  type SimulationOptions,
+  unlessGone,
+  unlessThere,
+  waking,
+} from '../actor/actor.js';
 import type { Host, HostFacts } from './host.js';
 import { type LeaseTimes, renewLeases, usualLeaseTimes } from './leases.js';
 import { nodeStatus, nodeTaints, registration } from './node-status.js';
@@ -60,10 +75,19 @@ interface Seat {
  */
 export function startKubelets(options: KubeletsOptions, signal: AbortSignal): StartedKubelets {
   demandGiven('startKubelets', options, { client: isClient, log: isLog }, signal);
-  const { client, log, clock = systemClock, podStartMilliseconds = 100, podStopMilliseconds = 100, concurrency = 8 } = options;
+  const {
+    client,
+    log,
+    clock = systemClock,
+    podStartMilliseconds = 100,
+    podStopMilliseconds = 100,
+    concurrency = 8,
+  } = options;
   const { tellsDown = true, leases = usualLeaseTimes } = options;
   const nodes = createInformer<Node>(client, resources.nodes);
-  const pods = createInformer<Pod>(client, resources.pods, { indexers: { node: (pod) => [pod.spec?.nodeName ?? ''] } });
+  const pods = createInformer<Pod>(client, resources.pods, {
+    indexers: { node: (pod) => [pod.spec?.nodeName ?? ''] },
+  });
   const seats = new Map<string, Seat>();
   let hasWarned = false;
 
@@ -79,51 +103,109 @@ export function startKubelets(options: KubeletsOptions, signal: AbortSignal): St
     if (node === undefined) return { againAfterMilliseconds: 50 };
     seat.hasRegistered = true;
     const reported = await report(seat, node, facts, abort);
-    const taints = facts.isUp && !hasLeft() ? nodeTaints(reported, facts.taints ?? [], seat.taints) : undefined;
+    const taints =
+      facts.isUp && !hasLeft() ? nodeTaints(reported, facts.taints ?? [], seat.taints) : undefined;
     if (taints !== undefined) {
-      const body = { metadata: { resourceVersion: reported.metadata?.resourceVersion }, spec: { taints } };
+      const body = {
+        metadata: { resourceVersion: reported.metadata?.resourceVersion },
+        spec: { taints },
+      };
       await client.patch(resources.nodes, { name }, { type: 'merge', body }, { signal: abort });
     }
     if (!facts.isUp || hasLeft()) return;
     seat.taints = facts.taints ?? [];
     const { sightings } = seat;
     return runPods(
-      { client, pods: pods.byIndex('node', name), facts, podStartMilliseconds, podStopMilliseconds, now: clock.now(), sightings },
+      {
+        client,
+        pods: pods.byIndex('node', name),
+        facts,
+        podStartMilliseconds,
+        podStopMilliseconds,
+        now: clock.now(),
+        sightings,
+      },
       abort,
     );
   };
 
   /** An API server without declared features drops them. They then count as reported, as for a real kubelet. */
-  const report = async (seat: Seat, node: Node, facts: HostFacts, abort: AbortSignal): Promise<Node> => {
-    const known = seat.dropped === undefined ? node : { ...node, status: { declaredFeatures: seat.dropped, ...node.status } };
-    const status = nodeStatus(known, seat.manifest, facts, { now: new Date(clock.now()).toISOString(), tellsDown });
+  const report = async (
+    seat: Seat,
+    node: Node,
+    facts: HostFacts,
+    abort: AbortSignal,
+  ): Promise<Node> => {
+    const known =
+      seat.dropped === undefined
+        ? node
+        : { ...node, status: { declaredFeatures: seat.dropped, ...node.status } };
+    const status = nodeStatus(known, seat.manifest, facts, {
+      now: new Date(clock.now()).toISOString(),
+      tellsDown,
+    });
     if (status === undefined) return node;
-    const [name, patch] = [node.metadata?.name ?? '', { type: 'strategic', body: { status } }] as const;
-    const stored = await client.patch<Node>(resources.nodes, { name }, patch, { signal: abort, subresource: 'status' });
-    const isDropped = Boolean(status.declaredFeatures?.length) && stored.status?.declaredFeatures === undefined;
-    if (isDropped && !hasWarned) log.warn({ node: name }, 'The API server does not store declared features, so no node shows any');
+    const [name, patch] = [
+      node.metadata?.name ?? '',
+      { type: 'strategic', body: { status } },
+    ] as const;
+    const stored = await client.patch<Node>(resources.nodes, { name }, patch, {
+      signal: abort,
+      subresource: 'status',
+    });
+    const isDropped =
+      Boolean(status.declaredFeatures?.length) && stored.status?.declaredFeatures === undefined;
+    if (isDropped && !hasWarned)
+      log.warn(
+        { node: name },
+        'The API server does not store declared features, so no node shows any',
+      );
     hasWarned ||= isDropped;
     seat.dropped = isDropped ? status.declaredFeatures : undefined;
     return stored;
   };
 
   /** Creates the Node. A machine that left meanwhile takes it along, or it would stand forever. */
-  const register = async (seat: Seat, facts: HostFacts, abort: AbortSignal): Promise<Node | undefined> => {
-    const node = await unlessThere(client.create<Node>(resources.nodes, registration(seat.manifest, facts), { signal: abort }));
+  const register = async (
+    seat: Seat,
+    facts: HostFacts,
+    abort: AbortSignal,
+  ): Promise<Node | undefined> => {
+    const node = await unlessThere(
+      client.create<Node>(resources.nodes, registration(seat.manifest, facts), { signal: abort }),
+    );
     const { name = '', uid } = node?.metadata ?? {};
     if (node !== undefined && seats.get(name) !== seat)
-      await unlessGone(client.delete(resources.nodes, { name }, { signal: abort, preconditions: { uid } }));
+      await unlessGone(
+        client.delete(resources.nodes, { name }, { signal: abort, preconditions: { uid } }),
+      );
     return node;
   };
 
-  const actor: Actor = startActor({ name: 'kubelets', informers: asInformers(nodes, pods), reconcile, log, clock, concurrency }, signal);
+  const actor: Actor = startActor(
+    { name: 'kubelets', informers: asInformers(nodes, pods), reconcile, log, clock, concurrency },
+    signal,
+  );
   const isUp = async (name: string): Promise<boolean> =>
     (await seats.get(name)?.host.facts())?.isUp === true && nodes.get(name) !== undefined;
   const renewing =
     leases === 'none'
       ? undefined
-      : renewLeases({ client, log, clock, times: leases, concurrency, names: () => [...seats.keys()], isUp, node: nodes.get }, signal);
-  const isOurs = (name: string | undefined): string | undefined => (name !== undefined && seats.has(name) ? name : undefined);
+      : renewLeases(
+          {
+            client,
+            log,
+            clock,
+            times: leases,
+            concurrency,
+            names: () => [...seats.keys()],
+            isUp,
+            node: nodes.get,
+          },
+          signal,
+        );
+  const isOurs = (name: string | undefined): string | undefined =>
+    name !== undefined && seats.has(name) ? name : undefined;
   nodes.onChange(waking((node: Node) => isOurs(node.metadata?.name), actor.wake));
   pods.onChange(waking((pod: Pod) => isOurs(pod.spec?.nodeName), actor.wake));
   return {
@@ -132,7 +214,14 @@ export function startKubelets(options: KubeletsOptions, signal: AbortSignal): St
       const name = manifest.metadata?.name ?? '';
       seats.get(name)?.unhook?.();
       const unhook = host.onChange?.(() => actor.wake(name));
-      seats.set(name, { manifest, host, sightings: createSightings(), unhook, hasRegistered: false, taints: [] });
+      seats.set(name, {
+        manifest,
+        host,
+        sightings: createSightings(),
+        unhook,
+        hasRegistered: false,
+        taints: [],
+      });
       actor.wake(name);
     },
     restart: actor.wake,
@@ -140,6 +229,8 @@ export function startKubelets(options: KubeletsOptions, signal: AbortSignal): St
       seats.get(name)?.unhook?.();
       seats.delete(name);
     },
-    stopped: Promise.all([actor.stopped, renewing]).then(() => seats.forEach(({ unhook }) => unhook?.())),
+    stopped: Promise.all([actor.stopped, renewing]).then(() =>
+      seats.forEach(({ unhook }) => unhook?.()),
+    ),
   };
 }

@@ -1,5 +1,13 @@
 import { type Node, resources } from '@gardener-inplace/api';
-import { type Clock, isKubeError, type KubeClient, type KubeObject, type Logger, microTime, sleep } from '@gardener-inplace/kube-runtime';
+import {
+  type Clock,
+  isKubeError,
+  type KubeClient,
+  type KubeObject,
+  type Logger,
+  microTime,
+  sleep,
+} from '@gardener-inplace/kube-runtime';
 import { unlessThere } from '../actor/actor.js';
 
 export const leaseNamespace = 'kube-node-lease';
@@ -15,7 +23,11 @@ export const usualLeaseTimes: LeaseTimes = { renewMilliseconds: 10_000, duration
 
 /** The part of a Lease that nodes use. */
 export interface NodeLease extends KubeObject {
-  readonly spec?: { readonly holderIdentity?: string; readonly leaseDurationSeconds?: number; readonly renewTime?: string };
+  readonly spec?: {
+    readonly holderIdentity?: string;
+    readonly leaseDurationSeconds?: number;
+    readonly renewTime?: string;
+  };
 }
 
 export interface LeaseRenewal {
@@ -50,16 +62,32 @@ export async function renewLeases(options: LeaseRenewal, signal: AbortSignal): P
   }
 }
 
-async function renew(name: string, { client, clock, times, node }: LeaseRenewal, signal: AbortSignal): Promise<void> {
-  const spec = { holderIdentity: name, leaseDurationSeconds: times.durationSeconds, renewTime: microTime(clock.now()) };
+async function renew(
+  name: string,
+  { client, clock, times, node }: LeaseRenewal,
+  signal: AbortSignal,
+): Promise<void> {
+  const spec = {
+    holderIdentity: name,
+    leaseDurationSeconds: times.durationSeconds,
+    renewTime: microTime(clock.now()),
+  };
   try {
-    await client.patch(resources.leases, { namespace: leaseNamespace, name }, { type: 'merge', body: { spec } }, { signal });
+    await client.patch(
+      resources.leases,
+      { namespace: leaseNamespace, name },
+      { type: 'merge', body: { spec } },
+      { signal },
+    );
   } catch (error) {
     if (!isKubeError(error) || error.code !== 404) throw error;
     const uid = node(name)?.metadata?.uid;
     if (uid === undefined) return;
     const ownerReferences = [{ apiVersion: 'v1', kind: 'Node', name, uid }];
-    const lease: NodeLease = { metadata: { namespace: leaseNamespace, name, ownerReferences }, spec };
+    const lease: NodeLease = {
+      metadata: { namespace: leaseNamespace, name, ownerReferences },
+      spec,
+    };
     await unlessThere(client.create(resources.leases, lease, { signal }));
   }
 }

@@ -21,14 +21,26 @@ const quarantineMilliseconds = 40_000;
  * 40 s. Not needed if kube-controller-manager runs.
  * @source Kubernetes, `--node-monitor-grace-period`
  */
-export function startNodeLifecycle(options: NodeLifecycleOptions, signal: AbortSignal): { readonly stopped: Promise<void> } {
+export function startNodeLifecycle(
+  options: NodeLifecycleOptions,
+  signal: AbortSignal,
+): { readonly stopped: Promise<void> } {
   demandGiven('startNodeLifecycle', options, { client: isClient, log: isLog }, signal);
   const { client, log, clock = systemClock, graceSeconds = 50 } = options;
   const nodes = createInformer<Node>(client, resources.nodes);
   const leases = createInformer<NodeLease>(client, resources.leases, { namespace: leaseNamespace });
-  const pods = createInformer<Pod>(client, resources.pods, { indexers: { node: (pod) => [pod.spec?.nodeName ?? ''] } });
+  const pods = createInformer<Pod>(client, resources.pods, {
+    indexers: { node: (pod) => [pod.spec?.nodeName ?? ''] },
+  });
   /** When a kubelet was last seen to write, by our own clock: those of other machines are not to be trusted. */
-  const seen = new Map<string, { readonly renewTime: string | undefined; readonly readySince: string | undefined; readonly at: number }>();
+  const seen = new Map<
+    string,
+    {
+      readonly renewTime: string | undefined;
+      readonly readySince: string | undefined;
+      readonly at: number;
+    }
+  >();
   const deletedAt = new Map<string, number>();
 
   /** Since the lease was renewed, or the kubelet said that it is ready. Undefined without a lease. */
@@ -38,7 +50,8 @@ export function startNodeLifecycle(options: NodeLifecycleOptions, signal: AbortS
     const { renewTime } = lease.spec ?? {};
     const known = seen.get(name);
     const readySince = readyTimeOf(nodes.get(name)) ?? known?.readySince;
-    if (known !== undefined && known.renewTime === renewTime && known.readySince === readySince) return clock.monotonic() - known.at;
+    if (known !== undefined && known.renewTime === renewTime && known.readySince === readySince)
+      return clock.monotonic() - known.at;
     seen.set(name, { renewTime, readySince, at: clock.monotonic() });
     return 0;
   };
@@ -61,7 +74,10 @@ export function startNodeLifecycle(options: NodeLifecycleOptions, signal: AbortS
     if (since === undefined) return;
     const rest = since + quarantineMilliseconds - clock.monotonic();
     if (rest > 0) return { againAfterMilliseconds: rest };
-    for (const { metadata: { namespace, name: pod = '', uid } = {} } of pods.byIndex('node', name)) {
+    for (const { metadata: { namespace, name: pod = '', uid } = {} } of pods.byIndex(
+      'node',
+      name,
+    )) {
       const options = { signal: abort, preconditions: { uid }, gracePeriodSeconds: 0 };
       await unlessGone(client.delete(resources.pods, { namespace, name: pod }, options));
     }
@@ -71,8 +87,17 @@ export function startNodeLifecycle(options: NodeLifecycleOptions, signal: AbortS
   const declareLost = async (node: Node, abort: AbortSignal): Promise<void> => {
     const name = node.metadata?.name ?? '';
     if (readinessOf(node) !== 'Unknown') {
-      const body = { status: { conditions: [conditionOf('Unknown', 'NodeStatusUnknown', clock.now())] } };
-      await unlessGone(client.patch(resources.nodes, { name }, { type: 'strategic', body }, { signal: abort, subresource: 'status' }));
+      const body = {
+        status: { conditions: [conditionOf('Unknown', 'NodeStatusUnknown', clock.now())] },
+      };
+      await unlessGone(
+        client.patch(
+          resources.nodes,
+          { name },
+          { type: 'strategic', body },
+          { signal: abort, subresource: 'status' },
+        ),
+      );
       return;
     }
     await setTaint(node, true, abort);
@@ -80,20 +105,44 @@ export function startNodeLifecycle(options: NodeLifecycleOptions, signal: AbortS
       if (!isReady(pod)) continue;
       const at = { namespace: pod.metadata?.namespace, name: pod.metadata?.name ?? '' };
       const body = { status: { conditions: [conditionOf('False', 'NodeNotReady', clock.now())] } };
-      await unlessGone(client.patch(resources.pods, at, { type: 'strategic', body }, { signal: abort, subresource: 'status' }));
+      await unlessGone(
+        client.patch(
+          resources.pods,
+          at,
+          { type: 'strategic', body },
+          { signal: abort, subresource: 'status' },
+        ),
+      );
     }
   };
 
-  const setTaint = async ({ metadata, spec }: Node, isWanted: boolean, abort: AbortSignal): Promise<void> => {
+  const setTaint = async (
+    { metadata, spec }: Node,
+    isWanted: boolean,
+    abort: AbortSignal,
+  ): Promise<void> => {
     const taints = spec?.taints ?? [];
     if (taints.some(({ key }) => key === unreachable) === isWanted) return;
     const taint: Taint = { key: unreachable, effect: 'NoSchedule' };
     const wanted = isWanted ? [...taints, taint] : taints.filter(({ key }) => key !== unreachable);
-    const body = { metadata: { resourceVersion: metadata?.resourceVersion }, spec: { taints: wanted } };
-    await unlessGone(client.patch(resources.nodes, { name: metadata?.name ?? '' }, { type: 'merge', body }, { signal: abort }));
+    const body = {
+      metadata: { resourceVersion: metadata?.resourceVersion },
+      spec: { taints: wanted },
+    };
+    await unlessGone(
+      client.patch(
+        resources.nodes,
+        { name: metadata?.name ?? '' },
+        { type: 'merge', body },
+        { signal: abort },
+      ),
+    );
   };
 
-  const actor = startActor({ name: 'node-lifecycle', informers: asInformers(nodes, leases, pods), reconcile, log, clock }, signal);
+  const actor = startActor(
+    { name: 'node-lifecycle', informers: asInformers(nodes, leases, pods), reconcile, log, clock },
+    signal,
+  );
   const wake = ({ metadata }: Node | NodeLease): void => actor.wake(metadata?.name ?? '');
   const deleted = (node: Node): void => {
     deletedAt.set(node.metadata?.name ?? '', clock.monotonic());

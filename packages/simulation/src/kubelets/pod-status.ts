@@ -43,7 +43,11 @@ export const rejectedStatus = (pod: Pod, now: number): object => ({
 });
 
 /** The strategic patch for an admitted pod or, if it needs none, the time until its containers exit next. */
-export function runningStatus(pod: Pod, behavior: Behavior, now: number): { readonly status?: object; readonly dueMilliseconds?: number } {
+export function runningStatus(
+  pod: Pod,
+  behavior: Behavior,
+  now: number,
+): { readonly status?: object; readonly dueMilliseconds?: number } {
   const wantsReady = behavior === 'healthy' || behavior === 'completing';
   const isLooping = behavior === 'crash-looping';
   const exits = exitsOf[behavior];
@@ -53,7 +57,8 @@ export function runningStatus(pod: Pod, behavior: Behavior, now: number): { read
   const isNew = pod.status?.phase !== 'Running';
   const turns = isNew || isReady(pod) !== wantsReady;
   const backsOff = last?.state?.waiting !== undefined;
-  if (!turns && due > 0 && backsOff === isLooping) return exits === undefined ? {} : { dueMilliseconds: due };
+  if (!turns && due > 0 && backsOff === isLooping)
+    return exits === undefined ? {} : { dueMilliseconds: due };
 
   const time = new Date(now).toISOString();
   const containerStatuses = pod.spec?.containers?.map(({ name, image }) => ({
@@ -62,10 +67,17 @@ export function runningStatus(pod: Pod, behavior: Behavior, now: number): { read
     imageID: '',
     ready: wantsReady,
     restartCount: (last?.restartCount ?? 0) + (exits === undefined ? 0 : 1),
-    state: isLooping ? { waiting: { reason: 'CrashLoopBackOff' } } : { running: { startedAt: time } },
-    lastState: exits ? { terminated: { exitCode: exits.exitCode, reason: exits.reason, finishedAt: time } } : (last?.lastState ?? {}),
+    state: isLooping
+      ? { waiting: { reason: 'CrashLoopBackOff' } }
+      : { running: { startedAt: time } },
+    lastState: exits
+      ? { terminated: { exitCode: exits.exitCode, reason: exits.reason, finishedAt: time } }
+      : (last?.lastState ?? {}),
   }));
-  const changed = [...conditions(readiness, wantsReady, now), ...conditions(isNew ? ['Initialized', 'PodScheduled'] : [], true, now)];
+  const changed = [
+    ...conditions(readiness, wantsReady, now),
+    ...conditions(isNew ? ['Initialized', 'PodScheduled'] : [], true, now),
+  ];
   return {
     status: {
       phase: 'Running',

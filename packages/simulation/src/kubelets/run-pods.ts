@@ -51,7 +51,9 @@ export async function runPods(options: RunPods, signal: AbortSignal): Promise<Re
   options.sightings.keepOnly(options.pods.map(({ metadata }) => metadata?.uid ?? ''));
   const waits = await Promise.all(options.pods.map((pod) => runPod(pod, options, signal)));
   const pending = waits.filter((wait): wait is number => wait !== undefined);
-  return pending.length === 0 ? undefined : { againAfterMilliseconds: Math.max(5, Math.min(...pending)) };
+  return pending.length === 0
+    ? undefined
+    : { againAfterMilliseconds: Math.max(5, Math.min(...pending)) };
 }
 
 /** Milliseconds until the pod needs another look. */
@@ -65,7 +67,9 @@ async function runPod(
   if (deletionTimestamp !== undefined) {
     const rest = podStopMilliseconds - (now - sightings.firstSeen(uid, 'leaving', now));
     if (rest > 0) return rest;
-    await unlessGone(client.delete(resources.pods, at, { signal, preconditions: { uid }, gracePeriodSeconds: 0 }));
+    await unlessGone(
+      client.delete(resources.pods, at, { signal, preconditions: { uid }, gracePeriodSeconds: 0 }),
+    );
     return undefined;
   }
   const phase = pod.status?.phase ?? 'Pending';
@@ -77,7 +81,14 @@ async function runPod(
   });
   const behavior = facts.podBehavior?.(pod) ?? 'healthy';
   const report = (type: 'merge' | 'strategic', status: object) =>
-    unlessGone(client.patch(resources.pods, at, { type, body: { status } }, { signal, subresource: 'status' }));
+    unlessGone(
+      client.patch(
+        resources.pods,
+        at,
+        { type, body: { status } },
+        { signal, subresource: 'status' },
+      ),
+    );
   if (!admission.admit) return void (await report('merge', admission.status));
   if (behavior === 'rejected') return void (await report('strategic', rejectedStatus(pod, now)));
   const { status, dueMilliseconds } = runningStatus(pod, behavior, now);

@@ -1,6 +1,20 @@
-import { type InputOptions, type Machine, type MachineClass, marks, type Node, resources, toPlain } from '@gardener-inplace/api';
+import {
+  type InputOptions,
+  type Machine,
+  type MachineClass,
+  marks,
+  type Node,
+  resources,
+  toPlain,
+} from '@gardener-inplace/api';
 import { isReady } from '@gardener-inplace/api/helpers';
-import { createInformer, type KubeClient, keyOf, type ReconcileResult, systemClock } from '@gardener-inplace/kube-runtime';
+import {
+  createInformer,
+  type KubeClient,
+  keyOf,
+  type ReconcileResult,
+  systemClock,
+} from '@gardener-inplace/kube-runtime';
 import { asInformers, startActor, type SimulationOptions, unlessGone } from '../actor/actor.js';
 import { demandGiven, isClient, isList, isLog, isText } from '../actor/demand-given.js';
 
@@ -57,7 +71,9 @@ export function startMachineProvider(
   );
   const { control, target, namespace, inventory, log, clock = systemClock } = options;
   const machines = createInformer<Machine>(control, resources.machines, { namespace });
-  const nodes = createInformer<Node>(target, resources.nodes, { indexers: { machine: (node) => [keyOnNode(node) ?? ''] } });
+  const nodes = createInformer<Node>(target, resources.nodes, {
+    indexers: { machine: (node) => [keyOnNode(node) ?? ''] },
+  });
   const servers = new Map(inventory.map((server) => [server.node.metadata?.name, server]));
   const serverNamed = (name: string | undefined): ServerInput | undefined => servers.get(name);
   /** Server of each Machine, by its key. Filled from what Machines and Nodes say, so a fresh process hands out none a second time. */
@@ -81,7 +97,8 @@ export function startMachineProvider(
     if (nodeName === undefined) return provision(key, machine, abort);
     const phase = machine.status?.currentStatus?.phase ?? '';
     const node = nodes.get(nodeName);
-    if (isReady(node) && (phase === '' || phase === 'Pending' || phase === 'Unknown')) await report(machine, 'Running', abort);
+    if (isReady(node) && (phase === '' || phase === 'Pending' || phase === 'Unknown'))
+      await report(machine, 'Running', abort);
     if (!isReady(node) && phase === 'Running') await report(machine, 'Unknown', abort);
   };
 
@@ -93,29 +110,52 @@ export function startMachineProvider(
     return { againAfterMilliseconds: 500 };
   };
 
-  const provision = async (key: string, machine: Machine, abort: AbortSignal): Promise<ReconcileResult> => {
+  const provision = async (
+    key: string,
+    machine: Machine,
+    abort: AbortSignal,
+  ): Promise<ReconcileResult> => {
     const className = machine.spec.class.name ?? '';
     const machineClass = await unlessGone(
-      control.get<MachineClass>(resources.machineClasses, { namespace, name: className }, { signal: abort }),
+      control.get<MachineClass>(
+        resources.machineClasses,
+        { namespace, name: className },
+        { signal: abort },
+      ),
     );
     if (machineClass === undefined)
-      return wait(key, `MachineClass ${namespace}/${className} not found; create it, or correct spec.class.name in the machine template`);
+      return wait(
+        key,
+        `MachineClass ${namespace}/${className} not found; create it, or correct spec.class.name in the machine template`,
+      );
     const inUse = new Set(taken.values());
     const isFree = (candidate: ServerInput): boolean =>
       !inUse.has(candidate) && nodes.get(candidate.node.metadata?.name ?? '') === undefined;
     const server =
-      serverOf(key) ?? inventory.find((candidate) => isMeantFor(candidate, machine, zoneOf(machineClass)) && isFree(candidate));
+      serverOf(key) ??
+      inventory.find(
+        (candidate) => isMeantFor(candidate, machine, zoneOf(machineClass)) && isFree(candidate),
+      );
     if (server === undefined) return wait(key, noServerFor(machine, zoneOf(machineClass)));
     taken.set(key, server);
     await server.boot(withMachine(toPlain<Node>(server.node), machine));
     const name = server.node.metadata?.name ?? '';
     const body = { metadata: { labels: { [marks.machineNode]: name } } };
     await unlessGone(
-      control.patch(resources.machines, { namespace, name: machine.metadata?.name ?? '' }, { type: 'merge', body }, { signal: abort }),
+      control.patch(
+        resources.machines,
+        { namespace, name: machine.metadata?.name ?? '' },
+        { type: 'merge', body },
+        { signal: abort },
+      ),
     );
   };
 
-  const report = async (machine: Machine, phase: 'Running' | 'Unknown', abort: AbortSignal): Promise<void> => {
+  const report = async (
+    machine: Machine,
+    phase: 'Running' | 'Unknown',
+    abort: AbortSignal,
+  ): Promise<void> => {
     const body = {
       metadata: { resourceVersion: machine.metadata?.resourceVersion },
       status: { currentStatus: { phase, lastUpdateTime: new Date(clock.now()).toISOString() } },
@@ -140,7 +180,10 @@ export function startMachineProvider(
     taken.delete(key);
   };
 
-  const actor = startActor({ name: 'machine-provider', informers: asInformers(machines, nodes), reconcile, log, clock }, signal);
+  const actor = startActor(
+    { name: 'machine-provider', informers: asInformers(machines, nodes), reconcile, log, clock },
+    signal,
+  );
   const wake = (machine: Machine): void => {
     remember(machine);
     actor.wake(keyOf(machine));
@@ -168,7 +211,10 @@ function noServerFor({ metadata }: Machine, zone: string): string {
 
 function isMeantFor({ node }: ServerInput, machine: Machine, zone: string): boolean {
   const labels = node.metadata?.labels ?? {};
-  return labels[marks.pool] === machine.metadata?.labels?.[marks.pool] && (zone === '' || labels[marks.zone] === zone);
+  return (
+    labels[marks.pool] === machine.metadata?.labels?.[marks.pool] &&
+    (zone === '' || labels[marks.zone] === zone)
+  );
 }
 
 /** Labels, annotations and taints that the machine's node template asks for, and the machine's name. */
@@ -179,7 +225,11 @@ function withMachine({ metadata, spec, ...node }: Node, machine: Machine): Node 
     ...node,
     metadata: {
       ...metadata,
-      labels: { ...metadata?.labels, ...template?.metadata?.labels, [marks.nodeMachineName]: machine.metadata?.name ?? '' },
+      labels: {
+        ...metadata?.labels,
+        ...template?.metadata?.labels,
+        [marks.nodeMachineName]: machine.metadata?.name ?? '',
+      },
       annotations: { ...metadata?.annotations, ...template?.metadata?.annotations },
     },
     spec: { ...spec, ...(taints.length === 0 ? {} : { taints }) },

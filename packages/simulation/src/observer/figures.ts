@@ -1,7 +1,14 @@
 import { isReady } from '@gardener-inplace/api/helpers';
 import { poolOfWrite } from './pool-of-write.js';
 import { programOf } from './programs.js';
-import { isTaken, type Observed, type ObservedWrite, ownerOf, poolOf, type World } from './world.js';
+import {
+  isTaken,
+  type Observed,
+  type ObservedWrite,
+  ownerOf,
+  poolOf,
+  type World,
+} from './world.js';
 
 /** What happened to one pool, in numbers. */
 export interface PoolFigures {
@@ -71,7 +78,9 @@ export function createFigures(world: World): FigureKeeper {
   };
   const isWanted = (setUid: string): boolean => {
     const set = world.all('machinesets').find(({ metadata }) => metadata?.uid === setUid);
-    const deployment = world.all('machinedeployments').find(({ metadata }) => metadata?.uid === ownerOf(set));
+    const deployment = world
+      .all('machinedeployments')
+      .find(({ metadata }) => metadata?.uid === ownerOf(set));
     const wanted = classOf(deployment);
     return wanted !== undefined && classOf(set) === wanted;
   };
@@ -82,8 +91,15 @@ export function createFigures(world: World): FigureKeeper {
       const tally = tallyOf(pool);
       const program = programOf(write.userAgent);
       tally.writes.set(program, (tally.writes.get(program) ?? 0) + 1);
-      const [before, after] = [write.before as Observed | undefined, write.after as Observed | undefined];
-      if (write.resource.plural === 'machines' && before !== undefined && ownerOf(after) !== ownerOf(before))
+      const [before, after] = [
+        write.before as Observed | undefined,
+        write.after as Observed | undefined,
+      ];
+      if (
+        write.resource.plural === 'machines' &&
+        before !== undefined &&
+        ownerOf(after) !== ownerOf(before)
+      )
         tally.moved.set(write.name, ownerOf(after) ?? '');
       if (write.resource.plural === 'pods' && isEvicted(after ?? before)) {
         const uid = uidOf(after ?? before);
@@ -91,19 +107,25 @@ export function createFigures(world: World): FigureKeeper {
         tally.evicted.add(uid);
       }
       if (write.resource.plural === 'nodes') {
-        const taken = world.all('nodes').filter((node) => poolOf(node) === pool && isTaken(node)).length;
+        const taken = world
+          .all('nodes')
+          .filter((node) => poolOf(node) === pool && isTaken(node)).length;
         seeNode(tally, write, before, after, taken);
       }
     },
     of: (pool, now) => {
-      const { nodes, moved, awaySince, waves, mostAtOnce, longest, writes, evicted, originals } = tallyOf(pool);
+      const { nodes, moved, awaySince, waves, mostAtOnce, longest, writes, evicted, originals } =
+        tallyOf(pool);
       const pods = [...evicted].filter((uid) => originals?.has(uid)).length;
       return {
         nodes: nodes.size,
         updated: [...moved.values()].filter(isWanted).length,
         waves,
         mostAtOnce,
-        longestUnavailableMilliseconds: Math.max(longest, ...[...awaySince.values()].map((since) => Date.parse(now) - since)),
+        longestUnavailableMilliseconds: Math.max(
+          longest,
+          ...[...awaySince.values()].map((since) => Date.parse(now) - since),
+        ),
         ...(pods > 0 && { evictionsPerPod: evicted.size / pods }),
         writes: Object.fromEntries(writes),
       };
@@ -115,9 +137,12 @@ export function createFigures(world: World): FigureKeeper {
 const uidOf = (object: Observed | undefined): string => object?.metadata?.uid ?? '';
 
 const isEvicted = (pod: Observed | undefined): boolean =>
-  pod?.status?.conditions?.some(({ type, reason }) => type === 'DisruptionTarget' && reason === 'EvictionByEvictionAPI') === true;
+  pod?.status?.conditions?.some(
+    ({ type, reason }) => type === 'DisruptionTarget' && reason === 'EvictionByEvictionAPI',
+  ) === true;
 
-const classOf = (object: Observed | undefined): string | undefined => object?.spec?.template?.spec?.class?.name;
+const classOf = (object: Observed | undefined): string | undefined =>
+  object?.spec?.template?.spec?.class?.name;
 
 function seeNode(
   tally: Tally,

@@ -3,7 +3,14 @@ import { complaintsOf, invariants } from './invariants/invariants.js';
 import { progressTitle, unfinished } from './invariants/progress.js';
 import { createRestartJudge, restartTitle } from './invariants/restart.js';
 import { type JudgedPrograms, programsNamed } from './programs.js';
-import { hasSoftTaint, type Observed, type ObservedWrite, type PoolExpectation, type Violation, type World } from './world.js';
+import {
+  hasSoftTaint,
+  type Observed,
+  type ObservedWrite,
+  type PoolExpectation,
+  type Violation,
+  type World,
+} from './world.js';
 
 /** An invariant and the number of times it was violated. */
 export interface Verdict {
@@ -51,14 +58,18 @@ export interface Observer {
  * const observer = createObserver([{ name: 'workers', isManual: false, budget: 3 }]);
  * cluster.onWrite((write) => observer.see(write));
  */
-export function createObserver(pools: readonly PoolExpectation[], judged: JudgedPrograms = {}): Observer {
+export function createObserver(
+  pools: readonly PoolExpectation[],
+  judged: JudgedPrograms = {},
+): Observer {
   const programs = programsNamed(judged);
   demandPools(pools);
   const tables = new Map<string, Map<string, Observed>>();
   const violations: Violation[] = [];
   const world: World = {
     all: (plural) => [...(tables.get(plural)?.values() ?? [])],
-    get: (plural, name) => [...(tables.get(plural)?.values() ?? [])].find(({ metadata }) => metadata?.name === name),
+    get: (plural, name) =>
+      [...(tables.get(plural)?.values() ?? [])].find(({ metadata }) => metadata?.name === name),
   };
   const isRepeated = createRestartJudge();
   const tainted = new Set<string>();
@@ -78,22 +89,40 @@ export function createObserver(pools: readonly PoolExpectation[], judged: Judged
       if (after === undefined) table.delete(key);
       else table.set(key, after);
       if (plural === 'nodes' && !hasSoftTaint(after)) tainted.delete(write.name);
-      else if (plural === 'nodes' && !hasSoftTaint(before) && programs.isOurs(write.userAgent)) tainted.add(write.name);
+      else if (plural === 'nodes' && !hasSoftTaint(before) && programs.isOurs(write.userAgent))
+        tainted.add(write.name);
       const sight = { write, before, after, world, pools, programs };
       const repeated = isRepeated(sight);
       violations.push(
         ...complaintsOf(sight),
-        ...(repeated === undefined ? [] : [{ invariant: 10, at: write.at, object: `${plural}/${write.name}`, detail: repeated }]),
+        ...(repeated === undefined
+          ? []
+          : [{ invariant: 10, at: write.at, object: `${plural}/${write.name}`, detail: repeated }]),
       );
       figures.see({ ...write, before, after });
     },
     violations,
     conclude: (now) => {
-      const all = [...violations, ...unfinished(world, pools, tainted).map((complaint) => ({ invariant: 9, at: now, ...complaint }))];
-      const promises = [...invariants, { number: 9, title: progressTitle }, { number: 10, title: restartTitle }];
+      const all = [
+        ...violations,
+        ...unfinished(world, pools, tainted).map((complaint) => ({
+          invariant: 9,
+          at: now,
+          ...complaint,
+        })),
+      ];
+      const promises = [
+        ...invariants,
+        { number: 9, title: progressTitle },
+        { number: 10, title: restartTitle },
+      ];
       return {
         verdicts: promises
-          .map(({ number, title }) => ({ number, title, broken: all.filter(({ invariant }) => invariant === number).length }))
+          .map(({ number, title }) => ({
+            number,
+            title,
+            broken: all.filter(({ invariant }) => invariant === number).length,
+          }))
           .sort((a, b) => a.number - b.number),
         violations: all,
       };

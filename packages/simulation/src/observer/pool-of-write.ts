@@ -21,7 +21,9 @@ function poolOfObject(object: Observed | undefined, world: World): string | unde
   return (
     poolOf(object) ??
     poolOf(world.get('nodes', object.spec?.nodeName ?? '')) ??
-    (owner === undefined ? undefined : poolOf(parents.find(({ metadata }) => metadata?.uid === owner)))
+    (owner === undefined
+      ? undefined
+      : poolOf(parents.find(({ metadata }) => metadata?.uid === owner)))
   );
 }
 

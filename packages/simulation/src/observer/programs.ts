@@ -24,8 +24,11 @@ export function programsNamed({
   admission = 'gardener-inplace-admission',
 }: JudgedPrograms): Programs {
   for (const [program, name] of Object.entries({ controller, nodeAgent, admission })) {
-    if (typeof name === 'string' && name !== '' && programOf(name) === name && !isPerson(name)) continue;
-    throw new TypeError(`${program} ${JSON.stringify(name)} must be the program's own user agent, without the version`);
+    if (typeof name === 'string' && name !== '' && programOf(name) === name && !isPerson(name))
+      continue;
+    throw new TypeError(
+      `${program} ${JSON.stringify(name)} must be the program's own user agent, without the version`,
+    );
   }
   const ours = [controller, nodeAgent, admission, 'kubectl-inplace'];
   return {
@@ -35,4 +38,5 @@ export function programsNamed({
 }
 
 /** A person at a command line: kubectl, or ours beside it. */
-export const isPerson = (userAgent: string): boolean => /^kubectl(-inplace)?$/.test(programOf(userAgent));
+export const isPerson = (userAgent: string): boolean =>
+  /^kubectl(-inplace)?$/.test(programOf(userAgent));

@@ -36,18 +36,30 @@ export interface Observed {
     readonly nodeName?: string;
     readonly paused?: boolean;
     readonly replicas?: number;
-    readonly taints?: readonly { readonly key: string; readonly value?: string; readonly effect?: string }[];
+    readonly taints?: readonly {
+      readonly key: string;
+      readonly value?: string;
+      readonly effect?: string;
+    }[];
     /** Of a Machine. */
     readonly class?: { readonly name?: string };
     /** Of a MachineSet or MachineDeployment. */
     readonly template?: { readonly spec?: { readonly class?: { readonly name?: string } } };
-    readonly containers?: readonly { readonly restartPolicyRules?: readonly { readonly action: string }[] }[];
-    readonly initContainers?: readonly { readonly restartPolicyRules?: readonly { readonly action: string }[] }[];
+    readonly containers?: readonly {
+      readonly restartPolicyRules?: readonly { readonly action: string }[];
+    }[];
+    readonly initContainers?: readonly {
+      readonly restartPolicyRules?: readonly { readonly action: string }[];
+    }[];
   };
   readonly status?: {
     readonly phase?: string;
     readonly declaredFeatures?: readonly string[];
-    readonly conditions?: readonly { readonly type: string; readonly status: string; readonly reason?: string }[];
+    readonly conditions?: readonly {
+      readonly type: string;
+      readonly status: string;
+      readonly reason?: string;
+    }[];
   };
   /** Of an Event: what it speaks of. */
   readonly regarding?: { readonly kind?: string; readonly name?: string };
@@ -80,21 +92,28 @@ export interface Violation {
   readonly detail: string;
 }
 
-export const label = (object: Observed | undefined, key: string): string | undefined => object?.metadata?.labels?.[key];
-export const annotation = (object: Observed | undefined, key: string): string | undefined => object?.metadata?.annotations?.[key];
+export const label = (object: Observed | undefined, key: string): string | undefined =>
+  object?.metadata?.labels?.[key];
+export const annotation = (object: Observed | undefined, key: string): string | undefined =>
+  object?.metadata?.annotations?.[key];
 
 const prefix = 'inplace.gardener.cloud';
 
 /** A node that the orchestrator took into its hands: it carries a target. */
-export const isTaken = (node: Observed | undefined): boolean => annotation(node, `${prefix}/target`) !== undefined;
+export const isTaken = (node: Observed | undefined): boolean =>
+  annotation(node, `${prefix}/target`) !== undefined;
 export const mayBegin = (node: Observed | undefined): boolean =>
-  node?.status?.conditions?.some(({ type, reason }) => type === 'InPlaceUpdate' && reason === 'ReadyForUpdate') === true ||
-  label(node, 'node.machine.sapcloud.io/ready-for-update') !== undefined;
-export const poolOf = (object: Observed | undefined): string | undefined => label(object, 'worker.gardener.cloud/pool');
+  node?.status?.conditions?.some(
+    ({ type, reason }) => type === 'InPlaceUpdate' && reason === 'ReadyForUpdate',
+  ) === true || label(node, 'node.machine.sapcloud.io/ready-for-update') !== undefined;
+export const poolOf = (object: Observed | undefined): string | undefined =>
+  label(object, 'worker.gardener.cloud/pool');
 
 export const softTaintKey = 'deployment.machine.sapcloud.io/prefer-no-schedule';
 export const hasSoftTaint = (node: Observed | undefined): boolean =>
-  node?.spec?.taints?.some(({ key, effect }) => key === softTaintKey && effect === 'PreferNoSchedule') === true;
+  node?.spec?.taints?.some(
+    ({ key, effect }) => key === softTaintKey && effect === 'PreferNoSchedule',
+  ) === true;
 
 export interface ObservedAttempt {
   readonly target?: string;
@@ -107,17 +126,26 @@ export const ownerOf = (object: Observed | undefined): string | undefined =>
   object?.metadata?.ownerReferences?.find(({ controller }) => controller === true)?.uid;
 
 /** What a node was taken for, and when. */
-export function claimOf(node: Observed | undefined): { readonly target: string; readonly since: string } | undefined {
-  const [target, since] = [annotation(node, `${prefix}/target`), annotation(node, `${prefix}/selected-since`)];
+export function claimOf(
+  node: Observed | undefined,
+): { readonly target: string; readonly since: string } | undefined {
+  const [target, since] = [
+    annotation(node, `${prefix}/target`),
+    annotation(node, `${prefix}/selected-since`),
+  ];
   return target === undefined ? undefined : { target, since: since ?? '' };
 }
 
 /** The slots that a deployment's pool record grants, by node. */
-export function slotsOf(deployment: Observed | undefined): Readonly<Record<string, { readonly uid?: string; readonly since?: string }>> {
+export function slotsOf(
+  deployment: Observed | undefined,
+): Readonly<Record<string, { readonly uid?: string; readonly since?: string }>> {
   const text = annotation(deployment, `${prefix}/pool-record`);
   const { selected } = (parsed(text) ?? {}) as { readonly selected?: ReturnType<typeof slotsOf> };
   // An annotation may hold anything.
-  return Object.fromEntries(Object.entries(selected ?? {}).filter(([, slot]) => typeof slot === 'object' && slot !== null));
+  return Object.fromEntries(
+    Object.entries(selected ?? {}).filter(([, slot]) => typeof slot === 'object' && slot !== null),
+  );
 }
 
 /** The agent reported, in either vocabulary, that it carried out its order. */
@@ -127,9 +155,14 @@ export const hasSucceeded = (node: Observed | undefined): boolean =>
 
 /** Whether the node runs what its pool's Secret holds; undefined where that Secret was not seen. */
 export function hasApplied(world: World, node: Observed | undefined): boolean | undefined {
-  const secret = world.get('secrets', label(node, 'worker.gardener.cloud/gardener-node-agent-secret-name') ?? '');
+  const secret = world.get(
+    'secrets',
+    label(node, 'worker.gardener.cloud/gardener-node-agent-secret-name') ?? '',
+  );
   const wanted = annotation(secret, 'checksum/data-script');
-  return wanted === undefined ? undefined : annotation(node, 'checksum/cloud-config-data') === wanted;
+  return wanted === undefined
+    ? undefined
+    : annotation(node, 'checksum/cloud-config-data') === wanted;
 }
 
 /** The agent's record of its current or last run. */

@@ -4,7 +4,9 @@ import { isReady } from '@gardener-inplace/api/helpers';
 /** Whether node and pod agree, features aside: schedulable, selected, tolerated. */
 export function accepts(node: Node, pod: Pod): boolean {
   const labels = node.metadata?.labels ?? {};
-  const isSelected = Object.entries(pod.spec?.nodeSelector ?? {}).every(([key, value]) => labels[key] === value);
+  const isSelected = Object.entries(pod.spec?.nodeSelector ?? {}).every(
+    ([key, value]) => labels[key] === value,
+  );
   const taints = [...(node.spec?.taints ?? []), ...(node.spec?.unschedulable ? [cordon] : [])];
   return (
     isReady(node) &&
@@ -17,22 +19,34 @@ export function accepts(node: Node, pod: Pod): boolean {
 const cordon: Taint = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' };
 
 const isHarmless = (taint: Taint, tolerations: readonly Toleration[]): boolean =>
-  taint.effect === 'PreferNoSchedule' || tolerations.some((toleration) => tolerates(toleration, taint));
+  taint.effect === 'PreferNoSchedule' ||
+  tolerations.some((toleration) => tolerates(toleration, taint));
 
-const tolerates = ({ key, operator = 'Equal', value = '', effect }: Toleration, taint: Taint): boolean =>
+const tolerates = (
+  { key, operator = 'Equal', value = '', effect }: Toleration,
+  taint: Taint,
+): boolean =>
   (effect === undefined || effect === '' || effect === taint.effect) &&
-  (key === undefined || key === '' ? operator === 'Exists' : key === taint.key && (operator === 'Exists' || value === (taint.value ?? '')));
+  (key === undefined || key === ''
+    ? operator === 'Exists'
+    : key === taint.key && (operator === 'Exists' || value === (taint.value ?? '')));
 
 /** The nodes with the fewest `PreferNoSchedule` taints that the pod does not tolerate. In kube-scheduler, that outweighs the load too. */
 export function preferred(nodes: readonly Node[], { spec }: Pod): readonly Node[] {
-  const isAvoided = (taint: Taint): boolean => !spec?.tolerations?.some((toleration) => tolerates(toleration, taint));
+  const isAvoided = (taint: Taint): boolean =>
+    !spec?.tolerations?.some((toleration) => tolerates(toleration, taint));
   const counts = nodes.map((node) => node.spec?.taints?.filter(isAvoided).length ?? 0);
   const fewest = Math.min(...counts);
   return nodes.filter((_, index) => counts[index] === fewest);
 }
 
 /** The least loaded of the nodes; names decide between equals. */
-export function leastLoaded(nodes: readonly Node[], load: (node: string) => number): Node | undefined {
+export function leastLoaded(
+  nodes: readonly Node[],
+  load: (node: string) => number,
+): Node | undefined {
   const name = (node: Node): string => node.metadata?.name ?? '';
-  return [...nodes].sort((a, b) => load(name(a)) - load(name(b)) || (name(a) < name(b) ? -1 : 1))[0];
+  return [...nodes].sort(
+    (a, b) => load(name(a)) - load(name(b)) || (name(a) < name(b) ? -1 : 1),
+  )[0];
 }

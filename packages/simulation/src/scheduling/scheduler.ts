@@ -1,5 +1,8 @@
 import { type Node, type Pod, resources } from '@gardener-inplace/api';
-import { feasibleNodes, type Scheduler as FeatureScheduler } from '@gardener-inplace/declared-features';
+import {
+  feasibleNodes,
+  type Scheduler as FeatureScheduler,
+} from '@gardener-inplace/declared-features';
 import { createInformer, keyOf, type ReconcileResult } from '@gardener-inplace/kube-runtime';
 import { asInformers, startActor, type SimulationOptions, unlessGone } from '../actor/actor.js';
 import { accepts, leastLoaded, preferred } from './placement.js';
@@ -19,22 +22,36 @@ export function startScheduler(
   /** Resolves when the signal has aborted and all work has ended. */
   readonly stopped: Promise<void>;
 } {
-  demandGiven('startScheduler', options, { client: isClient, log: isLog, features: isObject }, signal);
+  demandGiven(
+    'startScheduler',
+    options,
+    { client: isClient, log: isLog, features: isObject },
+    signal,
+  );
   const { client, log, clock, features } = options;
   const nodes = createInformer<Node>(client, resources.nodes);
-  const pods = createInformer<Pod>(client, resources.pods, { indexers: { node: (pod) => [pod.spec?.nodeName ?? ''] } });
+  const pods = createInformer<Pod>(client, resources.pods, {
+    indexers: { node: (pod) => [pod.spec?.nodeName ?? ''] },
+  });
   /** Bound by us, not yet seen so: pods in flight weigh too. */
   const assumed = new Map<string, string>();
   const waiting = new Set<string>();
 
   const load = (node: string): number =>
     pods.byIndex('node', node).length +
-    [...assumed].filter(([key, at]) => at === node && pods.get(key)?.spec?.nodeName === undefined).length;
+    [...assumed].filter(([key, at]) => at === node && pods.get(key)?.spec?.nodeName === undefined)
+      .length;
 
   const schedule = async (key: string, abort: AbortSignal): Promise<ReconcileResult> => {
     const pod = pods.get(key);
     waiting.delete(key);
-    if (pod === undefined || pod.spec?.nodeName !== undefined || pod.metadata?.deletionTimestamp !== undefined || isOver(pod)) return;
+    if (
+      pod === undefined ||
+      pod.spec?.nodeName !== undefined ||
+      pod.metadata?.deletionTimestamp !== undefined ||
+      isOver(pod)
+    )
+      return;
     const accepting = nodes.list().filter((node) => accepts(node, pod));
     const node = leastLoaded(preferred(feasibleNodes(pod, accepting, features), pod), load);
     if (node === undefined) {
@@ -43,10 +60,17 @@ export function startScheduler(
     }
     const name = node.metadata?.name ?? '';
     assumed.set(key, name);
-    await unlessGone(client.bind({ namespace: pod.metadata?.namespace, name: pod.metadata?.name ?? '' }, name, { signal: abort }));
+    await unlessGone(
+      client.bind({ namespace: pod.metadata?.namespace, name: pod.metadata?.name ?? '' }, name, {
+        signal: abort,
+      }),
+    );
   };
 
-  const actor = startActor({ name: 'scheduler', informers: asInformers(nodes, pods), reconcile: schedule, log, clock }, signal);
+  const actor = startActor(
+    { name: 'scheduler', informers: asInformers(nodes, pods), reconcile: schedule, log, clock },
+    signal,
+  );
   const retryWaiting = (): void => waiting.forEach((key) => actor.wake(key));
   nodes.onChange({ added: retryWaiting, updated: retryWaiting });
   pods.onChange({
@@ -63,4 +87,5 @@ export function startScheduler(
   return { stopped: actor.stopped };
 }
 
-const isOver = ({ status }: Pod): boolean => status?.phase === 'Succeeded' || status?.phase === 'Failed';
+const isOver = ({ status }: Pod): boolean =>
+  status?.phase === 'Succeeded' || status?.phase === 'Failed';

@@ -36,7 +36,9 @@ export function createActivity(): Activity {
       note();
     }
   };
-  async function* notedEvents<T>(events: AsyncIterable<WatchEvent<T>>): AsyncIterable<WatchEvent<T>> {
+  async function* notedEvents<T>(
+    events: AsyncIterable<WatchEvent<T>>,
+  ): AsyncIterable<WatchEvent<T>> {
     for await (const event of events) {
       note();
       yield event;
@@ -44,12 +46,16 @@ export function createActivity(): Activity {
   }
   return {
     observe: (client) => ({
-      get: <T extends KubeObject>(...call: Parameters<KubeClient['get']>) => noted(client.get<T>(...call)),
-      list: <T extends KubeObject>(...call: Parameters<KubeClient['list']>) => noted(client.list<T>(...call)),
-      watch: <T extends KubeObject>(...call: Parameters<KubeClient['watch']>) => notedEvents(client.watch<T>(...call)),
+      get: <T extends KubeObject>(...call: Parameters<KubeClient['get']>) =>
+        noted(client.get<T>(...call)),
+      list: <T extends KubeObject>(...call: Parameters<KubeClient['list']>) =>
+        noted(client.list<T>(...call)),
+      watch: <T extends KubeObject>(...call: Parameters<KubeClient['watch']>) =>
+        notedEvents(client.watch<T>(...call)),
       create: (...call) => noted(client.create(...call)),
       replace: (...call) => noted(client.replace(...call)),
-      patch: <T extends KubeObject>(...call: Parameters<KubeClient['patch']>) => noted(client.patch<T>(...call)),
+      patch: <T extends KubeObject>(...call: Parameters<KubeClient['patch']>) =>
+        noted(client.patch<T>(...call)),
       delete: (...call) => noted(client.delete(...call)),
       evict: (...call) => noted(client.evict(...call)),
       bind: (...call) => noted(client.bind(...call)),

@@ -24,7 +24,10 @@ export interface VirtualTime {
    * Lets time pass, as fast as the work in it allows, until the condition holds.
    * @throws Error when it does not within `limitMilliseconds` of virtual time (default: a day), or when nothing is left to happen.
    */
-  runUntil(condition: () => boolean, options?: { readonly limitMilliseconds?: number }): Promise<void>;
+  runUntil(
+    condition: () => boolean,
+    options?: { readonly limitMilliseconds?: number },
+  ): Promise<void>;
 }
 
 /** After so many stalls without a timer that is due, nothing will happen any more. */
@@ -40,11 +43,17 @@ const maximumIdleStalls = 30;
  * await time.runUntil(() => isRolledOut());
  */
 export function createVirtualTime(options: VirtualTimeOptions = {}): VirtualTime {
-  const { now = Date.now(), quietMilliseconds = 2, stallMilliseconds = 1000, stepMilliseconds = 100 } = options;
+  const {
+    now = Date.now(),
+    quietMilliseconds = 2,
+    stallMilliseconds = 1000,
+    stepMilliseconds = 100,
+  } = options;
   const clock = createManualClock({ now });
   const activity: Activity = createActivity();
 
-  const isQuiet = (): boolean => activity.silenceMilliseconds() >= (activity.isBusy() ? stallMilliseconds : quietMilliseconds);
+  const isQuiet = (): boolean =>
+    activity.silenceMilliseconds() >= (activity.isBusy() ? stallMilliseconds : quietMilliseconds);
   const quiet = async (): Promise<void> => {
     do {
       while (!isQuiet()) await realSleep(1);
@@ -66,12 +75,14 @@ export function createVirtualTime(options: VirtualTimeOptions = {}): VirtualTime
         const due = clock.nextDue;
         if (due === undefined) {
           idle += 1;
-          if (idle > maximumIdleStalls) throw new Error('the condition is still false, and no timers or requests are pending');
+          if (idle > maximumIdleStalls)
+            throw new Error('the condition is still false, and no timers or requests are pending');
           await realSleep(stallMilliseconds / 10);
           continue;
         }
         idle = 0;
-        if (due > end) throw new Error(`the condition did not become true within ${limitMilliseconds / 1000} s`);
+        if (due > end)
+          throw new Error(`the condition did not become true within ${limitMilliseconds / 1000} s`);
         await clock.advance(Math.max(due - clock.monotonic(), stepMilliseconds));
       }
     },

@@ -21,7 +21,10 @@ interface Unseen {
 
 const patienceMilliseconds = 500;
 
-export function createUnseenPods(client: KubeClient, cached: (key: string) => Pod | undefined): UnseenPods {
+export function createUnseenPods(
+  client: KubeClient,
+  cached: (key: string) => Pod | undefined,
+): UnseenPods {
   const unseen = new Map<string, Unseen>();
   const isShown = ({ pod: { metadata } }: Unseen): boolean =>
     cached(`${metadata?.namespace ?? ''}/${metadata?.name ?? ''}`)?.metadata?.uid === metadata?.uid;

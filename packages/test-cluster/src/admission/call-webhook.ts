@@ -6,7 +6,12 @@ import type { Webhook } from './webhook-rules.js';
 export type WebhookServices = Readonly<Record<string, string>>;
 
 /** Posts an AdmissionReview; answers with the review's response. Rejects, with what went wrong, when there is no valid one. */
-export async function callWebhook(hook: Webhook, review: object, uid: string, services: WebhookServices): Promise<JsonObject> {
+export async function callWebhook(
+  hook: Webhook,
+  review: object,
+  uid: string,
+  services: WebhookServices,
+): Promise<JsonObject> {
   const url = urlOf(hook.clientConfig, services);
   url.searchParams.set('timeout', `${hook.timeoutSeconds}s`);
   const bundle = stringAt(hook.clientConfig, 'caBundle');
@@ -15,12 +20,18 @@ export async function callWebhook(hook: Webhook, review: object, uid: string, se
     timeoutMilliseconds: hook.timeoutSeconds * 1000,
   });
   const answer: unknown = JSON.parse(text);
-  if (!isJsonObject(answer) || answer['kind'] !== 'AdmissionReview' || answer['apiVersion'] !== 'admission.k8s.io/v1') {
+  if (
+    !isJsonObject(answer) ||
+    answer['kind'] !== 'AdmissionReview' ||
+    answer['apiVersion'] !== 'admission.k8s.io/v1'
+  ) {
     throw new Error('expected webhook response of admission.k8s.io/v1, Kind=AdmissionReview');
   }
   const response = objectAt(answer, 'response');
   if (response['uid'] !== uid)
-    throw new Error(`expected response.uid=${JSON.stringify(uid)}, got ${JSON.stringify(response['uid'] ?? '')}`);
+    throw new Error(
+      `expected response.uid=${JSON.stringify(uid)}, got ${JSON.stringify(response['uid'] ?? '')}`,
+    );
   return response;
 }
 
@@ -30,7 +41,10 @@ function urlOf(clientConfig: JsonObject, services: WebhookServices): URL {
   const service = objectAt(clientConfig, 'service');
   const key = `${stringAt(service, 'namespace') ?? ''}/${stringAt(service, 'name') ?? ''}`;
   const base = services[key];
-  if (base === undefined) throw new Error(`service ${key} is not reachable: name its URL in startTestCluster({ webhookServices })`);
+  if (base === undefined)
+    throw new Error(
+      `service ${key} is not reachable: name its URL in startTestCluster({ webhookServices })`,
+    );
   return new URL(stringAt(service, 'path') ?? '/', base);
 }
 
@@ -64,7 +78,11 @@ const post = (url: URL, body: string, { ca, timeoutMilliseconds }: PostOptions):
       });
     });
     sent.on('error', (error) =>
-      reject(error.name === 'AbortError' || error.name === 'TimeoutError' ? new Error('context deadline exceeded') : error),
+      reject(
+        error.name === 'AbortError' || error.name === 'TimeoutError'
+          ? new Error('context deadline exceeded')
+          : error,
+      ),
     );
     sent.end(body);
   });

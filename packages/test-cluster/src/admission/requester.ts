@@ -7,10 +7,16 @@ export interface Requester {
 }
 
 /** Everyone who calls the server: there is no authentication. */
-export const everyone: Requester = { username: 'test-cluster:client', groups: ['system:masters', 'system:authenticated'] };
+export const everyone: Requester = {
+  username: 'test-cluster:client',
+  groups: ['system:masters', 'system:authenticated'],
+};
 
 /** Whom a request impersonates, which everyone may; else everyone. Node joins repeated headers by a comma. */
-export function requesterOf({ 'impersonate-user': user, 'impersonate-group': groups }: IncomingHttpHeaders): Requester {
+export function requesterOf({
+  'impersonate-user': user,
+  'impersonate-group': groups,
+}: IncomingHttpHeaders): Requester {
   if (typeof user !== 'string' || user === '') return everyone;
   const named = String(groups ?? '')
     .split(', ')

@@ -10,7 +10,11 @@ import { callWebhook, type WebhookServices } from './call-webhook.js';
 import { labelsOf, wants, webhooksOf, type Webhook } from './webhook-rules.js';
 
 /** Asks the validating webhooks that are configured in the store, all at once; the first refusal in their order is the answer. */
-export function webhookAdmission(served: ServedResources, store: StoreEngine, services: WebhookServices): Admit {
+export function webhookAdmission(
+  served: ServedResources,
+  store: StoreEngine,
+  services: WebhookServices,
+): Admit {
   const configurations = served.definitionOf({
     group: 'admissionregistration.k8s.io',
     version: 'v1',
@@ -18,12 +22,27 @@ export function webhookAdmission(served: ServedResources, store: StoreEngine, se
     kind: 'ValidatingWebhookConfiguration',
     namespaced: false,
   });
-  const namespaces = served.definitionOf({ group: '', version: 'v1', plural: 'namespaces', kind: 'Namespace', namespaced: false });
+  const namespaces = served.definitionOf({
+    group: '',
+    version: 'v1',
+    plural: 'namespaces',
+    kind: 'Namespace',
+    namespaced: false,
+  });
 
-  const namespaceLabels = ({ resource, object, before, namespace }: AdmissionSubject): Labels | undefined => {
+  const namespaceLabels = ({
+    resource,
+    object,
+    before,
+    namespace,
+  }: AdmissionSubject): Labels | undefined => {
     if (resource === namespaces) return labelsOf((object ?? before ?? {}) as JsonObject);
     if (namespace === undefined) return undefined;
-    return store.entry(namespaces, { name: namespace })?.object.metadata.labels ?? { 'kubernetes.io/metadata.name': namespace };
+    return (
+      store.entry(namespaces, { name: namespace })?.object.metadata.labels ?? {
+        'kubernetes.io/metadata.name': namespace,
+      }
+    );
   };
 
   return (subject) => {
@@ -31,19 +50,29 @@ export function webhookAdmission(served: ServedResources, store: StoreEngine, se
     // Nobody but the API itself decides about the hooks, or a bad one could never be removed.
     if (configured.length === 0 || subject.resource === configurations) return undefined;
     const labels = namespaceLabels(subject);
-    const hooks = configured.flatMap(({ object }) => webhooksOf(object)).filter((hook) => wants(hook, subject, labels));
+    const hooks = configured
+      .flatMap(({ object }) => webhooksOf(object))
+      .filter((hook) => wants(hook, subject, labels));
     return hooks.length === 0 ? undefined : askAll(hooks, subject, services);
   };
 }
 
-async function askAll(hooks: readonly Webhook[], subject: AdmissionSubject, services: WebhookServices): Promise<readonly string[]> {
+async function askAll(
+  hooks: readonly Webhook[],
+  subject: AdmissionSubject,
+  services: WebhookServices,
+): Promise<readonly string[]> {
   const answers = await Promise.allSettled(hooks.map((hook) => ask(hook, subject, services)));
   const refusal = answers.find((answer) => answer.status === 'rejected');
   if (refusal) throw refusal.reason;
   return answers.flatMap((answer) => (answer.status === 'fulfilled' ? answer.value : []));
 }
 
-async function ask(hook: Webhook, subject: AdmissionSubject, services: WebhookServices): Promise<readonly string[]> {
+async function ask(
+  hook: Webhook,
+  subject: AdmissionSubject,
+  services: WebhookServices,
+): Promise<readonly string[]> {
   if (subject.isDryRun && !hook.hasNoSideEffects) {
     throw badRequest(`admission webhook "${hook.name}" does not support dry run`);
   }
@@ -52,22 +81,42 @@ async function ask(hook: Webhook, subject: AdmissionSubject, services: WebhookSe
   try {
     response = await callWebhook(
       hook,
-      { kind: 'AdmissionReview', apiVersion: 'admission.k8s.io/v1', request: requestOf(subject, uid) },
+      {
+        kind: 'AdmissionReview',
+        apiVersion: 'admission.k8s.io/v1',
+        request: requestOf(subject, uid),
+      },
       uid,
       services,
     );
   } catch (error) {
     if (!hook.isFailClosed) return [];
-    throw internalError(`failed calling webhook "${hook.name}": failed to call webhook: ${(error as Error).message}`);
+    throw internalError(
+      `failed calling webhook "${hook.name}": failed to call webhook: ${(error as Error).message}`,
+    );
   }
   if (response['allowed'] !== true) throw refusal(hook.name, objectAt(response, 'status'));
   return arrayAt(response, 'warnings').map(String);
 }
 
-const optionsKind = { CREATE: 'CreateOptions', UPDATE: 'UpdateOptions', DELETE: 'DeleteOptions', CONNECT: 'ConnectOptions' } as const;
+const optionsKind = {
+  CREATE: 'CreateOptions',
+  UPDATE: 'UpdateOptions',
+  DELETE: 'DeleteOptions',
+  CONNECT: 'ConnectOptions',
+} as const;
 
 function requestOf(subject: AdmissionSubject, uid: string): object {
-  const { resource, subresource, namespace, name, operation, object = null, before = null, isDryRun } = subject;
+  const {
+    resource,
+    subresource,
+    namespace,
+    name,
+    operation,
+    object = null,
+    before = null,
+    isDryRun,
+  } = subject;
   const kind = { group: resource.group, version: resource.version, kind: resource.kind };
   const gvr = { group: resource.group, version: resource.version, resource: resource.plural };
   return {
@@ -95,6 +144,11 @@ function refusal(name: string, status: JsonObject): ApiError {
   const why = stringAt(status, 'message') || stringAt(status, 'reason');
   const details = status['details'] === undefined ? undefined : objectAt(status, 'details');
   return new ApiError(
-    failure(code < 400 ? 400 : code, stringAt(status, 'reason'), why ? `${deniedBy}: ${why}` : `${deniedBy} without explanation`, details),
+    failure(
+      code < 400 ? 400 : code,
+      stringAt(status, 'reason'),
+      why ? `${deniedBy}: ${why}` : `${deniedBy} without explanation`,
+      details,
+    ),
   );
 }

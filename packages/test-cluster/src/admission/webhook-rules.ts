@@ -29,28 +29,50 @@ export const webhooksOf = (configuration: JsonObject): readonly Webhook[] =>
     }));
 
 /** Whether the webhook wants to be asked about a write. Match conditions are not evaluated: they count as met. */
-export const wants = (hook: Webhook, subject: AdmissionSubject, namespaceLabels: Labels | undefined): boolean =>
+export const wants = (
+  hook: Webhook,
+  subject: AdmissionSubject,
+  namespaceLabels: Labels | undefined,
+): boolean =>
   hook.rules.some((rule) => ruleMatches(rule, subject)) &&
   (namespaceLabels === undefined || labelSelectorOf(hook.namespaceSelector)(namespaceLabels)) &&
-  [subject.object, subject.before].some((object) => isJsonObject(object) && labelSelectorOf(hook.objectSelector)(labelsOf(object)));
+  [subject.object, subject.before].some(
+    (object) => isJsonObject(object) && labelSelectorOf(hook.objectSelector)(labelsOf(object)),
+  );
 
-export const labelsOf = (object: JsonObject): Labels => objectAt(objectAt(object, 'metadata'), 'labels') as Labels;
+export const labelsOf = (object: JsonObject): Labels =>
+  objectAt(objectAt(object, 'metadata'), 'labels') as Labels;
 
-function ruleMatches(rule: JsonObject, { operation, resource, subresource }: AdmissionSubject): boolean {
-  const has = (field: string, value: string) => arrayAt(rule, field).some((each) => each === value || each === '*');
+function ruleMatches(
+  rule: JsonObject,
+  { operation, resource, subresource }: AdmissionSubject,
+): boolean {
+  const has = (field: string, value: string) =>
+    arrayAt(rule, field).some((each) => each === value || each === '*');
   const scope = rule['scope'] ?? '*';
   return (
     has('operations', operation) &&
     has('apiGroups', resource.group) &&
     has('apiVersions', resource.version) &&
     (scope === '*' || (scope === 'Namespaced') === resource.namespaced) &&
-    arrayAt(rule, 'resources').some((pattern) => resourceMatches(String(pattern), resource.plural, subresource))
+    arrayAt(rule, 'resources').some((pattern) =>
+      resourceMatches(String(pattern), resource.plural, subresource),
+    )
   );
 }
 
 /** A pattern names a resource, a resource and a subresource, or a star for either; a lone star means no subresources. */
-function resourceMatches(pattern: string, plural: string, subresource: string | undefined): boolean {
+function resourceMatches(
+  pattern: string,
+  plural: string,
+  subresource: string | undefined,
+): boolean {
   const [wantedPlural, wantedSubresource] = pattern.split('/');
   const isPlural = wantedPlural === '*' || wantedPlural === plural;
-  return isPlural && (pattern === '*/*' || wantedSubresource === subresource || (wantedSubresource === '*' && subresource !== undefined));
+  return (
+    isPlural &&
+    (pattern === '*/*' ||
+      wantedSubresource === subresource ||
+      (wantedSubresource === '*' && subresource !== undefined))
+  );
 }

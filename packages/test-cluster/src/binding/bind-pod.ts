@@ -1,7 +1,20 @@
-import { ApiError, conflict, notFound, notSupportedValue, requiredValue } from '../errors/api-error.js';
+import {
+  ApiError,
+  conflict,
+  notFound,
+  notSupportedValue,
+  requiredValue,
+} from '../errors/api-error.js';
 import { failure, success } from '../errors/status.js';
 import { isDryRun, nameOf, type Answer, type ApiRequest } from '../http/api-request.js';
-import { arrayAt, isJsonObject, objectAt, stringAt, textOf, type JsonObject } from '../json/json-object.js';
+import {
+  arrayAt,
+  isJsonObject,
+  objectAt,
+  stringAt,
+  textOf,
+  type JsonObject,
+} from '../json/json-object.js';
 import type { Metadata } from '../kube-object.js';
 import { demandAbout } from '../objects/demand-about.js';
 import { parseBody } from '../objects/decode-object.js';
@@ -26,12 +39,31 @@ export function bindPod(context: ServerContext, request: ApiRequest): Answer {
   const boundTo = stringAt(spec, 'nodeName');
   demandSame(resource, before.metadata, objectAt(binding, 'metadata'));
   if (before.metadata.deletionTimestamp)
-    throw conflict({ ...resource, plural: 'pods/binding' }, name, `pod ${name} is being deleted, cannot be assigned to a host`);
-  if (boundTo) throw conflict({ ...resource, plural: 'pods/binding' }, name, `pod ${name} is already assigned to node "${boundTo}"`);
+    throw conflict(
+      { ...resource, plural: 'pods/binding' },
+      name,
+      `pod ${name} is being deleted, cannot be assigned to a host`,
+    );
+  if (boundTo)
+    throw conflict(
+      { ...resource, plural: 'pods/binding' },
+      name,
+      `pod ${name} is already assigned to node "${boundTo}"`,
+    );
   if (arrayAt(spec, 'schedulingGates').length > 0)
-    throw conflict({ ...resource, plural: 'pods/binding' }, name, `pod ${name} has non-empty .spec.schedulingGates`);
-  const scheduled = { type: 'PodScheduled', status: 'True', lastTransitionTime: timestamp(context.now()) };
-  const others = arrayAt(status, 'conditions').filter((condition) => !isJsonObject(condition) || condition['type'] !== 'PodScheduled');
+    throw conflict(
+      { ...resource, plural: 'pods/binding' },
+      name,
+      `pod ${name} has non-empty .spec.schedulingGates`,
+    );
+  const scheduled = {
+    type: 'PodScheduled',
+    status: 'True',
+    lastTransitionTime: timestamp(context.now()),
+  };
+  const others = arrayAt(status, 'conditions').filter(
+    (condition) => !isJsonObject(condition) || condition['type'] !== 'PodScheduled',
+  );
   if (!isDryRun(request)) {
     const after = context.store.write(resource, {
       ...before,
@@ -52,7 +84,11 @@ function targetOf(binding: JsonObject): string {
   demandTypes(target, { kind: isText, name: isText }, 'target.', cannot);
   const { kind, name } = target;
   const problem =
-    kind && kind !== 'Node' ? notSupportedValue('target.kind', kind, ['Node', '<empty>']) : name ? undefined : requiredValue('target.name');
+    kind && kind !== 'Node'
+      ? notSupportedValue('target.kind', kind, ['Node', '<empty>'])
+      : name
+        ? undefined
+        : requiredValue('target.name');
   if (problem) throw new ApiError(failure(500, undefined, `${problem.field}: ${problem.message}`));
   return textOf(name);
 }
@@ -65,7 +101,11 @@ function demandSame(resource: ResourceType, pod: Metadata, wanted: JsonObject): 
   ] as const) {
     const [asked, own = ''] = [wanted[field], pod[field]];
     if (!asked || asked === own) continue;
-    throw conflict(resource, pod.name, `Precondition failed: ${word} in precondition: ${textOf(asked)}, ${word} in object meta: ${own}`);
+    throw conflict(
+      resource,
+      pod.name,
+      `Precondition failed: ${word} in precondition: ${textOf(asked)}, ${word} in object meta: ${own}`,
+    );
   }
 }
 
@@ -73,4 +113,7 @@ function demandSame(resource: ResourceType, pod: Metadata, wanted: JsonObject): 
 const withNotes = (metadata: Metadata, noted: JsonObject): Metadata =>
   (['annotations', 'labels'] as const)
     .filter((field) => Object.keys(objectAt(noted, field)).length > 0)
-    .reduce((rest, field) => ({ ...rest, [field]: { ...rest[field], ...objectAt(noted, field) } }), metadata);
+    .reduce(
+      (rest, field) => ({ ...rest, [field]: { ...rest[field], ...objectAt(noted, field) } }),
+      metadata,
+    );

@@ -15,7 +15,11 @@ const root = '/openapi/v3';
 export function openApi({ served, store }: ServerContext, path: string): object | undefined {
   if (path === root) {
     const groupVersions = [...new Set(served.all.map(pathOf))];
-    return { paths: Object.fromEntries(groupVersions.map((each) => [each, { serverRelativeURL: `${root}/${each}` }])) };
+    return {
+      paths: Object.fromEntries(
+        groupVersions.map((each) => [each, { serverRelativeURL: `${root}/${each}` }]),
+      ),
+    };
   }
   const resources = resourcesAt(served, path);
   if (resources.length === 0) return undefined;
@@ -23,7 +27,9 @@ export function openApi({ served, store }: ServerContext, path: string): object 
   return {
     openapi: '3.0.0',
     info: { title: 'Kubernetes', version: 'v1.37.0' },
-    paths: Object.fromEntries(resources.map((resource) => [urlOf(resource), { patch: patchOperation(resource) }])),
+    paths: Object.fromEntries(
+      resources.map((resource) => [urlOf(resource), { patch: patchOperation(resource) }]),
+    ),
     components: { schemas: Object.fromEntries(schemas) },
   };
 }
@@ -34,7 +40,10 @@ const resourcesAt = (served: ServedResources, path: string): readonly ResourceDe
 /** Whether the path is that of a document which describes none of its kinds. */
 export function hasNoSchemas({ served, store }: ServerContext, path: string): boolean {
   const resources = resourcesAt(served, path);
-  return resources.length > 0 && resources.every((resource) => namedSchemaOf(store, resource).length === 0);
+  return (
+    resources.length > 0 &&
+    resources.every((resource) => namedSchemaOf(store, resource).length === 0)
+  );
 }
 
 /** For `kubectl explain`, whose own words for a missing schema do not help. It prints plain text with this code, but no Status. */
@@ -45,7 +54,10 @@ export const noSchemas: Answer = {
 };
 
 /** Nothing for a kind whose fields are not described. */
-function namedSchemaOf(store: Store, resource: ResourceDefinition): readonly (readonly [name: string, schema: object])[] {
+function namedSchemaOf(
+  store: Store,
+  resource: ResourceDefinition,
+): readonly (readonly [name: string, schema: object])[] {
   const { group, version, kind } = resource;
   const schema = objectAt(objectAt(definedVersionOf(store, resource), 'schema'), 'openAPIV3Schema');
   if (schema['properties'] === undefined) return [];
@@ -53,13 +65,18 @@ function namedSchemaOf(store: Store, resource: ResourceDefinition): readonly (re
   return [[name, { ...schema, 'x-kubernetes-group-version-kind': [{ group, version, kind }] }]];
 }
 
-const pathOf = (resource: ResourceDefinition): string => `${resource.group ? 'apis' : 'api'}/${apiVersionOf(resource)}`;
+const pathOf = (resource: ResourceDefinition): string =>
+  `${resource.group ? 'apis' : 'api'}/${apiVersionOf(resource)}`;
 
 const urlOf = (resource: ResourceDefinition): string =>
   `/${pathOf(resource)}/${resource.namespaced ? 'namespaces/{namespace}/' : ''}${resource.plural}/{name}`;
 
 const patchOperation = ({ group, version, kind }: ResourceDefinition): object => ({
-  parameters: ['dryRun', 'fieldManager', 'fieldValidation'].map((name) => ({ name, in: 'query', schema: { type: 'string' } })),
+  parameters: ['dryRun', 'fieldManager', 'fieldValidation'].map((name) => ({
+    name,
+    in: 'query',
+    schema: { type: 'string' },
+  })),
   responses: { 200: { description: 'OK' } },
   'x-kubernetes-group-version-kind': { group, version, kind },
 });

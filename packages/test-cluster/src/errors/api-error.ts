@@ -1,5 +1,12 @@
 import type { ResourceType } from '@gardener-inplace/api';
-import { failure, groupKind, groupResource, type Status, type StatusCause, type StatusDetails } from './status.js';
+import {
+  failure,
+  groupKind,
+  groupResource,
+  type Status,
+  type StatusCause,
+  type StatusDetails,
+} from './status.js';
 
 /** A refusal on its way to the client. Thrown inside the server only; callers over HTTP see the Status. */
 export class ApiError extends Error {
@@ -12,8 +19,12 @@ export class ApiError extends Error {
   }
 }
 
-const refuse = (code: number, reason: string | undefined, message: string, details?: StatusDetails): ApiError =>
-  new ApiError(failure(code, reason, message, details));
+const refuse = (
+  code: number,
+  reason: string | undefined,
+  message: string,
+  details?: StatusDetails,
+): ApiError => new ApiError(failure(code, reason, message, details));
 
 const detailsOf = (resource: ResourceType, name: string): StatusDetails => ({
   ...(name && { name }),
@@ -22,9 +33,15 @@ const detailsOf = (resource: ResourceType, name: string): StatusDetails => ({
 });
 
 export const notFound = (resource: ResourceType, name: string): ApiError =>
-  refuse(404, 'NotFound', `${groupResource(resource)} "${name}" not found`, detailsOf(resource, name));
+  refuse(
+    404,
+    'NotFound',
+    `${groupResource(resource)} "${name}" not found`,
+    detailsOf(resource, name),
+  );
 
-export const noSuchPath = (): ApiError => refuse(404, 'NotFound', 'the server could not find the requested resource', {});
+export const noSuchPath = (): ApiError =>
+  refuse(404, 'NotFound', 'the server could not find the requested resource', {});
 
 /** Waiting may help where the object that is in the way is on its way out. */
 export const alreadyExists = (resource: ResourceType, name: string, isLeaving: boolean): ApiError =>
@@ -36,21 +53,40 @@ export const alreadyExists = (resource: ResourceType, name: string, isLeaving: b
   );
 
 export const conflict = (resource: ResourceType, name: string, why: string): ApiError =>
-  refuse(409, 'Conflict', `Operation cannot be fulfilled on ${groupResource(resource)} "${name}": ${why}`, detailsOf(resource, name));
+  refuse(
+    409,
+    'Conflict',
+    `Operation cannot be fulfilled on ${groupResource(resource)} "${name}": ${why}`,
+    detailsOf(resource, name),
+  );
 
 export const staleObject = (resource: ResourceType, name: string): ApiError =>
-  conflict(resource, name, 'the object has been modified; please apply your changes to the latest version and try again');
+  conflict(
+    resource,
+    name,
+    'the object has been modified; please apply your changes to the latest version and try again',
+  );
 
 export const badRequest = (message: string): ApiError => refuse(400, 'BadRequest', message);
 
-export const forbidden = (resource: ResourceType, name: string, why: string, causes: readonly StatusCause[] = []): ApiError =>
+export const forbidden = (
+  resource: ResourceType,
+  name: string,
+  why: string,
+  causes: readonly StatusCause[] = [],
+): ApiError =>
   refuse(403, 'Forbidden', `${groupResource(resource)} "${name}" is forbidden: ${why}`, {
     ...detailsOf(resource, name),
     ...(causes.length > 0 && { causes }),
   });
 
 export const methodNotAllowed = (): ApiError =>
-  refuse(405, 'MethodNotAllowed', 'the server does not allow this method on the requested resource', {});
+  refuse(
+    405,
+    'MethodNotAllowed',
+    'the server does not allow this method on the requested resource',
+    {},
+  );
 
 export const requestTooLarge = (message: string): ApiError =>
   refuse(413, 'RequestEntityTooLarge', `Request entity is too large: ${message}`);
@@ -61,8 +97,15 @@ export const unsupportedMediaType = (message: string, details?: StatusDetails): 
 export const internalError = (message: string): ApiError =>
   refuse(500, 'InternalError', `Internal error occurred: ${message}`, { causes: [{ message }] });
 
-export const tooManyRequests = (message: string, retryAfterSeconds: number, causes: readonly StatusCause[] = []): ApiError =>
-  refuse(429, 'TooManyRequests', message, { ...(causes.length > 0 && { causes }), ...(retryAfterSeconds > 0 && { retryAfterSeconds }) });
+export const tooManyRequests = (
+  message: string,
+  retryAfterSeconds: number,
+  causes: readonly StatusCause[] = [],
+): ApiError =>
+  refuse(429, 'TooManyRequests', message, {
+    ...(causes.length > 0 && { causes }),
+    ...(retryAfterSeconds > 0 && { retryAfterSeconds }),
+  });
 
 export const expired = (message: string): ApiError => refuse(410, 'Expired', message);
 
@@ -84,7 +127,11 @@ export const tooLargeResourceVersion = (asked: string, current: number): ApiErro
 /** No bad request: the real server finds out too late for that. */
 export const unreadableVersion = (version: string): ApiError => {
   const quoted = JSON.stringify(version);
-  return refuse(500, undefined, `resourceVersion: Invalid value: ${quoted}: strconv.ParseUint: parsing ${quoted}: invalid syntax`);
+  return refuse(
+    500,
+    undefined,
+    `resourceVersion: Invalid value: ${quoted}: strconv.ParseUint: parsing ${quoted}: invalid syntax`,
+  );
 };
 
 /** A problem with one field of a written object. */
@@ -128,13 +175,21 @@ export const duplicateValue = (field: string, value: unknown): FieldProblem => (
   message: `Duplicate value: ${JSON.stringify(value)}`,
 });
 
-export const notSupportedValue = (field: string, value: unknown, supported: readonly string[]): FieldProblem => ({
+export const notSupportedValue = (
+  field: string,
+  value: unknown,
+  supported: readonly string[],
+): FieldProblem => ({
   reason: 'FieldValueNotSupported',
   field,
   message: `Unsupported value: ${JSON.stringify(value)}: supported values: ${supported.map((each) => JSON.stringify(each)).join(', ')}`,
 });
 
-export function invalid(resource: ResourceType, name: string, problems: readonly FieldProblem[]): ApiError {
+export function invalid(
+  resource: ResourceType,
+  name: string,
+  problems: readonly FieldProblem[],
+): ApiError {
   const lines = problems.map(({ field, message }) => `${field}: ${message}`);
   const text = lines.length === 1 ? lines[0] : `[${lines.join(', ')}]`;
   return refuse(422, 'Invalid', `${groupKind(resource)} "${name}" is invalid: ${text}`, {

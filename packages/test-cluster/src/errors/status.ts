@@ -27,7 +27,12 @@ export interface Status {
   readonly code?: number;
 }
 
-export const failure = (code: number, reason: string | undefined, message: string, details?: StatusDetails): Status => ({
+export const failure = (
+  code: number,
+  reason: string | undefined,
+  message: string,
+  details?: StatusDetails,
+): Status => ({
   kind: 'Status',
   apiVersion: 'v1',
   metadata: {},
@@ -48,7 +53,9 @@ export const success = (details?: StatusDetails, code?: number): Status => ({
 });
 
 /** `nodes`, or `machines.machine.sapcloud.io`: how messages name a resource. */
-export const groupResource = ({ plural, group }: Pick<ResourceType, 'plural' | 'group'>): string => (group ? `${plural}.${group}` : plural);
+export const groupResource = ({ plural, group }: Pick<ResourceType, 'plural' | 'group'>): string =>
+  group ? `${plural}.${group}` : plural;
 
 /** `Node`, or `Machine.machine.sapcloud.io`: how messages name a kind. */
-export const groupKind = ({ kind, group }: Pick<ResourceType, 'kind' | 'group'>): string => (group ? `${kind}.${group}` : kind);
+export const groupKind = ({ kind, group }: Pick<ResourceType, 'kind' | 'group'>): string =>
+  group ? `${kind}.${group}` : kind;

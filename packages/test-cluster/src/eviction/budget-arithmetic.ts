@@ -18,23 +18,42 @@ const disruptedForMilliseconds = 2 * 60 * 1000;
  * The status of a budget over the pods that it selects. A whole number in `minAvailable` counts against the pods there are; everything
  * else against the pods that their controllers want, rounded up. When those cannot be told, nothing is allowed and all else stays as it was.
  */
-export function budgetStatus(budget: KubeObject, pods: readonly KubeObject[], scaleOf: ExpectedScale, now: Date): BudgetStatus {
+export function budgetStatus(
+  budget: KubeObject,
+  pods: readonly KubeObject[],
+  scaleOf: ExpectedScale,
+  now: Date,
+): BudgetStatus {
   const before = objectAt(budget, 'status');
   const observedGeneration = budget.metadata.generation ?? 0;
   const conditions = (condition: Pick<BudgetCondition, 'status' | 'reason' | 'message'>) =>
-    withCondition(arrayAt(before, 'conditions'), { type: 'DisruptionAllowed', ...condition, observedGeneration }, now);
+    withCondition(
+      arrayAt(before, 'conditions'),
+      { type: 'DisruptionAllowed', ...condition, observedGeneration },
+      now,
+    );
 
   const expected = expectation(objectAt(budget, 'spec'), pods, scaleOf);
   if ('error' in expected) {
-    return { ...before, disruptionsAllowed: 0, conditions: conditions({ status: 'False', reason: 'SyncFailed', message: expected.error }) };
+    return {
+      ...before,
+      disruptionsAllowed: 0,
+      conditions: conditions({ status: 'False', reason: 'SyncFailed', message: expected.error }),
+    };
   }
   const { count: expectedPods, desired: desiredHealthy } = expected;
   const disruptedPods = stillDisrupted(objectAt(before, 'disruptedPods'), pods, now);
   const currentHealthy = pods.filter(
-    (pod) => !pod.metadata.deletionTimestamp && !Object.hasOwn(disruptedPods, pod.metadata.name) && isReady(pod),
+    (pod) =>
+      !pod.metadata.deletionTimestamp &&
+      !Object.hasOwn(disruptedPods, pod.metadata.name) &&
+      isReady(pod),
   ).length;
   const disruptionsAllowed = expectedPods > 0 ? Math.max(0, currentHealthy - desiredHealthy) : 0;
-  const verdict = disruptionsAllowed > 0 ? { status: 'True', reason: 'SufficientPods' } : { status: 'False', reason: 'InsufficientPods' };
+  const verdict =
+    disruptionsAllowed > 0
+      ? { status: 'True', reason: 'SufficientPods' }
+      : { status: 'False', reason: 'InsufficientPods' };
   return {
     observedGeneration,
     ...(Object.keys(disruptedPods).length > 0 && { disruptedPods }),
@@ -46,13 +65,21 @@ export function budgetStatus(budget: KubeObject, pods: readonly KubeObject[], sc
   };
 }
 
-type Expectation = { readonly count: number; readonly desired: number } | { readonly error: string };
+type Expectation =
+  | { readonly count: number; readonly desired: number }
+  | { readonly error: string };
 
-function expectation(spec: JsonObject, pods: readonly KubeObject[], scaleOf: ExpectedScale): Expectation {
+function expectation(
+  spec: JsonObject,
+  pods: readonly KubeObject[],
+  scaleOf: ExpectedScale,
+): Expectation {
   const { minAvailable, maxUnavailable } = spec;
   if (maxUnavailable !== undefined) {
     const count = scaleOf(pods);
-    return typeof count === 'number' ? { count, desired: Math.max(0, count - scaled(maxUnavailable, count)) } : count;
+    return typeof count === 'number'
+      ? { count, desired: Math.max(0, count - scaled(maxUnavailable, count)) }
+      : count;
   }
   if (typeof minAvailable === 'string') {
     const count = scaleOf(pods);
@@ -68,12 +95,21 @@ function scaled(value: unknown, total: number): number {
   return percent === undefined ? 0 : Math.ceil((Number(percent) * total) / 100);
 }
 
-function stillDisrupted(disrupted: JsonObject, pods: readonly KubeObject[], now: Date): Readonly<Record<string, string>> {
-  const waiting = new Set(pods.filter((pod) => !pod.metadata.deletionTimestamp).map((pod) => pod.metadata.name));
+function stillDisrupted(
+  disrupted: JsonObject,
+  pods: readonly KubeObject[],
+  now: Date,
+): Readonly<Record<string, string>> {
+  const waiting = new Set(
+    pods.filter((pod) => !pod.metadata.deletionTimestamp).map((pod) => pod.metadata.name),
+  );
   return Object.fromEntries(
     Object.entries(disrupted)
       .map(([name, since]) => [name, String(since)] as const)
-      .filter(([name, since]) => waiting.has(name) && Date.parse(since) + disruptedForMilliseconds > now.getTime()),
+      .filter(
+        ([name, since]) =>
+          waiting.has(name) && Date.parse(since) + disruptedForMilliseconds > now.getTime(),
+      ),
   );
 }
 
@@ -85,10 +121,16 @@ interface BudgetCondition {
   readonly observedGeneration: number;
 }
 
-function withCondition(conditions: readonly unknown[], condition: BudgetCondition, now: Date): readonly unknown[] {
-  const isSame = (item: unknown): item is JsonObject => isJsonObject(item) && item['type'] === condition.type;
+function withCondition(
+  conditions: readonly unknown[],
+  condition: BudgetCondition,
+  now: Date,
+): readonly unknown[] {
+  const isSame = (item: unknown): item is JsonObject =>
+    isJsonObject(item) && item['type'] === condition.type;
   const before = conditions.find(isSame);
   const isUnmoved = before?.['status'] === condition.status;
-  const lastTransitionTime = (isUnmoved && stringAt(before, 'lastTransitionTime')) || `${now.toISOString().slice(0, 19)}Z`;
+  const lastTransitionTime =
+    (isUnmoved && stringAt(before, 'lastTransitionTime')) || `${now.toISOString().slice(0, 19)}Z`;
   return [...conditions.filter((item) => !isSame(item)), { ...condition, lastTransitionTime }];
 }

@@ -9,10 +9,19 @@ import type { StoreEngine } from '../store/store.js';
 import { budgetStatus } from './budget-arithmetic.js';
 import { expectedScaleFrom } from './expected-scale.js';
 
-const affecting: ReadonlySet<string> = new Set(['/pods', 'apps/replicasets', 'apps/deployments', 'apps/statefulsets']);
+const affecting: ReadonlySet<string> = new Set([
+  '/pods',
+  'apps/replicasets',
+  'apps/deployments',
+  'apps/statefulsets',
+]);
 
 /** The budgets of a pod. */
-export const budgetsOf = (store: StoreEngine, budgets: ResourceDefinition, { metadata }: KubeObject): readonly KubeObject[] =>
+export const budgetsOf = (
+  store: StoreEngine,
+  budgets: ResourceDefinition,
+  { metadata }: KubeObject,
+): readonly KubeObject[] =>
   store
     .entries(budgets, metadata.namespace)
     .map(({ object }) => object)
@@ -27,8 +36,18 @@ function selectorOf(budget: KubeObject) {
 }
 
 /** Keeps the status of every budget true to its pods, right after the turn in which something changed. Returns a function that ends it. */
-export function runDisruptionController(served: ServedResources, store: StoreEngine, now: () => Date): () => void {
-  const pods = served.definitionOf({ group: '', version: 'v1', plural: 'pods', kind: 'Pod', namespaced: true });
+export function runDisruptionController(
+  served: ServedResources,
+  store: StoreEngine,
+  now: () => Date,
+): () => void {
+  const pods = served.definitionOf({
+    group: '',
+    version: 'v1',
+    plural: 'pods',
+    kind: 'Pod',
+    namespaced: true,
+  });
   const budgets = served.definitionOf({
     group: 'policy',
     version: 'v1',
@@ -70,9 +89,12 @@ export function runDisruptionController(served: ServedResources, store: StoreEng
     if (key === 'policy/poddisruptionbudgets') {
       if (change.type !== 'DELETED') mark(change.after.object);
     } else if (key === '/pods') {
-      for (const pod of [change.before?.object, change.after.object]) if (pod) budgetsOf(store, budgets, pod).forEach(mark);
+      for (const pod of [change.before?.object, change.after.object])
+        if (pod) budgetsOf(store, budgets, pod).forEach(mark);
     } else if (affecting.has(key)) {
-      store.entries(budgets, change.after.object.metadata.namespace).forEach(({ object }) => mark(object));
+      store
+        .entries(budgets, change.after.object.metadata.namespace)
+        .forEach(({ object }) => mark(object));
     }
   };
 

@@ -1,7 +1,14 @@
 import { ApiError, forbidden, notFound, tooManyRequests } from '../errors/api-error.js';
 import { failure, success } from '../errors/status.js';
 import { isDryRun, nameOf, withDryRun, type Answer, type ApiRequest } from '../http/api-request.js';
-import { arrayAt, isJsonObject, objectAt, stringAt, withField, type JsonObject } from '../json/json-object.js';
+import {
+  arrayAt,
+  isJsonObject,
+  objectAt,
+  stringAt,
+  withField,
+  type JsonObject,
+} from '../json/json-object.js';
 import type { KubeObject } from '../kube-object.js';
 import { isReady } from '../kinds/pod.js';
 import { demandAbout } from '../objects/demand-about.js';
@@ -19,8 +26,16 @@ const secondsToWaitForStatus = 10;
 /** POST pods/NAME/eviction: a deletion that the pod's budget must allow. */
 export async function evict(context: ServerContext, request: ApiRequest): Promise<Answer> {
   const eviction = parseBody(request);
-  demandAbout(eviction, request, { kind: 'Eviction', apiVersions: ['policy/v1', 'policy/v1beta1'] });
-  demandTypes(eviction, { deleteOptions: isObject }, '', 'Eviction cannot be handled as an Eviction');
+  demandAbout(eviction, request, {
+    kind: 'Eviction',
+    apiVersions: ['policy/v1', 'policy/v1beta1'],
+  });
+  demandTypes(
+    eviction,
+    { deleteOptions: isObject },
+    '',
+    'Eviction cannot be handled as an Eviction',
+  );
   const name = nameOf(request);
   const isDry = isDryRun(request) || wantsDryRun(objectAt(eviction, 'deleteOptions'));
   const options = readDeleteOptions(objectAt(eviction, 'deleteOptions'));
@@ -39,7 +54,8 @@ export async function evict(context: ServerContext, request: ApiRequest): Promis
   context.namespaces.demandStaying(namespace ?? '', { resource, name });
 
   const budget = isFree(before.object) ? undefined : budgetFor(context, before.object);
-  if (budget && !passesUnhealthy(budget, before.object)) takeDisruption(context, budget, name, isDry);
+  if (budget && !passesUnhealthy(budget, before.object))
+    takeDisruption(context, budget, name, isDry);
   // Too late for the budget, as in the real server: what was taken is given back only once the pod is seen to have survived.
   checkPreconditions(resource, before, options);
   if (!isDry) markDisrupted(context, request, before.object);
@@ -54,18 +70,30 @@ export async function evict(context: ServerContext, request: ApiRequest): Promis
 /** Pods that no longer, or not yet, serve anyone need no budget. */
 function isFree(pod: KubeObject): boolean {
   const phase = stringAt(objectAt(pod, 'status'), 'phase');
-  return phase === 'Pending' || phase === 'Succeeded' || phase === 'Failed' || pod.metadata.deletionTimestamp !== undefined;
+  return (
+    phase === 'Pending' ||
+    phase === 'Succeeded' ||
+    phase === 'Failed' ||
+    pod.metadata.deletionTimestamp !== undefined
+  );
 }
 
 function budgetFor({ served, store }: ServerContext, pod: KubeObject): KubeObject | undefined {
   const [budget, ...more] = budgetsOf(store, budgetResource(served), pod);
   if (more.length === 0) return budget;
-  const message = 'This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.';
+  const message =
+    'This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.';
   throw new ApiError(failure(500, undefined, message));
 }
 
 const budgetResource = (served: ServerContext['served']) =>
-  served.definitionOf({ group: 'policy', version: 'v1', plural: 'poddisruptionbudgets', kind: 'PodDisruptionBudget', namespaced: true });
+  served.definitionOf({
+    group: 'policy',
+    version: 'v1',
+    plural: 'poddisruptionbudgets',
+    kind: 'PodDisruptionBudget',
+    namespaced: true,
+  });
 
 /** A pod that is not ready takes nothing from a budget that is met; with `AlwaysAllow` from none. */
 function passesUnhealthy(budget: KubeObject, pod: KubeObject): boolean {
@@ -76,7 +104,12 @@ function passesUnhealthy(budget: KubeObject, pod: KubeObject): boolean {
 }
 
 /** Takes one disruption from the budget, in the same turn as it is checked. */
-function takeDisruption({ served, store, now }: ServerContext, budget: KubeObject, podName: string, isDry: boolean): void {
+function takeDisruption(
+  { served, store, now }: ServerContext,
+  budget: KubeObject,
+  podName: string,
+  isDry: boolean,
+): void {
   const resource = budgetResource(served);
   const status = objectAt(budget, 'status');
   const refuse = (message: string, retryAfterSeconds: number) => {
@@ -85,23 +118,39 @@ function takeDisruption({ served, store, now }: ServerContext, budget: KubeObjec
   };
   const { name, generation = 0 } = budget.metadata;
   if (Number(status['observedGeneration'] ?? 0) < generation) {
-    throw refuse(`The disruption budget ${name} is still being processed by the server.`, secondsToWaitForStatus);
+    throw refuse(
+      `The disruption budget ${name} is still being processed by the server.`,
+      secondsToWaitForStatus,
+    );
   }
   const allowed = Number(status['disruptionsAllowed'] ?? 0);
   if (allowed < 0) throw forbidden(resource, name, 'pdb disruptions allowed is negative');
   if (Object.keys(objectAt(status, 'disruptedPods')).length > mostDisruptedPods) {
-    throw forbidden(resource, name, 'DisruptedPods map too big - too many evictions not confirmed by PDB controller');
+    throw forbidden(
+      resource,
+      name,
+      'DisruptedPods map too big - too many evictions not confirmed by PDB controller',
+    );
   }
   if (allowed === 0) throw refuse(whyNone(budget), 0);
   if (isDry) return;
   const disruptedPods = { ...objectAt(status, 'disruptedPods'), [podName]: timestamp(now()) };
-  store.write(resource, withField(budget, 'status', { ...status, disruptionsAllowed: allowed - 1, disruptedPods }) as KubeObject);
+  store.write(
+    resource,
+    withField(budget, 'status', {
+      ...status,
+      disruptionsAllowed: allowed - 1,
+      disruptedPods,
+    }) as KubeObject,
+  );
 }
 
 function whyNone(budget: KubeObject): string {
   const status = objectAt(budget, 'status');
   const { name } = budget.metadata;
-  const failed = arrayAt(status, 'conditions').find((condition) => isJsonObject(condition) && condition['reason'] === 'SyncFailed');
+  const failed = arrayAt(status, 'conditions').find(
+    (condition) => isJsonObject(condition) && condition['reason'] === 'SyncFailed',
+  );
   if (isJsonObject(failed)) {
     return `The disruption budget ${name} does not allow evicting pods currently because it failed sync: ${String(failed['message'])}`;
   }
@@ -112,7 +161,11 @@ function whyNone(budget: KubeObject): string {
 }
 
 /** The pod says why it goes. */
-function markDisrupted({ store, now }: ServerContext, { resource }: ApiRequest, pod: KubeObject): void {
+function markDisrupted(
+  { store, now }: ServerContext,
+  { resource }: ApiRequest,
+  pod: KubeObject,
+): void {
   const condition = {
     type: 'DisruptionTarget',
     status: 'True',
@@ -121,9 +174,13 @@ function markDisrupted({ store, now }: ServerContext, { resource }: ApiRequest, 
     lastTransitionTime: timestamp(now()),
   };
   const status = objectAt(pod, 'status');
-  const isOfType = (each: unknown): each is JsonObject => isJsonObject(each) && each['type'] === condition.type;
+  const isOfType = (each: unknown): each is JsonObject =>
+    isJsonObject(each) && each['type'] === condition.type;
   const conditions = arrayAt(status, 'conditions');
   if (conditions.some((each) => isOfType(each) && each['status'] === 'True')) return;
   const others = conditions.filter((each) => !isOfType(each));
-  store.write(resource, withField(pod, 'status', { ...status, conditions: [...others, condition] }) as KubeObject);
+  store.write(
+    resource,
+    withField(pod, 'status', { ...status, conditions: [...others, condition] }) as KubeObject,
+  );
 }

@@ -7,7 +7,13 @@ import type { StoreEngine } from '../store/store.js';
 import type { ExpectedScale } from './budget-arithmetic.js';
 
 /** Kinds that have a scale: what they want is in `spec.replicas`. */
-const scalable: ReadonlySet<string> = new Set(['ReplicaSet', 'Deployment', 'StatefulSet', 'MachineSet', 'MachineDeployment']);
+const scalable: ReadonlySet<string> = new Set([
+  'ReplicaSet',
+  'Deployment',
+  'StatefulSet',
+  'MachineSet',
+  'MachineDeployment',
+]);
 
 /** Sums what the controllers of the pods want; a ReplicaSet of a Deployment stands for the Deployment. Pods without a controller don't count. */
 export const expectedScaleFrom =
@@ -25,8 +31,15 @@ export const expectedScaleFrom =
       const set = scalable.has(owner.kind) ? find(owner, pod.metadata.namespace) : undefined;
       if (!set) return { error: `found no controllers for pod "${pod.metadata.name}"` };
       const parent = controllerOf(set);
-      const controller = (set.kind === 'ReplicaSet' && parent?.kind === 'Deployment' && find(parent, pod.metadata.namespace)) || set;
-      wanted.set(controller.metadata.uid ?? '', Number(objectAt(controller, 'spec')['replicas'] ?? 1));
+      const controller =
+        (set.kind === 'ReplicaSet' &&
+          parent?.kind === 'Deployment' &&
+          find(parent, pod.metadata.namespace)) ||
+        set;
+      wanted.set(
+        controller.metadata.uid ?? '',
+        Number(objectAt(controller, 'spec')['replicas'] ?? 1),
+      );
     }
     return [...wanted.values()].reduce((sum, replicas) => sum + replicas, 0);
   };

@@ -1,5 +1,14 @@
 /** The verb of a request. */
-export type Verb = 'get' | 'list' | 'watch' | 'create' | 'update' | 'patch' | 'delete' | 'deletecollection' | 'discovery';
+export type Verb =
+  | 'get'
+  | 'list'
+  | 'watch'
+  | 'create'
+  | 'update'
+  | 'patch'
+  | 'delete'
+  | 'deletecollection'
+  | 'discovery';
 
 /** Selects the requests that a fault applies to. An omitted field matches everything. */
 export interface FaultMatch {

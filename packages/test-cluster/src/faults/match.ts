@@ -12,24 +12,37 @@ function verbsOf(effect: FaultEffect): readonly Verb[] | undefined {
   return undefined;
 }
 
-const wantedVerbs = ({ verb }: FaultMatch): readonly Verb[] | undefined => (verb === undefined ? undefined : [verb].flat());
+const wantedVerbs = ({ verb }: FaultMatch): readonly Verb[] | undefined =>
+  verb === undefined ? undefined : [verb].flat();
 
 /** A fault that can hit nothing, or cannot be carried out, is a mistake in the test. */
 export function checkFault({ match = {}, effect }: Fault): void {
   const lack = lackOf(effect);
   if (lack) throw new TypeError(`a fault of type ${effect.type} needs ${lack}`);
   const [possible, wanted] = [verbsOf(effect), wantedVerbs(match)];
-  if (possible === undefined || wanted === undefined || wanted.some((verb) => possible.includes(verb))) return;
+  if (
+    possible === undefined ||
+    wanted === undefined ||
+    wanted.some((verb) => possible.includes(verb))
+  )
+    return;
   const what = 'afterWrite' in effect ? `${effect.type} with afterWrite` : effect.type;
-  throw new TypeError(`a fault of type ${what} applies only to ${possible.join(', ')}; it can never match ${wanted.join(', ')}`);
+  throw new TypeError(
+    `a fault of type ${what} applies only to ${possible.join(', ')}; it can never match ${wanted.join(', ')}`,
+  );
 }
 
 function lackOf(effect: FaultEffect): string | undefined {
-  if (effect.type === 'error' && !(Number.isInteger(effect.code) && effect.code >= 200 && effect.code <= 599)) {
+  if (
+    effect.type === 'error' &&
+    !(Number.isInteger(effect.code) && effect.code >= 200 && effect.code <= 599)
+  ) {
     return `a code from 200 to 599, not ${effect.code}`;
   }
-  if (effect.type === 'lag' && !(effect.milliseconds >= 0)) return `milliseconds, not ${effect.milliseconds}`;
-  if (effect.type === 'drip' && !(effect.bytes >= 1)) return `at least 1 byte at a time, not ${effect.bytes}`;
+  if (effect.type === 'lag' && !(effect.milliseconds >= 0))
+    return `milliseconds, not ${effect.milliseconds}`;
+  if (effect.type === 'drip' && !(effect.bytes >= 1))
+    return `at least 1 byte at a time, not ${effect.bytes}`;
   if (effect.type === 'stale' && !/^\d+$/.test(effect.resourceVersion)) {
     return `a whole number as resourceVersion, not ${effect.resourceVersion}`;
   }
@@ -37,7 +50,8 @@ function lackOf(effect: FaultEffect): string | undefined {
 }
 
 export function matches(match: FaultMatch, effect: FaultEffect, request: RequestFacts): boolean {
-  const isHit = (verbs: readonly Verb[] | undefined): boolean => verbs === undefined || verbs.includes(request.verb);
+  const isHit = (verbs: readonly Verb[] | undefined): boolean =>
+    verbs === undefined || verbs.includes(request.verb);
   return (
     isHit(verbsOf(effect)) &&
     isHit(wantedVerbs(match)) &&
@@ -46,6 +60,8 @@ export function matches(match: FaultMatch, effect: FaultEffect, request: Request
     (match.namespace === undefined || match.namespace === request.namespace) &&
     (match.name === undefined || match.name === request.name) &&
     (match.userAgent === undefined ||
-      (typeof match.userAgent === 'string' ? request.userAgent.includes(match.userAgent) : match.userAgent.test(request.userAgent)))
+      (typeof match.userAgent === 'string'
+        ? request.userAgent.includes(match.userAgent)
+        : match.userAgent.test(request.userAgent)))
   );
 }

@@ -26,7 +26,8 @@ export interface Answer {
   readonly warnings?: readonly string[];
 }
 
-export const isDryRun = ({ query }: Pick<ApiRequest, 'query'>): boolean => query.getAll('dryRun').includes('All');
+export const isDryRun = ({ query }: Pick<ApiRequest, 'query'>): boolean =>
+  query.getAll('dryRun').includes('All');
 
 /** The request as a dry run, or as none, whatever its query says. */
 export function withDryRun(request: ApiRequest, isDry: boolean): ApiRequest {

@@ -14,11 +14,15 @@ const coreNames: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Both ways, so that a selector with the names of events.k8s.io is refused. */
-const swapped: ReadonlyMap<string, string> = new Map([...coreNames, ...[...coreNames].map(([name, core]) => [core, name] as const)]);
+const swapped: ReadonlyMap<string, string> = new Map([
+  ...coreNames,
+  ...[...coreNames].map(([name, core]) => [core, name] as const),
+]);
 
 /** The same read of events.k8s.io. Undefined unless the request reads Events of the core API. */
 export function storedEventsUrl(method: string | undefined, url: URL): URL | undefined {
-  if (method !== 'GET' || !/^\/api\/v1\/(namespaces\/[^/]+\/)?events(\/|$)/.test(url.pathname)) return undefined;
+  if (method !== 'GET' || !/^\/api\/v1\/(namespaces\/[^/]+\/)?events(\/|$)/.test(url.pathname))
+    return undefined;
   const stored = new URL(url);
   stored.pathname = url.pathname.replace('/api/', '/apis/events.k8s.io/');
   const selector = url.searchParams.get('fieldSelector') ?? '';
@@ -30,7 +34,9 @@ export function storedEventsUrl(method: string | undefined, url: URL): URL | und
 }
 
 function coreEvent(event: JsonObject): JsonObject {
-  const renamed = Object.fromEntries(Object.entries(event).map(([field, value]) => [coreNames.get(field) ?? field, value]));
+  const renamed = Object.fromEntries(
+    Object.entries(event).map(([field, value]) => [coreNames.get(field) ?? field, value]),
+  );
   return { source: {}, firstTimestamp: null, lastTimestamp: null, ...renamed };
 }
 

@@ -3,7 +3,13 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { requesterOf } from '../admission/requester.js';
 import { discover } from '../discovery/discovery.js';
 import { hasNoSchemas, noSchemas, openApi } from '../discovery/open-api.js';
-import { ApiError, internalError, noSuchPath, staleObject, tooLargeResourceVersion } from '../errors/api-error.js';
+import {
+  ApiError,
+  internalError,
+  noSuchPath,
+  staleObject,
+  tooLargeResourceVersion,
+} from '../errors/api-error.js';
 import { failure } from '../errors/status.js';
 import type { FaultEngine } from '../faults/faults.js';
 import type { FaultEffect, RequestFacts } from '../faults/fault.js';
@@ -32,26 +38,39 @@ export interface HandlerParts {
 }
 
 /** Carries out one request, troubles included. Never rejects. */
-export async function handle(parts: HandlerParts, message: IncomingMessage, response: ServerResponse): Promise<void> {
+export async function handle(
+  parts: HandlerParts,
+  message: IncomingMessage,
+  response: ServerResponse,
+): Promise<void> {
   let answer: Answer | undefined;
   try {
     response.setHeader('Date', parts.context.now().toUTCString());
     answer = await answerTo(parts, message, response);
   } catch (error) {
     if (parts.stopped.aborted) return;
-    answer = answerStatus(error instanceof ApiError ? error.status : internalError(String(error)).status);
+    answer = answerStatus(
+      error instanceof ApiError ? error.status : internalError(String(error)).status,
+    );
   }
   if (!answer || response.writableEnded) return;
   try {
     sendAnswer(response, withMetadataOnly(answer, message.headers.accept));
   } catch (error) {
     // A webhook can ask for a code or a header that HTTP cannot carry.
-    sendAnswer(response, answerStatus(internalError(`the answer cannot be sent: ${(error as Error).message}`).status));
+    sendAnswer(
+      response,
+      answerStatus(internalError(`the answer cannot be sent: ${(error as Error).message}`).status),
+    );
   }
 }
 
 /** Undefined when the answer was given another way: a stream, a reset, silence. */
-async function answerTo(parts: HandlerParts, message: IncomingMessage, response: ServerResponse): Promise<Answer | undefined> {
+async function answerTo(
+  parts: HandlerParts,
+  message: IncomingMessage,
+  response: ServerResponse,
+): Promise<Answer | undefined> {
   const asked = new URL(`http://localhost${message.url ?? '/'}`);
   const eventsUrl = storedEventsUrl(message.method, asked);
   const url = eventsUrl ?? asked;
@@ -59,11 +78,18 @@ async function answerTo(parts: HandlerParts, message: IncomingMessage, response:
   const body = await readBody(message);
   const target = targetOf(parts.context.served, url.pathname);
   const facts: RequestFacts = target
-    ? { verb: verbOf(message.method ?? 'GET', target, url.searchParams), ...target, resource: target.resource.plural, userAgent }
+    ? {
+        verb: verbOf(message.method ?? 'GET', target, url.searchParams),
+        ...target,
+        resource: target.resource.plural,
+        userAgent,
+      }
     : { verb: 'discovery', userAgent };
   parts.onRequest(facts);
   const effects = parts.faults.take(facts);
-  for (const effect of effects) if (effect.type === 'latency') await delay(effect.milliseconds, undefined, { signal: parts.stopped });
+  for (const effect of effects)
+    if (effect.type === 'latency')
+      await delay(effect.milliseconds, undefined, { signal: parts.stopped });
   const fault = effects.find(({ type }) => type !== 'latency');
   const request = target && {
     ...target,
@@ -76,12 +102,15 @@ async function answerTo(parts: HandlerParts, message: IncomingMessage, response:
   };
   return underFault(fault, parts, request, response, async () => {
     if (!request) return discoveryAnswer(parts.context, url.pathname, message);
-    const view = eventsUrl ? coreEventsView : tableViewOf(parts.context, request, message.headers.accept ?? '');
+    const view = eventsUrl
+      ? coreEventsView
+      : tableViewOf(parts.context, request, message.headers.accept ?? '');
     return resourceAnswer(parts, request, response, fault, view);
   });
 }
 
-const mediaType = (message: IncomingMessage): string => (message.headers['content-type'] ?? '').split(';')[0]?.trim() ?? '';
+const mediaType = (message: IncomingMessage): string =>
+  (message.headers['content-type'] ?? '').split(';')[0]?.trim() ?? '';
 
 async function underFault(
   fault: FaultEffect | undefined,
@@ -103,7 +132,10 @@ async function underFault(
     case 'conflict':
       throw request ? staleObject(request.resource, request.name ?? '') : noSuchPath();
     case 'behind':
-      throw tooLargeResourceVersion(request?.query.get('resourceVersion') ?? '0', context.store.revision);
+      throw tooLargeResourceVersion(
+        request?.query.get('resourceVersion') ?? '0',
+        context.store.revision,
+      );
     case 'drip': {
       const answer = await carryOut();
       if (answer) await dripAnswer(response, answer, fault, stopped);
@@ -125,7 +157,12 @@ const reasons: Readonly<Record<number, string>> = {
   504: 'Timeout',
 };
 
-function faultStatus({ code, reason = reasons[code], message, retryAfterSeconds }: Extract<FaultEffect, { type: 'error' }>) {
+function faultStatus({
+  code,
+  reason = reasons[code],
+  message,
+  retryAfterSeconds,
+}: Extract<FaultEffect, { type: 'error' }>) {
   return failure(
     code,
     reason,
@@ -135,13 +172,24 @@ function faultStatus({ code, reason = reasons[code], message, retryAfterSeconds 
 }
 
 /** A version of a group that nobody serves is no part of the API: its answer is no Status. */
-const pageNotFound: Answer = { code: 404, body: '404 page not found\n', headers: { 'Content-Type': 'text/plain; charset=utf-8' } };
+const pageNotFound: Answer = {
+  code: 404,
+  body: '404 page not found\n',
+  headers: { 'Content-Type': 'text/plain; charset=utf-8' },
+};
 
-function discoveryAnswer(context: ServerContext, path: string, { headers }: IncomingMessage): Answer {
-  if (['/healthz', '/livez', '/readyz'].includes(path)) return { code: 200, body: 'ok', headers: { 'Content-Type': 'text/plain' } };
-  if (headers['kubectl-command'] === 'kubectl explain' && hasNoSchemas(context, path)) return noSchemas;
+function discoveryAnswer(
+  context: ServerContext,
+  path: string,
+  { headers }: IncomingMessage,
+): Answer {
+  if (['/healthz', '/livez', '/readyz'].includes(path))
+    return { code: 200, body: 'ok', headers: { 'Content-Type': 'text/plain' } };
+  if (headers['kubectl-command'] === 'kubectl explain' && hasNoSchemas(context, path))
+    return noSchemas;
   const found = discover(context.served, path) ?? openApi(context, path);
-  if (!found && path.startsWith('/apis/') && !isServedVersion(context.served, path)) return pageNotFound;
+  if (!found && path.startsWith('/apis/') && !isServedVersion(context.served, path))
+    return pageNotFound;
   if (!found) throw noSuchPath();
   return answerObject(200, found);
 }
@@ -155,12 +203,19 @@ async function resourceAnswer(
 ): Promise<Answer | undefined> {
   if (request.verb === 'watch') {
     const begin = () => {
-      const sink = fault?.type === 'lag' ? lagging(watchSink(response), fault.milliseconds) : watchSink(response);
+      const sink =
+        fault?.type === 'lag'
+          ? lagging(watchSink(response), fault.milliseconds)
+          : watchSink(response);
       return view ? sinkThrough(view, sink) : sink;
     };
     openWatch(context, request, { hub, begin, fault: fault?.type === 'watch' ? fault : undefined });
     return undefined;
   }
-  const answer = await dispatch(context, request, fault?.type === 'stale' ? Number(fault.resourceVersion) : undefined);
+  const answer = await dispatch(
+    context,
+    request,
+    fault?.type === 'stale' ? Number(fault.resourceVersion) : undefined,
+  );
   return view ? answerThrough(view, request, answer) : answer;
 }

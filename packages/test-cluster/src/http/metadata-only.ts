@@ -10,8 +10,23 @@ export function withMetadataOnly(answer: Answer, accept = ''): Answer {
   const wanted = offers.find(([type]) => type === 'application/json') ?? [];
   const isAsked = parameters.every((each) => wanted.includes(each));
   if (!isAsked || answer.code !== 200 || !answer.body.startsWith('{')) return answer;
-  const { metadata, items } = JSON.parse(answer.body) as { readonly metadata?: object; readonly items?: readonly KubeObject[] };
+  const { metadata, items } = JSON.parse(answer.body) as {
+    readonly metadata?: object;
+    readonly items?: readonly KubeObject[];
+  };
   if (items === undefined) return answer;
-  const partial = items.map((item) => ({ kind: 'PartialObjectMetadata', apiVersion, metadata: item.metadata }));
-  return { ...answer, body: JSON.stringify({ kind: 'PartialObjectMetadataList', apiVersion, metadata, items: partial }) };
+  const partial = items.map((item) => ({
+    kind: 'PartialObjectMetadata',
+    apiVersion,
+    metadata: item.metadata,
+  }));
+  return {
+    ...answer,
+    body: JSON.stringify({
+      kind: 'PartialObjectMetadataList',
+      apiVersion,
+      metadata,
+      items: partial,
+    }),
+  };
 }

@@ -13,7 +13,9 @@ export async function readBody(message: IncomingMessage): Promise<string> {
     if (size <= limitBytes) chunks.push(chunk);
   }
   if (size > limitBytes) {
-    throw new ApiError(failure(413, 'RequestEntityTooLarge', `Request entity too large: limit is ${limitBytes}`));
+    throw new ApiError(
+      failure(413, 'RequestEntityTooLarge', `Request entity too large: limit is ${limitBytes}`),
+    );
   }
   return Buffer.concat(chunks).toString('utf8');
 }

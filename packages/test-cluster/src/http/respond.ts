@@ -10,7 +10,12 @@ export function sendAnswer(response: ServerResponse, answer: Answer): void {
 }
 
 /** The answer in pieces; a client that goes away, or a server that stops, ends it. */
-export async function dripAnswer(response: ServerResponse, answer: Answer, pace: Pace, stopped: AbortSignal): Promise<void> {
+export async function dripAnswer(
+  response: ServerResponse,
+  answer: Answer,
+  pace: Pace,
+  stopped: AbortSignal,
+): Promise<void> {
   writeHead(response, answer);
   const body = Buffer.from(answer.body);
   for (let at = 0; at < body.length && !response.destroyed; at += pace.bytes) {
@@ -26,7 +31,8 @@ interface Pace {
 }
 
 /** In UTF-8: a header is written byte by byte. */
-const warningHeader = (text: string): string => `299 - ${Buffer.from(JSON.stringify(text)).toString('latin1')}`;
+const warningHeader = (text: string): string =>
+  `299 - ${Buffer.from(JSON.stringify(text)).toString('latin1')}`;
 
 function writeHead(response: ServerResponse, { code, body, headers, warnings = [] }: Answer): void {
   response.writeHead(code, {
@@ -47,13 +53,17 @@ export function resetConnection(response: ServerResponse): void {
 
 /** Starts a stream: the head goes out at once, so that the client knows that it is connected. */
 export function watchSink(response: ServerResponse): WatchSink {
-  response.writeHead(200, { 'Content-Type': 'application/json', 'Cache-Control': 'no-cache, private' });
+  response.writeHead(200, {
+    'Content-Type': 'application/json',
+    'Cache-Control': 'no-cache, private',
+  });
   response.flushHeaders();
   return {
     write: (text) => void response.write(text),
     end: (text) => void (text === undefined ? response.end() : response.end(text)),
     reset: () => resetConnection(response),
     // The client may have left while a fault delayed its request.
-    onClose: (listener) => void (response.destroyed ? queueMicrotask(listener) : response.once('close', listener)),
+    onClose: (listener) =>
+      void (response.destroyed ? queueMicrotask(listener) : response.once('close', listener)),
   };
 }

@@ -20,13 +20,16 @@ export function targetOf(served: ServedResources, path: string): Target | undefi
   if (group === undefined || version === undefined) return undefined;
   const [first, second, third] = rest;
   const isInNamespace =
-    first === 'namespaces' && third !== undefined && !(group === '' && ['status', 'finalize'].includes(third) && rest.length === 3);
+    first === 'namespaces' &&
+    third !== undefined &&
+    !(group === '' && ['status', 'finalize'].includes(third) && rest.length === 3);
   const [plural, name, subresource, ...tooMany] = isInNamespace ? rest.slice(2) : rest;
   const namespace = isInNamespace ? second : undefined;
   if (plural === undefined || tooMany.length > 0) return undefined;
   const resource = served.find(group, version, plural);
   if (!resource) return undefined;
-  if (resource.namespaced ? name !== undefined && namespace === undefined : namespace !== undefined) return undefined;
+  if (resource.namespaced ? name !== undefined && namespace === undefined : namespace !== undefined)
+    return undefined;
   if (subresource !== undefined && !resource.subresources.includes(subresource)) return undefined;
   return { resource, namespace, name, subresource };
 }
@@ -48,9 +51,14 @@ function stepsOf(path: string): readonly string[] {
 }
 
 /** What is asked of it. */
-export function verbOf(method: string, { resource, namespace, name, subresource }: Target, query: URLSearchParams): Verb {
+export function verbOf(
+  method: string,
+  { resource, namespace, name, subresource }: Target,
+  query: URLSearchParams,
+): Verb {
   const isCollection = name === undefined;
-  if (method !== 'POST' && ['eviction', 'binding'].includes(subresource ?? '')) throw methodNotAllowed();
+  if (method !== 'POST' && ['eviction', 'binding'].includes(subresource ?? ''))
+    throw methodNotAllowed();
   if (method === 'DELETE' && subresource === 'scale') throw methodNotAllowed();
   switch (method) {
     case 'GET':

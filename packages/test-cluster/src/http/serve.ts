@@ -26,7 +26,9 @@ export async function serve(options: {
   readonly onRequest: RequestListener;
 }): Promise<Serving> {
   const { tls } = options;
-  const server = tls ? createTlsServer({ ...idle, cert: tls.certificate, key: tls.key }) : createServer(idle);
+  const server = tls
+    ? createTlsServer({ ...idle, cert: tls.certificate, key: tls.key })
+    : createServer(idle);
   server.on('request', options.onRequest);
   const sockets = trackSockets(server);
   await listen(server, options.port);

@@ -8,7 +8,10 @@ export function withoutNulls<T>(value: T): T {
   }
   if (!isJsonObject(value)) return value;
   const before = Object.entries(value);
-  const after = before.filter(([, each]) => each !== null).map(([field, each]) => [field, withoutNulls(each)] as const);
-  const isSame = after.length === before.length && after.every(([, each], index) => each === before[index]?.[1]);
+  const after = before
+    .filter(([, each]) => each !== null)
+    .map(([field, each]) => [field, withoutNulls(each)] as const);
+  const isSame =
+    after.length === before.length && after.every(([, each], index) => each === before[index]?.[1]);
   return isSame ? value : (Object.fromEntries(after) as T);
 }

@@ -9,7 +9,13 @@ const maps = ['data', 'binaryData'];
 
 export const configMapRules: KindRules = {
   textMaps: ['data', 'binaryData'],
-  decode: (object, cannot) => demandTypes(object, { data: mapOf(isText), binaryData: mapOf(isBytes), immutable: isFlag }, '', cannot),
+  decode: (object, cannot) =>
+    demandTypes(
+      object,
+      { data: mapOf(isText), binaryData: mapOf(isBytes), immutable: isFlag },
+      '',
+      cannot,
+    ),
   settle: (configMap) => settledMaps(configMap, maps),
   validate: (configMap) => [
     ...dataProblems('data', configMap['data']),

@@ -10,7 +10,9 @@ export const dataProblems = (field: string, data: unknown): readonly FieldProble
   Object.keys(isJsonObject(data) ? data : {}).flatMap((key) =>
     [
       ...(key.length > 253 ? ['must be no more than 253 bytes'] : []),
-      ...(dataKey.test(key) ? [] : ["a valid config key must consist of alphanumeric characters, '-', '_' or '.'"]),
+      ...(dataKey.test(key)
+        ? []
+        : ["a valid config key must consist of alphanumeric characters, '-', '_' or '.'"]),
       ...(key === '.'
         ? ["must not be '.'"]
         : key === '..'
@@ -22,15 +24,26 @@ export const dataProblems = (field: string, data: unknown): readonly FieldProble
   );
 
 /** What is `immutable` stays so, with what is in it. */
-export function frozenProblems(before: KubeObject, after: KubeObject, maps: readonly string[]): readonly FieldProblem[] {
+export function frozenProblems(
+  before: KubeObject,
+  after: KubeObject,
+  maps: readonly string[],
+): readonly FieldProblem[] {
   if (before['immutable'] !== true) return [];
   const why = 'field is immutable when `immutable` is set';
   return [
     ...(after['immutable'] === true ? [] : [forbiddenValue('immutable', why)]),
-    ...maps.filter((field) => !deepEqual(before[field], after[field])).map((field) => forbiddenValue(field, why)),
+    ...maps
+      .filter((field) => !deepEqual(before[field], after[field]))
+      .map((field) => forbiddenValue(field, why)),
   ];
 }
 
 /** Empty maps are left out. */
 export const settledMaps = (object: KubeObject, maps: readonly string[]): KubeObject =>
-  without(object, ...maps.filter((field) => isJsonObject(object[field]) && Object.keys(object[field]).length === 0)) as KubeObject;
+  without(
+    object,
+    ...maps.filter(
+      (field) => isJsonObject(object[field]) && Object.keys(object[field]).length === 0,
+    ),
+  ) as KubeObject;

@@ -27,19 +27,30 @@ const types = {
   series: isObject,
   regarding: isObject,
   related: isObject,
-  ...Object.fromEntries(['reportingController', 'reportingInstance', 'action', 'reason', 'note', 'type'].map((field) => [field, isText])),
+  ...Object.fromEntries(
+    ['reportingController', 'reportingInstance', 'action', 'reason', 'note', 'type'].map(
+      (field) => [field, isText],
+    ),
+  ),
 };
 
 export const eventRules: KindRules = {
   decode: (object, cannot) => {
     demandTypes(object, types, '', cannot);
-    demandTypes(objectAt(object, 'series'), { count: isWhole, lastObservedTime: isMicroTime }, 'series.', cannot);
+    demandTypes(
+      objectAt(object, 'series'),
+      { count: isWhole, lastObservedTime: isMicroTime },
+      'series.',
+      cannot,
+    );
   },
   validate: (event) => [...wrongNamespace(event), ...(event['eventTime'] ? ofNews(event) : [])],
   validateCreate: (event) => [
     ...seriesProblems(event),
     ...(event['eventTime'] ? [] : [requiredValue('eventTime')]),
-    ...(event['type'] === 'Normal' || event['type'] === 'Warning' ? [] : [invalidValue('type', '', 'has invalid value')]),
+    ...(event['type'] === 'Normal' || event['type'] === 'Warning'
+      ? []
+      : [invalidValue('type', '', 'has invalid value')]),
   ],
   validateUpdate: (before, after) => [
     ...(deepEqual(before['series'], after['series']) ? [] : seriesProblems(after)),
@@ -64,18 +75,28 @@ const ofNews = (event: KubeObject): readonly FieldProblem[] => [
   ...tooLong(event, 'note', longestNote, 'message'),
 ];
 
-const required = (event: KubeObject, field: string): readonly FieldProblem[] => (stringAt(event, field) ? [] : [requiredValue(field)]);
+const required = (event: KubeObject, field: string): readonly FieldProblem[] =>
+  stringAt(event, field) ? [] : [requiredValue(field)];
 
-function tooLong(event: KubeObject, field: string, limit: number, name = field): readonly FieldProblem[] {
+function tooLong(
+  event: KubeObject,
+  field: string,
+  limit: number,
+  name = field,
+): readonly FieldProblem[] {
   const value = stringAt(event, field);
-  return value !== undefined && Buffer.byteLength(value) > limit ? [invalidValue(name, '', `can have at most ${limit} bytes`)] : [];
+  return value !== undefined && Buffer.byteLength(value) > limit
+    ? [invalidValue(name, '', `can have at most ${limit} bytes`)]
+    : [];
 }
 
 function seriesProblems(event: KubeObject): readonly FieldProblem[] {
   if (event['series'] === undefined) return [];
   const { count, lastObservedTime } = objectAt(event, 'series');
   return [
-    ...(typeof count === 'number' && count >= 2 ? [] : [invalidValue('series.count', '', 'should be at least 2')]),
+    ...(typeof count === 'number' && count >= 2
+      ? []
+      : [invalidValue('series.count', '', 'should be at least 2')]),
     ...(lastObservedTime ? [] : [requiredValue('series.lastObservedTime')]),
   ];
 }
@@ -87,5 +108,7 @@ function wrongNamespace(event: KubeObject): readonly FieldProblem[] {
   const fits = event['eventTime']
     ? about !== '' || ['default', 'kube-system'].includes(own)
     : about === own || (about === '' && own === 'default');
-  return fits ? [] : [invalidValue('involvedObject.namespace', about, 'does not match event.namespace')];
+  return fits
+    ? []
+    : [invalidValue('involvedObject.namespace', about, 'does not match event.namespace')];
 }

@@ -12,7 +12,11 @@ export interface KindRules {
   /** Defaults and admission of a create. */
   readonly complete?: (object: KubeObject, now: Date, requester: Requester) => KubeObject;
   /** Puts back what an update may not touch, silently. */
-  readonly keep?: (before: KubeObject, after: KubeObject, subresource: string | undefined) => KubeObject;
+  readonly keep?: (
+    before: KubeObject,
+    after: KubeObject,
+    subresource: string | undefined,
+  ) => KubeObject;
   /** What the server's own types make of any object before it is stored: empty fields that appear, or go. */
   readonly settle?: (object: KubeObject, now: Date) => KubeObject;
   readonly validate?: (object: KubeObject) => readonly FieldProblem[];
@@ -21,5 +25,9 @@ export interface KindRules {
   /** Only for writes to the object itself, not to its status. */
   readonly validateUpdate?: (before: KubeObject, after: KubeObject) => readonly FieldProblem[];
   /** Only for writes to a subresource, such as `status`. */
-  readonly validateSubresource?: (before: KubeObject, after: KubeObject, subresource: string) => readonly FieldProblem[];
+  readonly validateSubresource?: (
+    before: KubeObject,
+    after: KubeObject,
+    subresource: string,
+  ) => readonly FieldProblem[];
 }

@@ -19,7 +19,10 @@ export const leaseRules: KindRules = {
     demandTypes(objectAt(object, 'spec'), types, 'spec.', cannot);
   },
   validate: (object) => {
-    const { leaseDurationSeconds: duration, leaseTransitions: transitions } = objectAt(object, 'spec');
+    const { leaseDurationSeconds: duration, leaseTransitions: transitions } = objectAt(
+      object,
+      'spec',
+    );
     return [
       ...(typeof duration === 'number' && duration <= 0
         ? [invalidValue('spec.leaseDurationSeconds', duration, 'must be greater than 0')]

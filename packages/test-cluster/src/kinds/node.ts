@@ -1,7 +1,16 @@
 import { canonicalQuantity } from '@gardener-inplace/api';
 import { arrayAt, isJsonObject, objectAt, without, type JsonObject } from '../json/json-object.js';
 import type { KubeObject } from '../kube-object.js';
-import { demandTypes, isFlag, isObject, isQuantity, isText, isTime, listOf, mapOf } from '../objects/type-checks.js';
+import {
+  demandTypes,
+  isFlag,
+  isObject,
+  isQuantity,
+  isText,
+  isTime,
+  listOf,
+  mapOf,
+} from '../objects/type-checks.js';
 import { withPlainTimes } from '../objects/plain-times.js';
 import type { KindRules } from './kind-rules.js';
 import { nodeProblems, updatedNodeProblems } from './node-problems.js';
@@ -22,7 +31,13 @@ const noInfo = {
   systemUUID: '',
 };
 
-const specTypes = { unschedulable: isFlag, providerID: isText, podCIDR: isText, podCIDRs: listOf(isText), taints: listOf(isObject) };
+const specTypes = {
+  unschedulable: isFlag,
+  providerID: isText,
+  podCIDR: isText,
+  podCIDRs: listOf(isText),
+  taints: listOf(isObject),
+};
 const statusTypes = {
   capacity: mapOf(isQuantity),
   allocatable: mapOf(isQuantity),
@@ -42,7 +57,8 @@ export const nodeRules: KindRules = {
     const [spec, status] = [objectAt(node, 'spec'), objectAt(node, 'status')];
     demandTypes(spec, specTypes, 'spec.', cannot);
     demandTypes(status, statusTypes, 'status.', cannot);
-    for (const taint of arrayAt(spec, 'taints')) demandTypes(taint as JsonObject, { timeAdded: isTime }, 'spec.taints.', cannot);
+    for (const taint of arrayAt(spec, 'taints'))
+      demandTypes(taint as JsonObject, { timeAdded: isTime }, 'spec.taints.', cannot);
     for (const condition of arrayAt(status, 'conditions'))
       demandTypes(condition as JsonObject, conditionTypes, 'status.conditions.', cannot);
   },
@@ -50,22 +66,39 @@ export const nodeRules: KindRules = {
   complete: (node) => {
     const spec = objectAt(node, 'spec');
     const taints = arrayAt(spec, 'taints');
-    const isTainted = taints.some((taint) => isJsonObject(taint) && taint['key'] === notReady.key && taint['effect'] === notReady.effect);
+    const isTainted = taints.some(
+      (taint) =>
+        isJsonObject(taint) && taint['key'] === notReady.key && taint['effect'] === notReady.effect,
+    );
     return isTainted ? node : { ...node, spec: { ...spec, taints: [...taints, notReady] } };
   },
-  settle: (node) => ({ ...node, spec: settledSpec(objectAt(node, 'spec')), status: settledStatus(objectAt(node, 'status')) }) as KubeObject,
+  settle: (node) =>
+    ({
+      ...node,
+      spec: settledSpec(objectAt(node, 'spec')),
+      status: settledStatus(objectAt(node, 'status')),
+    }) as KubeObject,
   validate: nodeProblems,
   validateUpdate: updatedNodeProblems,
   validateSubresource: updatedNodeProblems,
 };
 
-const conditionTypes = { type: isText, status: isText, lastHeartbeatTime: isTime, lastTransitionTime: isTime };
+const conditionTypes = {
+  type: isText,
+  status: isText,
+  lastHeartbeatTime: isTime,
+  lastTransitionTime: isTime,
+};
 
 /** One network stands in both fields, whichever of them names it. */
 function settledSpec(spec: JsonObject): JsonObject {
   const { podCIDR, podCIDRs } = spec;
   const networks =
-    podCIDR && !podCIDRs ? { podCIDRs: [podCIDR] } : Array.isArray(podCIDRs) && podCIDRs.length > 0 ? { podCIDR: podCIDRs[0] } : {};
+    podCIDR && !podCIDRs
+      ? { podCIDRs: [podCIDR] }
+      : Array.isArray(podCIDRs) && podCIDRs.length > 0
+        ? { podCIDR: podCIDRs[0] }
+        : {};
   const taints = arrayAt(spec, 'taints').filter(isJsonObject);
   return withoutUnset({
     ...spec,
@@ -76,17 +109,25 @@ function settledSpec(spec: JsonObject): JsonObject {
 
 function settledStatus(status: JsonObject): JsonObject {
   const amounts = Object.fromEntries(
-    ['capacity', 'allocatable'].filter((field) => isJsonObject(status[field])).map((field) => [field, quantities(objectAt(status, field))]),
+    ['capacity', 'allocatable']
+      .filter((field) => isJsonObject(status[field]))
+      .map((field) => [field, quantities(objectAt(status, field))]),
   );
   // What nobody holds back is all there.
-  const allocatable = amounts['capacity'] && !amounts['allocatable'] ? { allocatable: amounts['capacity'] } : {};
+  const allocatable =
+    amounts['capacity'] && !amounts['allocatable'] ? { allocatable: amounts['capacity'] } : {};
   const conditions = arrayAt(status, 'conditions').filter(isJsonObject);
   return {
     ...withoutUnset(status),
     daemonEndpoints: { kubeletEndpoint: { Port: 0 }, ...objectAt(status, 'daemonEndpoints') },
     ...amounts,
     ...allocatable,
-    ...(conditions.length > 0 && { conditions: conditions.map((each) => ({ ...noTimes, ...withPlainTimes(each, Object.keys(noTimes)) })) }),
+    ...(conditions.length > 0 && {
+      conditions: conditions.map((each) => ({
+        ...noTimes,
+        ...withPlainTimes(each, Object.keys(noTimes)),
+      })),
+    }),
     nodeInfo: { ...noInfo, ...objectAt(status, 'nodeInfo') },
   };
 }
@@ -104,6 +145,7 @@ const quantities = (amounts: JsonObject): JsonObject =>
 
 /** Fields that say nothing are left out. */
 function withoutUnset(object: JsonObject): JsonObject {
-  const isUnset = (value: unknown) => value === '' || value === false || (Array.isArray(value) && value.length === 0);
+  const isUnset = (value: unknown) =>
+    value === '' || value === false || (Array.isArray(value) && value.length === 0);
   return without(object, ...Object.keys(object).filter((field) => isUnset(object[field])));
 }

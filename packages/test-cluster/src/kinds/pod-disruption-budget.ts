@@ -1,4 +1,10 @@
-import { forbiddenValue, invalidValue, notSupportedValue, requiredValue, type FieldProblem } from '../errors/api-error.js';
+import {
+  forbiddenValue,
+  invalidValue,
+  notSupportedValue,
+  requiredValue,
+  type FieldProblem,
+} from '../errors/api-error.js';
 import { arrayAt, isJsonObject, objectAt, textOf, type JsonObject } from '../json/json-object.js';
 import { labelProblems } from '../objects/metadata-problems.js';
 import { labelValueProblems, qualifiedNameProblems } from '../objects/names.js';
@@ -12,19 +18,36 @@ export const podDisruptionBudgetRules: KindRules = {
   decode: (budget, cannot) => {
     demandTypes(budget, { spec: isObject }, '', cannot);
     const spec = objectAt(budget, 'spec');
-    const types = { selector: isObject, minAvailable: isShare, maxUnavailable: isShare, unhealthyPodEvictionPolicy: isText };
+    const types = {
+      selector: isObject,
+      minAvailable: isShare,
+      maxUnavailable: isShare,
+      unhealthyPodEvictionPolicy: isText,
+    };
     demandTypes(spec, types, 'spec.', cannot);
-    demandTypes(objectAt(spec, 'selector'), { matchLabels: mapOf(isText), matchExpressions: listOf(isObject) }, 'spec.selector.', cannot);
+    demandTypes(
+      objectAt(spec, 'selector'),
+      { matchLabels: mapOf(isText), matchExpressions: listOf(isObject) },
+      'spec.selector.',
+      cannot,
+    );
   },
   settle: (budget) => ({ ...budget, spec: objectAt(budget, 'spec') }),
-  complete: (budget) => ({ ...budget, status: { currentHealthy: 0, desiredHealthy: 0, disruptionsAllowed: 0, expectedPods: 0 } }),
+  complete: (budget) => ({
+    ...budget,
+    status: { currentHealthy: 0, desiredHealthy: 0, disruptionsAllowed: 0, expectedPods: 0 },
+  }),
   validate: (budget) => {
     const spec = objectAt(budget, 'spec');
     const hasBoth = spec['minAvailable'] !== undefined && spec['maxUnavailable'] !== undefined;
     const policy = spec['unhealthyPodEvictionPolicy'];
     return [
-      ...(hasBoth ? [invalidValue('spec', spec, 'minAvailable and maxUnavailable cannot be both set')] : []),
-      ...['minAvailable', 'maxUnavailable'].flatMap((field) => shareProblems(`spec.${field}`, spec[field])),
+      ...(hasBoth
+        ? [invalidValue('spec', spec, 'minAvailable and maxUnavailable cannot be both set')]
+        : []),
+      ...['minAvailable', 'maxUnavailable'].flatMap((field) =>
+        shareProblems(`spec.${field}`, spec[field]),
+      ),
       ...selectorProblems(objectAt(spec, 'selector')),
       ...(policy === undefined || policies.includes(textOf(policy))
         ? []
@@ -34,11 +57,18 @@ export const podDisruptionBudgetRules: KindRules = {
 };
 
 function shareProblems(field: string, value: unknown): readonly FieldProblem[] {
-  if (typeof value === 'number') return value < 0 ? [invalidValue(field, value, 'must be greater than or equal to 0')] : [];
+  if (typeof value === 'number')
+    return value < 0 ? [invalidValue(field, value, 'must be greater than or equal to 0')] : [];
   if (value === undefined) return [];
   const percent = /^(\d+)%$/.exec(textOf(value))?.[1];
   if (percent === undefined)
-    return [invalidValue(field, value, "a valid percent string must be a numeric string followed by an ending '%'")];
+    return [
+      invalidValue(
+        field,
+        value,
+        "a valid percent string must be a numeric string followed by an ending '%'",
+      ),
+    ];
   return Number(percent) > 100 ? [invalidValue(field, value, 'must not be greater than 100%')] : [];
 }
 
@@ -46,7 +76,9 @@ const selectorProblems = (selector: JsonObject): readonly FieldProblem[] => [
   ...labelProblems('spec.selector.matchLabels', selector['matchLabels']),
   ...arrayAt(selector, 'matchExpressions')
     .filter(isJsonObject)
-    .flatMap((expression, index) => expressionProblems(`spec.selector.matchExpressions[${index}]`, expression)),
+    .flatMap((expression, index) =>
+      expressionProblems(`spec.selector.matchExpressions[${index}]`, expression),
+    ),
 ];
 
 function expressionProblems(at: string, expression: JsonObject): readonly FieldProblem[] {
@@ -55,20 +87,33 @@ function expressionProblems(at: string, expression: JsonObject): readonly FieldP
   return [
     ...operatorProblems(at, operator, values),
     ...qualifiedNameProblems(textOf(key)).map((why) => invalidValue(`${at}.key`, key, why)),
-    ...values.flatMap((value, index) => labelValueProblems(value).map((why) => invalidValue(`${at}.values[${index}]`, value, why))),
+    ...values.flatMap((value, index) =>
+      labelValueProblems(value).map((why) => invalidValue(`${at}.values[${index}]`, value, why)),
+    ),
   ];
 }
 
-function operatorProblems(at: string, operator: unknown, values: readonly string[]): readonly FieldProblem[] {
+function operatorProblems(
+  at: string,
+  operator: unknown,
+  values: readonly string[],
+): readonly FieldProblem[] {
   switch (operator) {
     case 'In':
     case 'NotIn':
-      return values.length > 0 ? [] : [requiredValue(`${at}.values`, "must be specified when `operator` is 'In' or 'NotIn'")];
+      return values.length > 0
+        ? []
+        : [requiredValue(`${at}.values`, "must be specified when `operator` is 'In' or 'NotIn'")];
     case 'Exists':
     case 'DoesNotExist':
       return values.length === 0
         ? []
-        : [forbiddenValue(`${at}.values`, "may not be specified when `operator` is 'Exists' or 'DoesNotExist'")];
+        : [
+            forbiddenValue(
+              `${at}.values`,
+              "may not be specified when `operator` is 'Exists' or 'DoesNotExist'",
+            ),
+          ];
     default:
       return [invalidValue(`${at}.operator`, operator ?? '', 'not a valid selector operator')];
   }

@@ -1,5 +1,12 @@
 import { compareQuantities } from '@gardener-inplace/api';
-import { duplicateValue, forbiddenValue, invalidValue, notSupportedValue, requiredValue, type FieldProblem } from '../errors/api-error.js';
+import {
+  duplicateValue,
+  forbiddenValue,
+  invalidValue,
+  notSupportedValue,
+  requiredValue,
+  type FieldProblem,
+} from '../errors/api-error.js';
 import { arrayAt, isJsonObject, objectAt, textOf, type JsonObject } from '../json/json-object.js';
 import type { KubeObject } from '../kube-object.js';
 import { dnsLabelProblems } from '../objects/names.js';
@@ -16,9 +23,17 @@ export function podProblems(pod: KubeObject): readonly FieldProblem[] {
     ...containerProblems('initContainers', containersOf('initContainers'), names),
     ...(containersOf('containers').length > 0 ? [] : [requiredValue('spec.containers')]),
     ...containerProblems('containers', containersOf('containers'), []),
-    ...(restartPolicies.includes(policy) ? [] : [notSupportedValue('spec.restartPolicy', policy, restartPolicies)]),
+    ...(restartPolicies.includes(policy)
+      ? []
+      : [notSupportedValue('spec.restartPolicy', policy, restartPolicies)]),
     ...(typeof spec['activeDeadlineSeconds'] === 'number' && spec['activeDeadlineSeconds'] < 1
-      ? [invalidValue('spec.activeDeadlineSeconds', spec['activeDeadlineSeconds'], 'must be between 1 and 2147483647, inclusive')]
+      ? [
+          invalidValue(
+            'spec.activeDeadlineSeconds',
+            spec['activeDeadlineSeconds'],
+            'must be between 1 and 2147483647, inclusive',
+          ),
+        ]
       : []),
   ];
 }
@@ -31,13 +46,22 @@ export function createdPodProblems(pod: KubeObject): readonly FieldProblem[] {
     : [];
 }
 
-const containerProblems = (field: string, containers: readonly JsonObject[], taken: readonly unknown[]): readonly FieldProblem[] =>
+const containerProblems = (
+  field: string,
+  containers: readonly JsonObject[],
+  taken: readonly unknown[],
+): readonly FieldProblem[] =>
   containers.flatMap((container, index) => {
     const at = `spec.${field}[${index}]`;
     const { name, image } = container;
-    const isTaken = [...taken, ...containers.slice(0, index).map((other) => other['name'])].includes(name);
+    const isTaken = [
+      ...taken,
+      ...containers.slice(0, index).map((other) => other['name']),
+    ].includes(name);
     return [
-      ...(name ? dnsLabelProblems(textOf(name)).map((why) => invalidValue(`${at}.name`, name, why)) : [requiredValue(`${at}.name`)]),
+      ...(name
+        ? dnsLabelProblems(textOf(name)).map((why) => invalidValue(`${at}.name`, name, why))
+        : [requiredValue(`${at}.name`)]),
       ...(name && isTaken ? [duplicateValue(`${at}.name`, name)] : []),
       ...(image ? [] : [requiredValue(`${at}.image`)]),
       ...requestProblems(at, objectAt(container, 'resources')),
@@ -50,7 +74,13 @@ function requestProblems(at: string, resources: JsonObject): readonly FieldProbl
   return Object.entries(objectAt(resources, 'requests')).flatMap(([name, request]) => {
     const order = compareQuantities(request as string, limits[name] as string);
     return order.ok && order.value > 0
-      ? [invalidValue(`${at}.resources.requests`, request, `must be less than or equal to ${name} limit of ${textOf(limits[name])}`)]
+      ? [
+          invalidValue(
+            `${at}.resources.requests`,
+            request,
+            `must be less than or equal to ${name} limit of ${textOf(limits[name])}`,
+          ),
+        ]
       : [];
   });
 }

@@ -10,25 +10,40 @@ export function podUpdateProblems(before: KubeObject, after: KubeObject): readon
     if (arrayAt(was, field).length !== arrayAt(is, field).length)
       return [forbiddenValue(`spec.${field}`, 'pod updates may not add or remove containers')];
   }
-  return [...deadlineProblems(was, is), ...tolerationProblems(was, is), ...gateProblems(was, is), ...otherProblems(was, is)];
+  return [
+    ...deadlineProblems(was, is),
+    ...tolerationProblems(was, is),
+    ...gateProblems(was, is),
+    ...otherProblems(was, is),
+  ];
 }
 
 /** A deadline may come, and come nearer. */
 function deadlineProblems(was: JsonObject, is: JsonObject): readonly FieldProblem[] {
   const [old, next] = [was['activeDeadlineSeconds'], is['activeDeadlineSeconds']];
   const refuse = (why: string) => [invalidValue('spec.activeDeadlineSeconds', next ?? null, why)];
-  if (typeof next !== 'number') return old === undefined ? [] : refuse('must not update from a positive integer to nil value');
+  if (typeof next !== 'number')
+    return old === undefined ? [] : refuse('must not update from a positive integer to nil value');
   if (next < 0) return refuse('must be between 0 and 2147483647, inclusive');
-  return typeof old === 'number' && old < next ? refuse('must be less than or equal to previous value') : [];
+  return typeof old === 'number' && old < next
+    ? refuse('must be less than or equal to previous value')
+    : [];
 }
 
 /** Tolerations may be added; how long one lasts may change. */
 function tolerationProblems(was: JsonObject, is: JsonObject): readonly FieldProblem[] {
   const plain = (toleration: unknown) => without(toleration as JsonObject, 'tolerationSeconds');
   const next = arrayAt(is, 'tolerations').map(plain);
-  return arrayAt(was, 'tolerations').every((old) => next.some((each) => deepEqual(each, plain(old))))
+  return arrayAt(was, 'tolerations').every((old) =>
+    next.some((each) => deepEqual(each, plain(old))),
+  )
     ? []
-    : [forbiddenValue('spec.tolerations', 'existing toleration can not be modified except its tolerationSeconds')];
+    : [
+        forbiddenValue(
+          'spec.tolerations',
+          'existing toleration can not be modified except its tolerationSeconds',
+        ),
+      ];
 }
 
 /** Gates may only open. */
@@ -36,7 +51,12 @@ const gateProblems = (was: JsonObject, is: JsonObject): readonly FieldProblem[] 
   arrayAt(is, 'schedulingGates').flatMap((gate, index) =>
     arrayAt(was, 'schedulingGates').some((old) => deepEqual(old, gate))
       ? []
-      : [forbiddenValue(`spec.schedulingGates[${index}].name`, 'only deletion is allowed, but found new scheduling gate')],
+      : [
+          forbiddenValue(
+            `spec.schedulingGates[${index}].name`,
+            'only deletion is allowed, but found new scheduling gate',
+          ),
+        ],
   );
 
 function otherProblems(was: JsonObject, is: JsonObject): readonly FieldProblem[] {
@@ -56,9 +76,15 @@ const mutable = ['activeDeadlineSeconds', 'tolerations', 'schedulingGates'];
 /** A pod that waits for its gates may still be told where to go. */
 function fixedPart(spec: JsonObject, isGated: boolean): JsonObject {
   const withoutImages = (field: string) =>
-    arrayAt(spec, field).map((container) => (isJsonObject(container) ? without(container, 'image') : container));
+    arrayAt(spec, field).map((container) =>
+      isJsonObject(container) ? without(container, 'image') : container,
+    );
   const rest = without(spec, ...mutable, ...(isGated ? ['nodeSelector', 'affinity'] : []));
-  return { ...rest, containers: withoutImages('containers'), initContainers: withoutImages('initContainers') };
+  return {
+    ...rest,
+    containers: withoutImages('containers'),
+    initContainers: withoutImages('initContainers'),
+  };
 }
 
 /** A grace of less than nothing may become a second. */

@@ -5,9 +5,13 @@ import type { KubeObject } from '../kube-object.js';
 /** Guaranteed: every container limits cpu and memory and asks for no less. BestEffort: none asks for anything. */
 export function qosClassOf(pod: KubeObject): string {
   const spec = objectAt(pod, 'spec');
-  const containers = [...arrayAt(spec, 'containers'), ...arrayAt(spec, 'initContainers')].filter(isJsonObject);
+  const containers = [...arrayAt(spec, 'containers'), ...arrayAt(spec, 'initContainers')].filter(
+    isJsonObject,
+  );
   const resources = containers.map((container) => objectAt(container, 'resources'));
-  const isEmpty = resources.every((each) => ['requests', 'limits'].every((side) => Object.keys(objectAt(each, side)).length === 0));
+  const isEmpty = resources.every((each) =>
+    ['requests', 'limits'].every((side) => Object.keys(objectAt(each, side)).length === 0),
+  );
   if (isEmpty) return 'BestEffort';
   const isGuaranteed = resources.every((each) => {
     const limits = objectAt(each, 'limits');

@@ -26,4 +26,5 @@ const rules: Readonly<Record<string, KindRules>> = {
 
 const none: KindRules = {};
 
-export const rulesOf = (resource: ResourceDefinition): KindRules => rules[storageKeyOf(resource)] ?? none;
+export const rulesOf = (resource: ResourceDefinition): KindRules =>
+  rules[storageKeyOf(resource)] ?? none;

@@ -7,13 +7,21 @@ import type { KindRules } from './kind-rules.js';
 
 const encoded = (texts: unknown): object =>
   Object.fromEntries(
-    Object.entries(isJsonObject(texts) ? texts : {}).map(([key, value]) => [key, Buffer.from(textOf(value)).toString('base64')]),
+    Object.entries(isJsonObject(texts) ? texts : {}).map(([key, value]) => [
+      key,
+      Buffer.from(textOf(value)).toString('base64'),
+    ]),
   );
 
 export const secretRules: KindRules = {
   textMaps: ['data', 'stringData'],
   decode: (object, cannot) =>
-    demandTypes(object, { data: mapOf(isBytes), stringData: mapOf(isText), type: isText, immutable: isFlag }, '', cannot),
+    demandTypes(
+      object,
+      { data: mapOf(isBytes), stringData: mapOf(isText), type: isText, immutable: isFlag },
+      '',
+      cannot,
+    ),
   /** `stringData` is for writing only: it ends up in `data`. */
   settle: (secret): KubeObject => {
     const { stringData, ...plain } = secret;
@@ -24,12 +32,17 @@ export const secretRules: KindRules = {
       kind: secret.kind,
       metadata: secret.metadata,
     };
-    const written = stringData === undefined ? object : { ...object, data: { ...objectAt(secret, 'data'), ...encoded(stringData) } };
+    const written =
+      stringData === undefined
+        ? object
+        : { ...object, data: { ...objectAt(secret, 'data'), ...encoded(stringData) } };
     return settledMaps(written, ['data']);
   },
   validate: (secret) => [...dataProblems('data', secret['data']), ...missing(secret)],
   validateUpdate: (before, after) => [
-    ...(before['type'] === after['type'] ? [] : [invalidValue('type', after['type'], 'field is immutable')]),
+    ...(before['type'] === after['type']
+      ? []
+      : [invalidValue('type', after['type'], 'field is immutable')]),
     ...frozenProblems(before, after, ['data']),
   ],
 };
@@ -48,7 +61,13 @@ function missing(secret: KubeObject): readonly FieldProblem[] {
   const type = textOf(secret['type']);
   const account = 'kubernetes.io/service-account.name';
   if (type === 'kubernetes.io/service-account-token')
-    return objectAt(secret.metadata, 'annotations')[account] ? [] : [requiredValue(`metadata.annotations[${account}]`)];
-  const absent = (needed[type] ?? []).filter((key) => !Object.hasOwn(objectAt(secret, 'data'), key));
-  return type === anyWillDo && absent.length === 1 ? [] : absent.map((key) => requiredValue(`data[${key}]`));
+    return objectAt(secret.metadata, 'annotations')[account]
+      ? []
+      : [requiredValue(`metadata.annotations[${account}]`)];
+  const absent = (needed[type] ?? []).filter(
+    (key) => !Object.hasOwn(objectAt(secret, 'data'), key),
+  );
+  return type === anyWillDo && absent.length === 1
+    ? []
+    : absent.map((key) => requiredValue(`data[${key}]`));
 }

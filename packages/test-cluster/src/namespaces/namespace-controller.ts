@@ -24,18 +24,29 @@ export function runNamespaceController(
   options: { readonly policy: NamespacePolicy; readonly now: () => Date },
 ): NamespaceController {
   const { now } = options;
-  const namespaces = served.definitionOf({ group: '', version: 'v1', plural: 'namespaces', kind: 'Namespace', namespaced: false });
+  const namespaces = served.definitionOf({
+    group: '',
+    version: 'v1',
+    plural: 'namespaces',
+    kind: 'Namespace',
+    namespaced: false,
+  });
   const ending = new Set<string>();
   let scheduled: NodeJS.Immediate | undefined;
 
   const create = (name: string) => {
     const decoded = { apiVersion: 'v1', kind: 'Namespace', metadata: { name } };
-    store.write(namespaces, prepareCreate(namespaces, decoded, { namespace: undefined, now: now() }));
+    store.write(
+      namespaces,
+      prepareCreate(namespaces, decoded, { namespace: undefined, now: now() }),
+    );
   };
   const contents = (name: string) =>
     served.all
       .filter(({ namespaced }) => namespaced)
-      .flatMap((resource) => store.entries(resource, name).map(({ object }) => ({ resource, object })));
+      .flatMap((resource) =>
+        store.entries(resource, name).map(({ object }) => ({ resource, object })),
+      );
 
   /** Deletes what is there, as a client would; the namespace follows once nothing holds out any more. */
   const empty = (name: string) => {
@@ -47,7 +58,8 @@ export function runNamespaceController(
     }
     for (const { resource, object } of contents(name)) {
       const deletion = deletionOf(resource, object, noOptions, now());
-      if (deletion.type === 'gone' || namespace === undefined) store.erase(resource, referenceOf(object));
+      if (deletion.type === 'gone' || namespace === undefined)
+        store.erase(resource, referenceOf(object));
       else if (deletion.type === 'marked') store.write(resource, deletion.object);
     }
     if (contents(name).length > 0) return;
@@ -69,13 +81,23 @@ export function runNamespaceController(
   for (const name of alwaysThere) create(name);
   const demandStaying: NamespaceController['demandStaying'] = (name, created) => {
     if (store.entry(namespaces, { name })?.object.metadata.deletionTimestamp === undefined) return;
-    throw forbidden(created.resource, created.name, `unable to create new content in namespace ${name} because it is being terminated`, [
-      { reason: 'NamespaceTerminating', message: `namespace ${name} is being terminated`, field: 'metadata.namespace' },
-    ]);
+    throw forbidden(
+      created.resource,
+      created.name,
+      `unable to create new content in namespace ${name} because it is being terminated`,
+      [
+        {
+          reason: 'NamespaceTerminating',
+          message: `namespace ${name} is being terminated`,
+          field: 'metadata.namespace',
+        },
+      ],
+    );
   };
   const demandUsable: NamespaceController['demandUsable'] = (name, created) => {
     demandStaying(name, created);
-    if (options.policy === 'required' && !store.entry(namespaces, { name })) throw notFound(namespaces, name);
+    if (options.policy === 'required' && !store.entry(namespaces, { name }))
+      throw notFound(namespaces, name);
   };
   return {
     demandStaying,

@@ -11,7 +11,10 @@ export interface DeleteOptions {
   readonly propagationPolicy: 'Background' | 'Foreground' | 'Orphan' | undefined;
   /** Whether the deprecated `orphanDependents: false` asked for it: a deletion that takes its time is then answered 202. */
   readonly saysAccepted?: boolean;
-  readonly preconditions: { readonly uid: string | undefined; readonly resourceVersion: string | undefined };
+  readonly preconditions: {
+    readonly uid: string | undefined;
+    readonly resourceVersion: string | undefined;
+  };
 }
 
 /** What a delete request does to an object. */
@@ -22,31 +25,68 @@ export type Deletion =
   | { readonly type: 'marked'; readonly object: KubeObject }
   | { readonly type: 'unchanged' };
 
-export function deletionOf(resource: ResourceDefinition, object: KubeObject, options: DeleteOptions, now: Date): Deletion {
+export function deletionOf(
+  resource: ResourceDefinition,
+  object: KubeObject,
+  options: DeleteOptions,
+  now: Date,
+): Deletion {
   if (storageKeyOf(resource) === '/namespaces') return namespaceDeletion(object, now);
   const isPod = storageKeyOf(resource) === '/pods';
   const grace = isPod ? podGrace(object, options.gracePeriodSeconds) : 0;
-  const finalizers = withPropagation(object.metadata.finalizers ?? [], resource.isCollected ? options.propagationPolicy : undefined);
-  const { deletionTimestamp, deletionGracePeriodSeconds: graceBefore, generation } = object.metadata;
+  const finalizers = withPropagation(
+    object.metadata.finalizers ?? [],
+    resource.isCollected ? options.propagationPolicy : undefined,
+  );
+  const {
+    deletionTimestamp,
+    deletionGracePeriodSeconds: graceBefore,
+    generation,
+  } = object.metadata;
   const counted = { ...(generation !== undefined && { generation: generation + 1 }) };
   if (grace === 0 && finalizers.length === 0) {
-    return { type: 'gone', object: withMetadata(object, { ...deadline(now, 0), ...(deletionTimestamp === undefined && counted) }) };
+    return {
+      type: 'gone',
+      object: withMetadata(object, {
+        ...deadline(now, 0),
+        ...(deletionTimestamp === undefined && counted),
+      }),
+    };
   }
   if (deletionTimestamp) {
     // A repeated request can only shorten the time.
     const isShorter = isPod && graceBefore !== undefined && grace < graceBefore;
     const isSame = !isShorter && deepEqual(finalizers, object.metadata.finalizers ?? []);
     if (isSame) return { type: 'unchanged' };
-    return { type: 'marked', object: withMetadata(withFinalizers(object, finalizers), isShorter ? deadline(now, grace) : {}) };
+    return {
+      type: 'marked',
+      object: withMetadata(
+        withFinalizers(object, finalizers),
+        isShorter ? deadline(now, grace) : {},
+      ),
+    };
   }
-  return { type: 'marked', object: withMetadata(withFinalizers(object, finalizers), { ...deadline(now, grace), ...counted }) };
+  return {
+    type: 'marked',
+    object: withMetadata(withFinalizers(object, finalizers), {
+      ...deadline(now, grace),
+      ...counted,
+    }),
+  };
 }
 
 /** A namespace goes only once everything in it is gone. */
 function namespaceDeletion(object: KubeObject, now: Date): Deletion {
   if (object.metadata.deletionTimestamp) return { type: 'unchanged' };
   const status = { ...objectAt(object, 'status'), phase: 'Terminating' };
-  return { type: 'marked', object: { ...object, metadata: { ...object.metadata, deletionTimestamp: timestamp(now) }, status } };
+  return {
+    type: 'marked',
+    object: {
+      ...object,
+      metadata: { ...object.metadata, deletionTimestamp: timestamp(now) },
+      status,
+    },
+  };
 }
 
 /** A pod gets time only where a kubelet runs it: unscheduled and finished ones go at once. */
@@ -59,10 +99,15 @@ function podGrace(pod: KubeObject, asked: number | undefined): number {
 }
 
 /** Foreground and Orphan are finalizers that the garbage collector works off; a policy replaces an earlier one. */
-function withPropagation(finalizers: readonly string[], policy: DeleteOptions['propagationPolicy']): readonly string[] {
+function withPropagation(
+  finalizers: readonly string[],
+  policy: DeleteOptions['propagationPolicy'],
+): readonly string[] {
   if (policy === undefined) return finalizers;
   const own = { Foreground: 'foregroundDeletion', Orphan: 'orphan', Background: undefined }[policy];
-  const others = finalizers.filter((finalizer) => finalizer === own || !collected.includes(finalizer));
+  const others = finalizers.filter(
+    (finalizer) => finalizer === own || !collected.includes(finalizer),
+  );
   return own === undefined || others.includes(own) ? others : [...others, own];
 }
 
@@ -70,7 +115,11 @@ const collected = ['foregroundDeletion', 'orphan'];
 
 const withFinalizers = (object: KubeObject, finalizers: readonly string[]): KubeObject => ({
   ...object,
-  metadata: withField(object.metadata, 'finalizers', finalizers.length > 0 ? finalizers : undefined) as Metadata,
+  metadata: withField(
+    object.metadata,
+    'finalizers',
+    finalizers.length > 0 ? finalizers : undefined,
+  ) as Metadata,
 });
 
 /** The last second that metadata can carry. */

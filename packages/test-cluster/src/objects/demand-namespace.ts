@@ -5,5 +5,7 @@ import type { JsonObject } from '../json/json-object.js';
 export function demandNamespace(sent: JsonObject, namespace: string | undefined): void {
   const named = sent['namespace'];
   if (!named || named === namespace || namespace === undefined) return;
-  throw badRequest('the namespace of the provided object does not match the namespace sent on the request');
+  throw badRequest(
+    'the namespace of the provided object does not match the namespace sent on the request',
+  );
 }

@@ -28,17 +28,30 @@ const partProblems = (text: string): readonly string[] => [
   ...longerThan(text, 63),
   ...(qualifiedPart.test(text)
     ? []
-    : ["must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character"]),
+    : [
+        "must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character",
+      ]),
 ];
 
 /** What keeps a string from being the key of a label or an annotation, or the name of a finalizer. */
 export function qualifiedNameProblems(text: string): readonly string[] {
   const parts = text.split('/');
   const [first = '', second] = parts;
-  if (parts.length > 2) return ["a qualified name is an optional DNS subdomain prefix and '/', then a name"];
-  const prefix = second === undefined ? [] : first === '' ? ['prefix part must be non-empty'] : subdomainProblems(first);
+  if (parts.length > 2)
+    return ["a qualified name is an optional DNS subdomain prefix and '/', then a name"];
+  const prefix =
+    second === undefined
+      ? []
+      : first === ''
+        ? ['prefix part must be non-empty']
+        : subdomainProblems(first);
   const name = second ?? first;
-  return [...prefix, ...(name === '' ? ['name part must be non-empty'] : []), ...partProblems(name)];
+  return [
+    ...prefix,
+    ...(name === '' ? ['name part must be non-empty'] : []),
+    ...partProblems(name),
+  ];
 }
 
-export const labelValueProblems = (text: string): readonly string[] => (text === '' ? [] : partProblems(text));
+export const labelValueProblems = (text: string): readonly string[] =>
+  text === '' ? [] : partProblems(text);

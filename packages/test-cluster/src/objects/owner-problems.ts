@@ -16,13 +16,25 @@ export function ownerProblems(owners: readonly Owner[]): readonly FieldProblem[]
         .filter((field) => !owner[field])
         .map((field) => requiredValue(`${at}.${field}`, 'must not be empty')),
       ...(owner.apiVersion && !groupVersion.test(owner.apiVersion)
-        ? [invalidValue(`${at}.apiVersion`, owner.apiVersion, 'must be <group>/<version> or <version>')]
+        ? [
+            invalidValue(
+              `${at}.apiVersion`,
+              owner.apiVersion,
+              'must be <group>/<version> or <version>',
+            ),
+          ]
         : []),
       ...(owner.apiVersion === 'v1' && owner.kind === 'Event'
         ? [invalidValue(at, owner, '/v1, Kind=Event is disallowed from being an owner')]
         : []),
       ...(owner.controller && index > first
-        ? [invalidValue('metadata.ownerReferences', owners, 'Only one reference can have Controller set to true')]
+        ? [
+            invalidValue(
+              'metadata.ownerReferences',
+              owners,
+              'Only one reference can have Controller set to true',
+            ),
+          ]
         : []),
     ];
   });

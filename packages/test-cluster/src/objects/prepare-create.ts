@@ -25,10 +25,20 @@ export function prepareCreate(
 ): KubeObject {
   const sent = decoded['metadata'] as JsonObject;
   if (sent['resourceVersion'] && sent['resourceVersion'] !== '0')
-    throw new ApiError(failure(500, undefined, 'resourceVersion should not be set on objects to be created'));
+    throw new ApiError(
+      failure(500, undefined, 'resourceVersion should not be set on objects to be created'),
+    );
   demandNamespace(sent, namespace);
   const metadata: Metadata = {
-    ...without(sent, 'namespace', 'resourceVersion', 'deletionTimestamp', 'deletionGracePeriodSeconds', 'managedFields', 'selfLink'),
+    ...without(
+      sent,
+      'namespace',
+      'resourceVersion',
+      'deletionTimestamp',
+      'deletionGracePeriodSeconds',
+      'managedFields',
+      'selfLink',
+    ),
     name: nameFor(resource, sent),
     ...(namespace !== undefined && { namespace }),
     uid: randomUUID(),
@@ -36,7 +46,8 @@ export function prepareCreate(
     // Where the server counts no generation it keeps the client's.
     ...(resource.countsGeneration && { generation: 1 }),
   };
-  const content = resource.hasStatus && !resource.keepsStatusOnCreate ? without(decoded, 'status') : decoded;
+  const content =
+    resource.hasStatus && !resource.keepsStatusOnCreate ? without(decoded, 'status') : decoded;
   const plain = { ...content, metadata } as KubeObject;
   const rules = rulesOf(resource);
   const completed = rules.complete?.(plain, now, requester) ?? plain;
@@ -57,6 +68,12 @@ function nameFor(resource: ResourceDefinition, sent: JsonObject): string {
   const name = stringAt(sent, 'name');
   if (name) return name;
   const prefix = stringAt(sent, 'generateName');
-  if (!prefix) throw invalid(resource, '', [requiredValue('metadata.name', 'name or generateName is required')]);
-  return prefix.slice(0, 58) + Array.from({ length: 5 }, () => alphabet[randomInt(alphabet.length)]).join('');
+  if (!prefix)
+    throw invalid(resource, '', [
+      requiredValue('metadata.name', 'name or generateName is required'),
+    ]);
+  return (
+    prefix.slice(0, 58) +
+    Array.from({ length: 5 }, () => alphabet[randomInt(alphabet.length)]).join('')
+  );
 }

@@ -42,7 +42,14 @@ export interface Update {
 }
 
 /** The object as an update would store it; the current one itself when nothing changes. Throws what the server would answer instead. */
-export function prepareUpdate({ resource, current, incoming, subresource, isPatch, now }: Update): KubeObject {
+export function prepareUpdate({
+  resource,
+  current,
+  incoming,
+  subresource,
+  isPatch,
+  now,
+}: Update): KubeObject {
   const sent = incoming['metadata'] as JsonObject;
   const { name } = current.metadata;
   checkIdentity(sent, current.metadata);
@@ -71,12 +78,18 @@ export function prepareUpdate({ resource, current, incoming, subresource, isPatc
 /** Throws a 400 when the metadata names another object than the URL. */
 export function checkIdentity(sent: JsonObject, { name, namespace }: Reference): void {
   if (sent['name'] !== name) {
-    throw badRequest(`the name of the object (${textOf(sent['name'] ?? '')}) does not match the name on the URL (${name})`);
+    throw badRequest(
+      `the name of the object (${textOf(sent['name'] ?? '')}) does not match the name on the URL (${name})`,
+    );
   }
   demandNamespace(sent, namespace);
 }
 
-function checkVersion(resource: ResourceDefinition, sent: JsonObject, { name, resourceVersion }: Metadata): void {
+function checkVersion(
+  resource: ResourceDefinition,
+  sent: JsonObject,
+  { name, resourceVersion }: Metadata,
+): void {
   const version = versionOf(sent);
   if (version !== '0') {
     if (version !== resourceVersion) throw staleObject(resource, name);
@@ -91,11 +104,22 @@ function checkVersion(resource: ResourceDefinition, sent: JsonObject, { name, re
 export function versionOf(sent: JsonObject): string {
   const version = textOf(sent['resourceVersion'] || '0');
   if (/^\d+$/.test(version)) return version;
-  throw new ApiError(failure(500, undefined, `strconv.ParseUint: parsing ${JSON.stringify(version)}: invalid syntax`));
+  throw new ApiError(
+    failure(
+      500,
+      undefined,
+      `strconv.ParseUint: parsing ${JSON.stringify(version)}: invalid syntax`,
+    ),
+  );
 }
 
 /** Takes from the incoming object what this path may change. */
-function merged(resource: ResourceDefinition, current: KubeObject, incoming: JsonObject, subresource: string | undefined): KubeObject {
+function merged(
+  resource: ResourceDefinition,
+  current: KubeObject,
+  incoming: JsonObject,
+  subresource: string | undefined,
+): KubeObject {
   const metadata = keepServerOwned(current.metadata, incoming['metadata'] as JsonObject);
   if (subresource === 'status' || subresource === 'approval') {
     const withStatus = withField(current, 'status', incoming['status']) as KubeObject;
@@ -106,24 +130,36 @@ function merged(resource: ResourceDefinition, current: KubeObject, incoming: Jso
 }
 
 function keepServerOwned(current: Metadata, sent: JsonObject): Metadata {
-  const kept = Object.fromEntries(serverOwned.filter((field) => current[field] !== undefined).map((field) => [field, current[field]]));
+  const kept = Object.fromEntries(
+    serverOwned
+      .filter((field) => current[field] !== undefined)
+      .map((field) => [field, current[field]]),
+  );
   return { ...without(sent, ...serverOwned, 'managedFields'), ...kept } as Metadata;
 }
 
 /** Counts the generation when the desired state changed; hands back the current object when nothing did. */
 function settled(resource: ResourceDefinition, current: KubeObject, next: KubeObject): KubeObject {
   if (deepEqual(current, next)) return current;
-  const desired = (object: KubeObject) => without(object, 'metadata', ...(resource.hasStatus ? ['status'] : []));
+  const desired = (object: KubeObject) =>
+    without(object, 'metadata', ...(resource.hasStatus ? ['status'] : []));
   if (!resource.countsGeneration || deepEqual(desired(current), desired(next))) return next;
-  return { ...next, metadata: { ...next.metadata, generation: (current.metadata.generation ?? 0) + 1 } };
+  return {
+    ...next,
+    metadata: { ...next.metadata, generation: (current.metadata.generation ?? 0) + 1 },
+  };
 }
 
 function immutableProblems(sent: JsonObject, current: Metadata): readonly FieldProblem[] {
   const { deletionTimestamp: wanted, deletionGracePeriodSeconds: grace } = sent;
   return [
-    ...(sent['uid'] && sent['uid'] !== current.uid ? [invalidValue('metadata.uid', sent['uid'], 'field is immutable')] : []),
+    ...(sent['uid'] && sent['uid'] !== current.uid
+      ? [invalidValue('metadata.uid', sent['uid'], 'field is immutable')]
+      : []),
     // Of an object that is leaving it stays as it is, whatever is said.
-    ...(wanted && !current.deletionTimestamp ? [invalidValue('metadata.deletionTimestamp', wanted, 'field is immutable')] : []),
+    ...(wanted && !current.deletionTimestamp
+      ? [invalidValue('metadata.deletionTimestamp', wanted, 'field is immutable')]
+      : []),
     ...(grace !== undefined && grace !== (current.deletionGracePeriodSeconds ?? 0)
       ? [invalidValue('metadata.deletionGracePeriodSeconds', grace, 'field is immutable')]
       : []),
@@ -138,7 +174,9 @@ function updateProblems(
 ): readonly FieldProblem[] {
   if (next === current) return [];
   const rules = rulesOf(resource);
-  const added = (next.metadata.finalizers ?? []).filter((finalizer) => !current.metadata.finalizers?.includes(finalizer));
+  const added = (next.metadata.finalizers ?? []).filter(
+    (finalizer) => !current.metadata.finalizers?.includes(finalizer),
+  );
   return [
     ...metadataProblems(next.metadata, resource),
     ...(current.metadata.deletionTimestamp && added.length > 0
@@ -150,7 +188,8 @@ function updateProblems(
         ]
       : []),
     ...(rules.validate?.(next) ?? []),
-    ...((subresource === undefined ? rules.validateUpdate?.(current, next) : rules.validateSubresource?.(current, next, subresource)) ??
-      []),
+    ...((subresource === undefined
+      ? rules.validateUpdate?.(current, next)
+      : rules.validateSubresource?.(current, next, subresource)) ?? []),
   ];
 }

@@ -16,7 +16,11 @@ export interface GarbageCollector {
  * Deletes what lost its last owner, right after the turn in which the owner went; works off the finalizers of foreground and orphaning
  * deletions. An owner that was never seen is not taken to be gone, so objects with made-up owners stay.
  */
-export function runGarbageCollector(served: ServedResources, store: StoreEngine, now: () => Date): GarbageCollector {
+export function runGarbageCollector(
+  served: ServedResources,
+  store: StoreEngine,
+  now: () => Date,
+): GarbageCollector {
   const index = createOwnerIndex(served, store);
   /** Owners that were seen to go. */
   const gone = new Set<string>();
@@ -35,9 +39,18 @@ export function runGarbageCollector(served: ServedResources, store: StoreEngine,
     });
   };
 
-  const remove = ({ resource, reference }: Place, object: KubeObject, propagationPolicy: 'Foreground' | undefined) => {
+  const remove = (
+    { resource, reference }: Place,
+    object: KubeObject,
+    propagationPolicy: 'Foreground' | undefined,
+  ) => {
     const preconditions = { uid: undefined, resourceVersion: undefined };
-    const deletion = deletionOf(resource, object, { gracePeriodSeconds: undefined, propagationPolicy, preconditions }, now());
+    const deletion = deletionOf(
+      resource,
+      object,
+      { gracePeriodSeconds: undefined, propagationPolicy, preconditions },
+      now(),
+    );
     if (deletion.type === 'gone') store.erase(resource, reference);
     else if (deletion.type === 'marked') store.write(resource, deletion.object);
   };
@@ -53,7 +66,9 @@ export function runGarbageCollector(served: ServedResources, store: StoreEngine,
 
   const finish = ({ resource, reference }: Place, object: KubeObject, finalizer: string) => {
     const released = withoutFinalizer(object, finalizer);
-    const isDone = released.metadata.finalizers === undefined && (released.metadata.deletionGracePeriodSeconds ?? 0) === 0;
+    const isDone =
+      released.metadata.finalizers === undefined &&
+      (released.metadata.deletionGracePeriodSeconds ?? 0) === 0;
     if (isDone) store.erase(resource, reference);
     else store.write(resource, released);
   };
@@ -63,15 +78,19 @@ export function runGarbageCollector(served: ServedResources, store: StoreEngine,
     const { uid = '', deletionTimestamp, finalizers = [] } = object?.metadata ?? {};
     if (!object || !deletionTimestamp) return;
     if (finalizers.includes('orphan')) {
-      for (const dependent of index.dependentsOf(uid)) store.write(dependent.resource, withoutOwner(dependent.object, uid));
+      for (const dependent of index.dependentsOf(uid))
+        store.write(dependent.resource, withoutOwner(dependent.object, uid));
       finish(place, object, 'orphan');
     } else if (finalizers.includes('foregroundDeletion')) {
       for (const dependent of index.dependentsOf(uid)) {
-        if (!dependent.object.metadata.deletionTimestamp) remove(dependent, dependent.object, 'Foreground');
+        if (!dependent.object.metadata.deletionTimestamp)
+          remove(dependent, dependent.object, 'Foreground');
       }
       const isBlocked = index
         .dependentsOf(uid)
-        .some(({ object: { metadata } }) => metadata.ownerReferences?.some((owner) => owner.uid === uid && owner.blockOwnerDeletion));
+        .some(({ object: { metadata } }) =>
+          metadata.ownerReferences?.some((owner) => owner.uid === uid && owner.blockOwnerDeletion),
+        );
       if (!isBlocked) finish(place, object, 'foregroundDeletion');
     }
   };
@@ -79,19 +98,29 @@ export function runGarbageCollector(served: ServedResources, store: StoreEngine,
   const onChange = (change: Change) => {
     index.update(change);
     const { resource, type, after } = change;
-    const { uid = '', finalizers = [], deletionTimestamp, ownerReferences: owners = [] } = after.object.metadata;
+    const {
+      uid = '',
+      finalizers = [],
+      deletionTimestamp,
+      ownerReferences: owners = [],
+    } = after.object.metadata;
     if (type === 'DELETED') {
       gone.add(uid);
       waiting.delete(uid);
       later(() => collectDependents(uid));
-      for (const held of owners.flatMap((owner) => waiting.get(owner.uid) ?? [])) later(() => advance(held));
-    } else if (deletionTimestamp && finalizers.some((finalizer) => finalizer === 'foregroundDeletion' || finalizer === 'orphan')) {
+      for (const held of owners.flatMap((owner) => waiting.get(owner.uid) ?? []))
+        later(() => advance(held));
+    } else if (
+      deletionTimestamp &&
+      finalizers.some((finalizer) => finalizer === 'foregroundDeletion' || finalizer === 'orphan')
+    ) {
       const place = { resource, reference: referenceOf(after.object) };
       waiting.set(uid, place);
       later(() => advance(place));
     } else if (type === 'ADDED') {
       // It may have been created for an owner that is gone already.
-      for (const owner of owners) if (gone.has(owner.uid)) later(() => collectDependents(owner.uid));
+      for (const owner of owners)
+        if (gone.has(owner.uid)) later(() => collectDependents(owner.uid));
     }
   };
 

@@ -30,7 +30,10 @@ export function createOwnerIndex(served: ServedResources, store: StoreEngine): O
   const add = (resource: ResourceDefinition, key: string, object: KubeObject) => {
     for (const { uid } of object.metadata.ownerReferences ?? []) {
       const places = byOwner.get(uid) ?? new Map<string, Place>();
-      byOwner.set(uid, places.set(keyOf(resource, key), { resource, reference: referenceOf(object) }));
+      byOwner.set(
+        uid,
+        places.set(keyOf(resource, key), { resource, reference: referenceOf(object) }),
+      );
     }
   };
 
@@ -50,7 +53,8 @@ export function createOwnerIndex(served: ServedResources, store: StoreEngine): O
       }),
     rebuild: () => {
       byOwner.clear();
-      for (const resource of served.all) for (const { key, object } of store.entries(resource)) add(resource, key, object);
+      for (const resource of served.all)
+        for (const { key, object } of store.entries(resource)) add(resource, key, object);
     },
   };
 }

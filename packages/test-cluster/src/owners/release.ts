@@ -19,6 +19,10 @@ export const withoutFinalizer = (object: KubeObject, finalizer: string): KubeObj
 
 /** An empty list is no field at all. */
 function withList(object: KubeObject, field: string, list: readonly unknown[] = []): KubeObject {
-  const metadata = withField(object.metadata, field, list.length > 0 ? list : undefined) as KubeObject['metadata'];
+  const metadata = withField(
+    object.metadata,
+    field,
+    list.length > 0 ? list : undefined,
+  ) as KubeObject['metadata'];
   return { ...object, metadata };
 }

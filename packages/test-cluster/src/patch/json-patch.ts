@@ -11,7 +11,8 @@ const mostCopiedBytes = 3 * 1024 * 1024;
  * large (413).
  */
 export function jsonPatch(target: JsonObject, operations: readonly unknown[]): JsonObject {
-  if (!operations.every(isJsonObject)) throw badRequest('error decoding patch: each operation must be an object');
+  if (!operations.every(isJsonObject))
+    throw badRequest('error decoding patch: each operation must be an object');
   if (!operations.every(isOperation)) throw unprocessable('an operation needs "op" and "path"');
   const copy = structuredClone(target) as JsonObject;
   let copied = 0;
@@ -20,8 +21,12 @@ export function jsonPatch(target: JsonObject, operations: readonly unknown[]): J
     for (const operation of operations as readonly unknown[] as readonly PatchOperation[]) {
       if (isOfNothing(copy, operation)) continue;
       demandPaths(copy, operation);
-      if (operation.op === 'copy') copied += Buffer.byteLength(JSON.stringify(found(copy, operation.from ?? '')?.value));
-      if (copied > mostCopiedBytes) throw requestTooLarge(`the JSON patch copies ${copied} bytes; the limit is ${mostCopiedBytes}`);
+      if (operation.op === 'copy')
+        copied += Buffer.byteLength(JSON.stringify(found(copy, operation.from ?? '')?.value));
+      if (copied > mostCopiedBytes)
+        throw requestTooLarge(
+          `the JSON patch copies ${copied} bytes; the limit is ${mostCopiedBytes}`,
+        );
       // A field that replaces nothing is added.
       const op = operation.op === 'replace' && !found(copy, operation.path) ? 'add' : operation.op;
       failed ??= applyPatch(copy, [{ value: null, ...operation, op } as Operation])[0];
@@ -44,15 +49,20 @@ interface PatchOperation {
 /** What every object inherits, such as `toString`, is in none of them, though the library would find it. */
 function demandPaths(document: JsonObject, { op, path, from }: PatchOperation): void {
   const parent = parentOf(path);
-  const mayBeNew = op === 'add' || (op === 'replace' && isJsonObject(found(document, parent)?.value));
-  const needed = op === 'copy' || op === 'move' ? [from ?? '', parent] : mayBeNew ? [parent] : [path];
+  const mayBeNew =
+    op === 'add' || (op === 'replace' && isJsonObject(found(document, parent)?.value));
+  const needed =
+    op === 'copy' || op === 'move' ? [from ?? '', parent] : mayBeNew ? [parent] : [path];
   const missing = needed.find((each) => !found(document, each));
   if (missing !== undefined) throw unprocessable(`there is no ${missing}`);
 }
 
 /** A test for null is met by a field that is not there, where its object is. */
 const isOfNothing = (document: JsonObject, { op, path, value }: PatchOperation): boolean =>
-  op === 'test' && value === null && !found(document, path) && isJsonObject(found(document, parentOf(path))?.value);
+  op === 'test' &&
+  value === null &&
+  !found(document, path) &&
+  isJsonObject(found(document, parentOf(path))?.value);
 
 const parentOf = (path: string): string => path.slice(0, Math.max(0, path.lastIndexOf('/')));
 
@@ -60,13 +70,22 @@ const parentOf = (path: string): string => path.slice(0, Math.max(0, path.lastIn
 function found(document: unknown, pointer: string): { readonly value: unknown } | undefined {
   let value = document;
   for (const token of Pointer.fromJSON(pointer).tokens.slice(1)) {
-    if (typeof value !== 'object' || value === null || !Object.hasOwn(value, token)) return undefined;
+    if (typeof value !== 'object' || value === null || !Object.hasOwn(value, token))
+      return undefined;
     value = (value as JsonObject)[token];
   }
   return { value };
 }
 
 const unprocessable = (message: string): ApiError =>
-  new ApiError(failure(422, 'Invalid', `the server rejected our request due to an error in our request: ${message}`, {}));
+  new ApiError(
+    failure(
+      422,
+      'Invalid',
+      `the server rejected our request due to an error in our request: ${message}`,
+      {},
+    ),
+  );
 
-const isOperation = (value: JsonObject): boolean => typeof value['op'] === 'string' && typeof value['path'] === 'string';
+const isOperation = (value: JsonObject): boolean =>
+  typeof value['op'] === 'string' && typeof value['path'] === 'string';

@@ -45,7 +45,11 @@ const ofContainer: Readonly<Record<string, Strategy>> = {
   volumeMounts: by('mountPath'),
   volumeDevices: by('devicePath'),
 };
-const containerLists: ReadonlySet<string> = new Set(['containers', 'initContainers', 'ephemeralContainers']);
+const containerLists: ReadonlySet<string> = new Set([
+  'containers',
+  'initContainers',
+  'ephemeralContainers',
+]);
 
 /** Kinds that differ. `undefined` means as usual. */
 const exceptions: Readonly<Record<string, Strategy | undefined>> = {

@@ -58,7 +58,8 @@ export function parseFieldSelector(text: string): FieldSelector {
     .map(parseTerm);
   return {
     paths: terms.map(({ path }) => path),
-    matches: (object) => terms.every((term) => (fieldText(object, term) === term.wanted) === term.isEqual),
+    matches: (object) =>
+      terms.every((term) => (fieldText(object, term) === term.wanted) === term.isEqual),
     wanted: (wanted) => terms.find(({ path, isEqual }) => path === wanted && isEqual)?.wanted,
   };
 }
@@ -66,13 +67,24 @@ export function parseFieldSelector(text: string): FieldSelector {
 function parseTerm(text: string): Term {
   const [, path, operator, value] = /^(.*?)(!=|==|=)(.*)$/s.exec(text) ?? [];
   if (path === undefined || value === undefined || !/^(?:[^\\,=]|\\[\\,=])*$/s.test(value))
-    throw badRequest(`invalid selector: ${JSON.stringify(text)}; can't understand ${JSON.stringify(text)}`);
-  return { path, steps: path.split('.'), wanted: value.replaceAll(/\\(.)/gs, '$1'), isEqual: operator !== '!=' };
+    throw badRequest(
+      `invalid selector: ${JSON.stringify(text)}; can't understand ${JSON.stringify(text)}`,
+    );
+  return {
+    path,
+    steps: path.split('.'),
+    wanted: value.replaceAll(/\\(.)/gs, '$1'),
+    isEqual: operator !== '!=',
+  };
 }
 
 /** Throws a 400 for a field that the kind can't be selected by. */
 export function demandSelectable({ paths }: FieldSelector, resource: ResourceDefinition): void {
-  const allowed = ['metadata.name', ...(resource.namespaced ? ['metadata.namespace'] : []), ...(selectable[storageKeyOf(resource)] ?? [])];
+  const allowed = [
+    'metadata.name',
+    ...(resource.namespaced ? ['metadata.namespace'] : []),
+    ...(selectable[storageKeyOf(resource)] ?? []),
+  ];
   const other = paths.find((path) => !allowed.includes(path));
   if (other !== undefined) throw badRequest(`field label not supported: ${other}`);
 }

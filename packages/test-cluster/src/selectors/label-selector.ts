@@ -31,9 +31,11 @@ function requirementOf({ key, operator, values }: LabelTerm): Requirement {
 }
 
 /** Compares with nothing where the label is no whole number. */
-const wholeNumberOf = (label: string | undefined): number => (label !== undefined && int64.test(label) ? Number(label) : Number.NaN);
+const wholeNumberOf = (label: string | undefined): number =>
+  label !== undefined && int64.test(label) ? Number(label) : Number.NaN;
 
-const isOneOf = (value: string | undefined, values: readonly string[]): boolean => value !== undefined && values.includes(value);
+const isOneOf = (value: string | undefined, values: readonly string[]): boolean =>
+  value !== undefined && values.includes(value);
 
 const isIn =
   (key: string, values: readonly string[]): Requirement =>
@@ -48,7 +50,9 @@ const isNotIn =
 export function labelSelectorOf(selector: unknown): (labels: Labels) => boolean {
   if (!isJsonObject(selector)) return () => false;
   const requirements = [
-    ...Object.entries(objectAt(selector, 'matchLabels')).map(([key, value]) => isIn(key, [String(value)])),
+    ...Object.entries(objectAt(selector, 'matchLabels')).map(([key, value]) =>
+      isIn(key, [String(value)]),
+    ),
     ...arrayAt(selector, 'matchExpressions').filter(isJsonObject).map(expression),
   ];
   return (labels) => requirements.every((matches) => matches(labels));

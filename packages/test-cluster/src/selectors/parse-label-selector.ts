@@ -17,7 +17,8 @@ export function labelTermsOf(text: string): readonly LabelTerm[] {
     terms.push(checked(termFrom(reader)));
     if (reader.next().type === 'end') break;
     reader.demand(',');
-    if (reader.next().type !== 'word' && reader.next().text !== '!') throw unexpected(reader.next(), "identifier after ','");
+    if (reader.next().type !== 'word' && reader.next().text !== '!')
+      throw unexpected(reader.next(), "identifier after ','");
   }
   return terms;
 }
@@ -47,7 +48,8 @@ function readerOf(tokens: readonly Token[]): Reader {
   };
 }
 
-const unexpected = ({ text }: Token, wanted: string) => badRequest(`unable to parse requirement: found '${text}', expected: ${wanted}`);
+const unexpected = ({ text }: Token, wanted: string) =>
+  badRequest(`unable to parse requirement: found '${text}', expected: ${wanted}`);
 
 function termFrom(reader: Reader): LabelTerm {
   if (reader.takesSymbol('!')) return { key: wordFrom(reader), operator: 'absent', values: [] };
@@ -103,6 +105,7 @@ function checked(term: LabelTerm): LabelTerm {
   const problems = [...qualifiedNameProblems(key), ...values.flatMap(labelValueProblems)];
   if ((operator === '>' || operator === '<') && !values.every((value) => int64.test(value)))
     problems.push("for 'Gt', 'Lt' operators, the value must be an integer");
-  if (problems.length > 0) throw badRequest(`unable to parse requirement: ${key}: ${problems.join(', ')}`);
+  if (problems.length > 0)
+    throw badRequest(`unable to parse requirement: ${key}: ${problems.join(', ')}`);
   return term;
 }

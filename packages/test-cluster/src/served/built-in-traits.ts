@@ -20,7 +20,13 @@ const scalable: Traits = { ...workload, subresources: ['scale'] };
 /** By `group/plural`. A resource that is not here is a custom one. */
 export const builtInTraits: Readonly<Record<string, Traits>> = {
   '/nodes': { status: true, keepsStatusOnCreate: true, shortNames: ['no'] },
-  '/pods': { status: true, generation: true, subresources: ['binding', 'eviction'], shortNames: ['po'], categories: ['all'] },
+  '/pods': {
+    status: true,
+    generation: true,
+    subresources: ['binding', 'eviction'],
+    shortNames: ['po'],
+    categories: ['all'],
+  },
   '/secrets': {},
   '/configmaps': { shortNames: ['cm'] },
   '/namespaces': { status: true, subresources: ['finalize'], shortNames: ['ns'] },
@@ -30,14 +36,35 @@ export const builtInTraits: Readonly<Record<string, Traits>> = {
   '/events': { uncollected: true, shortNames: ['ev'] },
   'events.k8s.io/events': { uncollected: true, shortNames: ['ev'] },
   'coordination.k8s.io/leases': { conditionalOnly: true },
-  'policy/poddisruptionbudgets': { status: true, generation: true, conditionalOnly: true, shortNames: ['pdb'] },
+  'policy/poddisruptionbudgets': {
+    status: true,
+    generation: true,
+    conditionalOnly: true,
+    shortNames: ['pdb'],
+  },
   'apps/deployments': { ...scalable, shortNames: ['deploy'] },
   'apps/replicasets': { ...scalable, shortNames: ['rs'] },
   'apps/daemonsets': { ...workload, shortNames: ['ds'] },
   'apps/statefulsets': { ...scalable, shortNames: ['sts'] },
-  'storage.k8s.io/volumeattachments': { status: true, conditionalOnly: true, statusWriteKeeps: 'all-but-status' },
+  'storage.k8s.io/volumeattachments': {
+    status: true,
+    conditionalOnly: true,
+    statusWriteKeeps: 'all-but-status',
+  },
   'resource.k8s.io/resourceslices': { generation: true },
-  'certificates.k8s.io/certificatesigningrequests': { status: true, subresources: ['approval'], shortNames: ['csr'] },
-  'apiextensions.k8s.io/customresourcedefinitions': { status: true, generation: true, conditionalOnly: true, shortNames: ['crd'] },
-  'admissionregistration.k8s.io/validatingwebhookconfigurations': { generation: true, conditionalOnly: true },
+  'certificates.k8s.io/certificatesigningrequests': {
+    status: true,
+    subresources: ['approval'],
+    shortNames: ['csr'],
+  },
+  'apiextensions.k8s.io/customresourcedefinitions': {
+    status: true,
+    generation: true,
+    conditionalOnly: true,
+    shortNames: ['crd'],
+  },
+  'admissionregistration.k8s.io/validatingwebhookconfigurations': {
+    generation: true,
+    conditionalOnly: true,
+  },
 };

@@ -35,4 +35,5 @@ export const internalKindOf = <T extends Pick<ResourceType, 'group' | 'plural'>>
   storageKeyOf(resource) === 'events.k8s.io/events' ? { ...resource, group: '' } : resource;
 
 /** Key of the storage of a resource; versions of one resource share it. */
-export const storageKeyOf = ({ group, plural }: Pick<ResourceType, 'group' | 'plural'>): string => `${group}/${plural}`;
+export const storageKeyOf = ({ group, plural }: Pick<ResourceType, 'group' | 'plural'>): string =>
+  `${group}/${plural}`;

@@ -1,6 +1,16 @@
-import { customResources, type CustomResourceTraits, resources, type ResourceType } from '@gardener-inplace/api';
+import {
+  customResources,
+  type CustomResourceTraits,
+  resources,
+  type ResourceType,
+} from '@gardener-inplace/api';
 import { builtInTraits } from './built-in-traits.js';
-import { apiVersionOf, storageKeyOf, type CustomResource, type ResourceDefinition } from './resource-definition.js';
+import {
+  apiVersionOf,
+  storageKeyOf,
+  type CustomResource,
+  type ResourceDefinition,
+} from './resource-definition.js';
 
 export const customResourceDefinitions: ResourceType = {
   group: 'apiextensions.k8s.io',
@@ -37,10 +47,15 @@ export function servedResources(extra: readonly CustomResource[] = []): ServedRe
     byPath.set(`${resource.group}/${resource.version}/${resource.plural}`, definition);
     byKind.set(`${apiVersionOf(resource)} ${resource.kind}`, definition);
   };
-  const find = (group: string, version: string, plural: string) => byPath.get(`${group}/${version}/${plural}`);
-  for (const resource of [...Object.values<CustomResource>(resources), ...alsoServed, ...extra]) add(resource);
+  const find = (group: string, version: string, plural: string) =>
+    byPath.get(`${group}/${version}/${plural}`);
+  for (const resource of [...Object.values<CustomResource>(resources), ...alsoServed, ...extra])
+    add(resource);
   const isFree = ({ group, plural, kind }: CustomResource) =>
-    ![...byPath.values()].some((each) => each.isBuiltIn && each.group === group && (each.plural === plural || each.kind === kind));
+    ![...byPath.values()].some(
+      (each) =>
+        each.isBuiltIn && each.group === group && (each.plural === plural || each.kind === kind),
+    );
   return {
     get all() {
       return [...byPath.values()];
@@ -49,7 +64,10 @@ export function servedResources(extra: readonly CustomResource[] = []): ServedRe
     findKind: (apiVersion, kind) => byKind.get(`${apiVersion} ${kind}`),
     definitionOf: ({ group, version, plural }) => {
       const definition = find(group, version, plural);
-      if (!definition) throw new Error(`${plural}.${version}.${group} is not served: pass it to startTestCluster({ resources })`);
+      if (!definition)
+        throw new Error(
+          `${plural}.${version}.${group} is not served: pass it to startTestCluster({ resources })`,
+        );
       return definition;
     },
     isFree,

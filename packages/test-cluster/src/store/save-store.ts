@@ -12,7 +12,9 @@ import type { StoreEngine } from './store.js';
 
 /** The whole state as a `List` in YAML. */
 export function saveStore(served: ServedResources, store: StoreEngine): string {
-  const items = served.all.flatMap((resource) => store.entries(resource).map(({ object }) => object));
+  const items = served.all.flatMap((resource) =>
+    store.entries(resource).map(({ object }) => object),
+  );
   return dump(
     { kind: 'List', apiVersion: 'v1', metadata: { resourceVersion: store.resourceVersion }, items },
     { noRefs: true, skipInvalid: true, lineWidth: -1, quoteStyle: 'double' },
@@ -23,13 +25,18 @@ export function saveStore(served: ServedResources, store: StoreEngine): string {
 export function loadStore(served: ServedResources, store: StoreEngine, yaml: string): void {
   // Aliases can make cycles; a saved state has none.
   const list: unknown = load(yaml, { maxAliases: 0, maxDepth: 1000 });
-  if (!isJsonObject(list) || !Array.isArray(list['items'])) throw new Error('a saved state must be a List with items');
+  if (!isJsonObject(list) || !Array.isArray(list['items']))
+    throw new Error('a saved state must be a List with items');
   const items: readonly unknown[] = list['items'];
   const defined = definitionsIn(served, items);
   const findKind = (apiVersion: string, kind: string): ResourceType | undefined =>
-    defined.find((each) => apiVersionOf(each) === apiVersion && each.kind === kind) ?? served.findKind(apiVersion, kind);
+    defined.find((each) => apiVersionOf(each) === apiVersion && each.kind === kind) ??
+    served.findKind(apiVersion, kind);
   const objects = items.map((item) => objectOf(item, findKind));
-  const versions = [versionOf(list, 'the List') ?? 1, ...objects.map(([, object]) => Number(object.metadata.resourceVersion ?? 1))];
+  const versions = [
+    versionOf(list, 'the List') ?? 1,
+    ...objects.map(([, object]) => Number(object.metadata.resourceVersion ?? 1)),
+  ];
   // Nothing was touched so far, and nothing from here on throws.
   defined.forEach((each) => served.add(each));
   store.restore(
@@ -38,7 +45,10 @@ export function loadStore(served: ServedResources, store: StoreEngine, yaml: str
   );
 }
 
-const definitionsIn = (served: ServedResources, items: readonly unknown[]): readonly CustomResource[] =>
+const definitionsIn = (
+  served: ServedResources,
+  items: readonly unknown[],
+): readonly CustomResource[] =>
   items
     .filter(isJsonObject)
     .flatMap((item) => (item['kind'] === 'CustomResourceDefinition' ? (definedBy(item) ?? []) : []))
@@ -51,14 +61,19 @@ function objectOf(
   const object = isJsonObject(item) ? item : {};
   const [apiVersion, kind] = [stringAt(object, 'apiVersion'), stringAt(object, 'kind')];
   const resource = apiVersion && kind ? findKind(apiVersion, kind) : undefined;
-  if (!resource) throw new Error(`${kind ?? 'an item without kind'} of ${apiVersion ?? 'no apiVersion'} is not served`);
+  if (!resource)
+    throw new Error(
+      `${kind ?? 'an item without kind'} of ${apiVersion ?? 'no apiVersion'} is not served`,
+    );
   const metadata = withoutNulls(objectAt(object, 'metadata'));
   const name = stringAt(metadata, 'name');
   if (!name) throw new Error(`${resource.kind} has no metadata.name`);
   const what = `${resource.kind} ${name}`;
   demandTypes(metadata, metadataTypes, 'metadata.', what);
-  if (resource.namespaced && !metadata['namespace']) throw new Error(`${what} needs metadata.namespace`);
-  if (!resource.namespaced && metadata['namespace'] !== undefined) throw new Error(`${what} must not have metadata.namespace`);
+  if (resource.namespaced && !metadata['namespace'])
+    throw new Error(`${what} needs metadata.namespace`);
+  if (!resource.namespaced && metadata['namespace'] !== undefined)
+    throw new Error(`${what} must not have metadata.namespace`);
   versionOf(object, what);
   return [resource, { ...object, metadata } as KubeObject];
 }
@@ -66,6 +81,9 @@ function objectOf(
 function versionOf(object: JsonObject, what: string): number | undefined {
   const version = objectAt(object, 'metadata')['resourceVersion'];
   if (version === undefined || version === null) return undefined;
-  if (typeof version === 'string' && /^\d+$/.test(version) && Number.isSafeInteger(Number(version))) return Number(version);
-  throw new Error(`metadata.resourceVersion of ${what} is not a string of digits: ${JSON.stringify(version)}`);
+  if (typeof version === 'string' && /^\d+$/.test(version) && Number.isSafeInteger(Number(version)))
+    return Number(version);
+  throw new Error(
+    `metadata.resourceVersion of ${what} is not a string of digits: ${JSON.stringify(version)}`,
+  );
 }

@@ -2,7 +2,11 @@ import { randomUUID } from 'node:crypto';
 import { type Input, type ObjectMeta, type ResourceType, toPlain } from '@gardener-inplace/api';
 import type { JsonObject } from '../json/json-object.js';
 import { referenceOf, type KubeObject, type Metadata, type Reference } from '../kube-object.js';
-import { apiVersionOf, storageKeyOf, type ResourceDefinition } from '../served/resource-definition.js';
+import {
+  apiVersionOf,
+  storageKeyOf,
+  type ResourceDefinition,
+} from '../served/resource-definition.js';
 import type { ServedResources } from '../served/served-resources.js';
 import { createCollection, type Collection } from './collection.js';
 import { createHistory, type Change, type History } from './history.js';
@@ -39,7 +43,11 @@ export interface StoreEngine extends Store {
   /** Changes with the next write: whoever writes while going through it goes through a copy. */
   entries(resource: ResourceDefinition, namespace?: string): readonly Stored[];
   /** The entries as they were at a revision, or undefined when that is forgotten. */
-  entriesAt(resource: ResourceDefinition, revision: number, namespace?: string): readonly Stored[] | undefined;
+  entriesAt(
+    resource: ResourceDefinition,
+    revision: number,
+    namespace?: string,
+  ): readonly Stored[] | undefined;
   write(resource: ResourceDefinition, object: KubeObject): Stored;
   erase(resource: ResourceDefinition, reference: Reference): Stored | undefined;
   changesSince(resource: ResourceDefinition, revision: number): readonly Change[] | undefined;
@@ -48,7 +56,10 @@ export interface StoreEngine extends Store {
   restore(objects: Iterable<readonly [ResourceDefinition, KubeObject]>, revision: number): void;
 }
 
-export function createStore(served: ServedResources, options: { readonly compactAfter: number; readonly now: () => Date }): StoreEngine {
+export function createStore(
+  served: ServedResources,
+  options: { readonly compactAfter: number; readonly now: () => Date },
+): StoreEngine {
   let revision = 1;
   let collections = new Map<string, Collection>();
   let history: History = createHistory(options.compactAfter, 0);
@@ -74,7 +85,13 @@ export function createStore(served: ServedResources, options: { readonly compact
     revision += 1;
     const after = stored(object, revision);
     collection.set(after);
-    announce({ type: before ? 'MODIFIED' : 'ADDED', resource, revision, ...(before && { before }), after });
+    announce({
+      type: before ? 'MODIFIED' : 'ADDED',
+      resource,
+      revision,
+      ...(before && { before }),
+      after,
+    });
     return after;
   };
 
@@ -89,7 +106,10 @@ export function createStore(served: ServedResources, options: { readonly compact
     return after;
   };
 
-  const changesSince = (resource: ResourceDefinition, from: number): readonly Change[] | undefined => {
+  const changesSince = (
+    resource: ResourceDefinition,
+    from: number,
+  ): readonly Change[] | undefined => {
     const key = storageKeyOf(resource);
     return history.since(from)?.filter((change) => storageKeyOf(change.resource) === key);
   };
@@ -101,7 +121,8 @@ export function createStore(served: ServedResources, options: { readonly compact
     get revision() {
       return revision;
     },
-    get: (resource, reference) => collectionOf(served.definitionOf(resource)).get(reference)?.object,
+    get: (resource, reference) =>
+      collectionOf(served.definitionOf(resource)).get(reference)?.object,
     list: (resource, namespace) =>
       collectionOf(served.definitionOf(resource))
         .list(namespace)
@@ -109,7 +130,8 @@ export function createStore(served: ServedResources, options: { readonly compact
     put: (resource, object) => {
       const definition = served.definitionOf(resource);
       const seed = Object.fromEntries(Object.entries(toPlain<object>(object)));
-      return write(definition, seeded(definition, seed, collectionOf(definition), options.now())).object;
+      return write(definition, seeded(definition, seed, collectionOf(definition), options.now()))
+        .object;
     },
     remove: (resource, reference) => erase(served.definitionOf(resource), reference)?.object,
     compact: () => history.compact(revision),
@@ -138,16 +160,27 @@ export function createStore(served: ServedResources, options: { readonly compact
   };
 }
 
-function seeded(resource: ResourceDefinition, object: JsonObject, collection: Collection, now: Date): KubeObject {
+function seeded(
+  resource: ResourceDefinition,
+  object: JsonObject,
+  collection: Collection,
+  now: Date,
+): KubeObject {
   const metadata = object['metadata'] as Metadata | undefined;
   if (!metadata?.name) throw new Error(`a ${resource.kind} needs metadata.name`);
-  if (resource.namespaced && !metadata.namespace) throw new Error(`a ${resource.kind} needs metadata.namespace`);
+  if (resource.namespaced && !metadata.namespace)
+    throw new Error(`a ${resource.kind} needs metadata.namespace`);
   const replaced = collection.get(metadata)?.object.metadata;
-  const created = metadata.uid && replaced?.uid === metadata.uid ? replaced.creationTimestamp : undefined;
+  const created =
+    metadata.uid && replaced?.uid === metadata.uid ? replaced.creationTimestamp : undefined;
   return {
     ...object,
     apiVersion: apiVersionOf(resource),
     kind: resource.kind,
-    metadata: { uid: randomUUID(), creationTimestamp: created ?? `${now.toISOString().slice(0, 19)}Z`, ...metadata },
+    metadata: {
+      uid: randomUUID(),
+      creationTimestamp: created ?? `${now.toISOString().slice(0, 19)}Z`,
+      ...metadata,
+    },
   };
 }

@@ -19,14 +19,20 @@ export const keyOf = ({ namespace = '', name }: Reference): string => `${namespa
 /** Freezes the object, resourceVersion filled in. */
 export function stored(content: KubeObject, revision: number): Stored {
   const { kind, apiVersion, metadata, ...rest } = content;
-  const object: KubeObject = deepFreeze({ kind, apiVersion, metadata: { ...metadata, resourceVersion: String(revision) }, ...rest });
+  const object: KubeObject = deepFreeze({
+    kind,
+    apiVersion,
+    metadata: { ...metadata, resourceVersion: String(revision) },
+    ...rest,
+  });
   let bare: string | undefined;
   const bareText = (): string => (bare ??= JSON.stringify(withoutKind(object)));
   return {
     object,
     key: keyOf(referenceOf(object)),
     revision,
-    text: () => `{"kind":${JSON.stringify(kind)},"apiVersion":${JSON.stringify(apiVersion)},${bareText().slice(1)}`,
+    text: () =>
+      `{"kind":${JSON.stringify(kind)},"apiVersion":${JSON.stringify(apiVersion)},${bareText().slice(1)}`,
     bareText,
   };
 }

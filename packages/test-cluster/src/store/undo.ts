@@ -2,10 +2,15 @@ import type { Change } from './history.js';
 import type { Stored } from './stored.js';
 
 /** The entries, sorted by key, as they were before the given changes. */
-export function undo(current: readonly Stored[], changes: readonly Change[], namespace: string | undefined): readonly Stored[] {
+export function undo(
+  current: readonly Stored[],
+  changes: readonly Change[],
+  namespace: string | undefined,
+): readonly Stored[] {
   const past = new Map<string, Stored | undefined>();
   for (const { before, after } of [...changes].reverse()) {
-    if (namespace === undefined || after.object.metadata.namespace === namespace) past.set(after.key, before);
+    if (namespace === undefined || after.object.metadata.namespace === namespace)
+      past.set(after.key, before);
   }
   if (past.size === 0) return current;
   const kept = current.flatMap((entry) => {

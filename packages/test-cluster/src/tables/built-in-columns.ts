@@ -1,10 +1,20 @@
 // The columns of built-in kinds. They follow Kubernetes, pkg/printers/internalversion/printers.go.
-import { isJsonObject, numberAt, objectAt, objectsAt, stringAt, textOf, type JsonObject } from '../json/json-object.js';
+import {
+  isJsonObject,
+  numberAt,
+  objectAt,
+  objectsAt,
+  stringAt,
+  textOf,
+  type JsonObject,
+} from '../json/json-object.js';
 import { ageColumn, ageOf, type Column, nameColumn, none, unknown } from './column.js';
 import { podColumns } from './pod-columns.js';
 
 function nodeStatus(node: JsonObject): string {
-  const ready = objectsAt(objectAt(node, 'status'), 'conditions').findLast(({ type }) => type === 'Ready');
+  const ready = objectsAt(objectAt(node, 'status'), 'conditions').findLast(
+    ({ type }) => type === 'Ready',
+  );
   const readiness = ready?.['status'] === 'True' ? 'Ready' : 'NotReady';
   const cordon = objectAt(node, 'spec')['unschedulable'] === true ? ',SchedulingDisabled' : '';
   return `${ready === undefined ? 'Unknown' : readiness}${cordon}`;
@@ -14,17 +24,22 @@ const rolePrefix = 'node-role.kubernetes.io/';
 
 function nodeRoles(node: JsonObject): string {
   const labels = objectAt(objectAt(node, 'metadata'), 'labels');
-  const inKeys = Object.keys(labels).flatMap((key) => (key.startsWith(rolePrefix) ? key.slice(rolePrefix.length) : []));
+  const inKeys = Object.keys(labels).flatMap((key) =>
+    key.startsWith(rolePrefix) ? key.slice(rolePrefix.length) : [],
+  );
   const roles = new Set([...inKeys, stringAt(labels, 'kubernetes.io/role') ?? ''].filter(Boolean));
   return [...roles].sort().join(',') || none;
 }
 
 function nodeAddress(node: JsonObject, wanted: string): string {
-  const found = objectsAt(objectAt(node, 'status'), 'addresses').find(({ type }) => type === wanted);
+  const found = objectsAt(objectAt(node, 'status'), 'addresses').find(
+    ({ type }) => type === wanted,
+  );
   return stringAt(found, 'address') ?? none;
 }
 
-const nodeInfo = (node: JsonObject, field: string): string => stringAt(objectAt(objectAt(node, 'status'), 'nodeInfo'), field) ?? '';
+const nodeInfo = (node: JsonObject, field: string): string =>
+  stringAt(objectAt(objectAt(node, 'status'), 'nodeInfo'), field) ?? '';
 
 function nodeKernel(node: JsonObject): string {
   const kernel = nodeInfo(node, 'kernelVersion') || unknown;
@@ -42,16 +57,25 @@ const nodeColumns: readonly Column[] = [
   { name: 'External-IP', priority: 1, cell: (node) => nodeAddress(node, 'ExternalIP') },
   { name: 'OS-Image', priority: 1, cell: (node) => nodeInfo(node, 'osImage') || unknown },
   { name: 'Kernel-Version', priority: 1, cell: nodeKernel },
-  { name: 'Container-Runtime', priority: 1, cell: (node) => nodeInfo(node, 'containerRuntimeVersion') || unknown },
+  {
+    name: 'Container-Runtime',
+    priority: 1,
+    cell: (node) => nodeInfo(node, 'containerRuntimeVersion') || unknown,
+  },
 ];
 
-const firstSeen = (event: JsonObject): string | undefined => stringAt(event, 'deprecatedFirstTimestamp') ?? stringAt(event, 'eventTime');
+const firstSeen = (event: JsonObject): string | undefined =>
+  stringAt(event, 'deprecatedFirstTimestamp') ?? stringAt(event, 'eventTime');
 
 const lastSeen = (event: JsonObject): string | undefined =>
-  stringAt(objectAt(event, 'series'), 'lastObservedTime') ?? stringAt(event, 'deprecatedLastTimestamp') ?? firstSeen(event);
+  stringAt(objectAt(event, 'series'), 'lastObservedTime') ??
+  stringAt(event, 'deprecatedLastTimestamp') ??
+  firstSeen(event);
 
 const timesSeen = (event: JsonObject): number =>
-  isJsonObject(event['series']) ? numberAt(event['series'], 'count') : numberAt(event, 'deprecatedCount') || 1;
+  isJsonObject(event['series'])
+    ? numberAt(event['series'], 'count')
+    : numberAt(event, 'deprecatedCount') || 1;
 
 function eventObject(event: JsonObject): string {
   const regarding = objectAt(event, 'regarding');
@@ -72,7 +96,11 @@ const eventColumns: readonly Column[] = [
   { name: 'Type', cell: (event) => stringAt(event, 'type') ?? '' },
   { name: 'Reason', cell: (event) => stringAt(event, 'reason') ?? '' },
   { name: 'Object', cell: eventObject },
-  { name: 'Subobject', priority: 1, cell: (event) => stringAt(objectAt(event, 'regarding'), 'fieldPath') ?? '' },
+  {
+    name: 'Subobject',
+    priority: 1,
+    cell: (event) => stringAt(objectAt(event, 'regarding'), 'fieldPath') ?? '',
+  },
   { name: 'Source', priority: 1, cell: eventSource },
   { name: 'Message', cell: (event) => (stringAt(event, 'note') ?? '').trim() },
   { name: 'First Seen', priority: 1, cell: (event, now) => ageOf(firstSeen(event), now) },
@@ -82,9 +110,19 @@ const eventColumns: readonly Column[] = [
 
 const budgetColumns: readonly Column[] = [
   nameColumn,
-  { name: 'Min Available', cell: (budget) => textOf(objectAt(budget, 'spec')['minAvailable'] ?? 'N/A') },
-  { name: 'Max Unavailable', cell: (budget) => textOf(objectAt(budget, 'spec')['maxUnavailable'] ?? 'N/A') },
-  { name: 'Allowed Disruptions', type: 'integer', cell: (budget) => numberAt(objectAt(budget, 'status'), 'disruptionsAllowed') },
+  {
+    name: 'Min Available',
+    cell: (budget) => textOf(objectAt(budget, 'spec')['minAvailable'] ?? 'N/A'),
+  },
+  {
+    name: 'Max Unavailable',
+    cell: (budget) => textOf(objectAt(budget, 'spec')['maxUnavailable'] ?? 'N/A'),
+  },
+  {
+    name: 'Allowed Disruptions',
+    type: 'integer',
+    cell: (budget) => numberAt(objectAt(budget, 'status'), 'disruptionsAllowed'),
+  },
   ageColumn,
 ];
 

@@ -21,16 +21,17 @@ const seconds = { s: 1, m: 60, h: 3600, d: 86_400, y: 365 * 86_400 };
 type Unit = keyof typeof seconds;
 
 /** The older something is, the coarser its age. Follows apimachinery, `HumanDuration`. */
-const precisions: readonly { readonly below: number; readonly unit: Unit; readonly rest?: Unit }[] = [
-  { below: 2 * seconds.m, unit: 's' },
-  { below: 10 * seconds.m, unit: 'm', rest: 's' },
-  { below: 3 * seconds.h, unit: 'm' },
-  { below: 8 * seconds.h, unit: 'h', rest: 'm' },
-  { below: 2 * seconds.d, unit: 'h' },
-  { below: 8 * seconds.d, unit: 'd', rest: 'h' },
-  { below: 2 * seconds.y, unit: 'd' },
-  { below: 8 * seconds.y, unit: 'y', rest: 'd' },
-];
+const precisions: readonly { readonly below: number; readonly unit: Unit; readonly rest?: Unit }[] =
+  [
+    { below: 2 * seconds.m, unit: 's' },
+    { below: 10 * seconds.m, unit: 'm', rest: 's' },
+    { below: 3 * seconds.h, unit: 'm' },
+    { below: 8 * seconds.h, unit: 'h', rest: 'm' },
+    { below: 2 * seconds.d, unit: 'h' },
+    { below: 8 * seconds.d, unit: 'd', rest: 'h' },
+    { below: 2 * seconds.y, unit: 'd' },
+    { below: 8 * seconds.y, unit: 'y', rest: 'd' },
+  ];
 
 /** How long ago a time was, such as `3m20s`. */
 export function ageOf(time: string | undefined, now: Date): string {
@@ -45,7 +46,11 @@ export function ageOf(time: string | undefined, now: Date): string {
   return remainder === 0 ? whole : `${whole}${remainder}${rest}`;
 }
 
-export const nameColumn: Column = { name: 'Name', format: 'name', cell: (object) => stringAt(objectAt(object, 'metadata'), 'name') ?? '' };
+export const nameColumn: Column = {
+  name: 'Name',
+  format: 'name',
+  cell: (object) => stringAt(objectAt(object, 'metadata'), 'name') ?? '',
+};
 
 export const ageColumn: Column = {
   name: 'Age',

@@ -1,5 +1,12 @@
 // The printer columns of a CustomResourceDefinition. They follow apiextensions-apiserver, pkg/registry/customresource/tableconvertor.
-import { isJsonObject, numberAt, objectsAt, stringAt, textOf, type JsonObject } from '../json/json-object.js';
+import {
+  isJsonObject,
+  numberAt,
+  objectsAt,
+  stringAt,
+  textOf,
+  type JsonObject,
+} from '../json/json-object.js';
 import { ageColumn, ageOf, type Cell, type Column, nameColumn } from './column.js';
 
 /** The columns of one version of a definition. It shows the age only if it has no columns of its own. */
@@ -39,12 +46,16 @@ const memberOf = (value: unknown, key: string): readonly unknown[] =>
 
 /** The part of JSONPath that columns use: `.a`, `.a\.b`, `[0]`, `[*]` and `[?(@.type=="Ready")]`. */
 const steps: readonly Step[] = [
-  { pattern: /^\.((?:\\.|[^.[\\])+)/, follow: (value, key) => memberOf(value, key.replaceAll('\\', '')) },
+  {
+    pattern: /^\.((?:\\.|[^.[\\])+)/,
+    follow: (value, key) => memberOf(value, key.replaceAll('\\', '')),
+  },
   { pattern: /^\[(-?\d+)\]/, follow: (value, index) => [itemsOf(value).at(Number(index))] },
   { pattern: /^\[\*\]/, follow: itemsOf },
   {
     pattern: /^\[\?\(@([\w.]+) *== *["']([^"']*)["']\)\]/,
-    follow: (value, path, wanted) => itemsOf(value).filter((item) => valuesAt(item, path)[0] === wanted),
+    follow: (value, path, wanted) =>
+      itemsOf(value).filter((item) => valuesAt(item, path)[0] === wanted),
   },
 ];
 
@@ -53,7 +64,10 @@ function valuesAt(value: unknown, path: string): readonly unknown[] {
   if (path === '') return [value];
   for (const { pattern, follow } of steps) {
     const [step, ...captured] = pattern.exec(path) ?? [];
-    if (step !== undefined) return follow(value, ...captured).flatMap((inner) => valuesAt(inner, path.slice(step.length)));
+    if (step !== undefined)
+      return follow(value, ...captured).flatMap((inner) =>
+        valuesAt(inner, path.slice(step.length)),
+      );
   }
   return [];
 }

@@ -1,30 +1,51 @@
 // The columns of pods. They follow Kubernetes, `printPod` in pkg/printers/internalversion/printers.go.
-import { isJsonObject, numberAt, objectAt, objectsAt, stringAt, type JsonObject } from '../json/json-object.js';
+import {
+  isJsonObject,
+  numberAt,
+  objectAt,
+  objectsAt,
+  stringAt,
+  type JsonObject,
+} from '../json/json-object.js';
 import { ageColumn, ageOf, type Column, nameColumn, none } from './column.js';
 
-const inSpec = (pod: JsonObject, list: string): readonly JsonObject[] => objectsAt(objectAt(pod, 'spec'), list);
-const inStatus = (pod: JsonObject, list: string): readonly JsonObject[] => objectsAt(objectAt(pod, 'status'), list);
+const inSpec = (pod: JsonObject, list: string): readonly JsonObject[] =>
+  objectsAt(objectAt(pod, 'spec'), list);
+const inStatus = (pod: JsonObject, list: string): readonly JsonObject[] =>
+  objectsAt(objectAt(pod, 'status'), list);
 
-const conditionOf = (pod: JsonObject, wanted: unknown): JsonObject => inStatus(pod, 'conditions').find(({ type }) => type === wanted) ?? {};
-const holds = (pod: JsonObject, type: unknown): boolean => conditionOf(pod, type)['status'] === 'True';
+const conditionOf = (pod: JsonObject, wanted: unknown): JsonObject =>
+  inStatus(pod, 'conditions').find(({ type }) => type === wanted) ?? {};
+const holds = (pod: JsonObject, type: unknown): boolean =>
+  conditionOf(pod, type)['status'] === 'True';
 
-function stateOf(container: JsonObject, state: 'waiting' | 'running' | 'terminated'): JsonObject | undefined {
+function stateOf(
+  container: JsonObject,
+  state: 'waiting' | 'running' | 'terminated',
+): JsonObject | undefined {
   const found = objectAt(container, 'state')[state];
   return isJsonObject(found) ? found : undefined;
 }
 
-const waitReason = (container: JsonObject): string | undefined => stringAt(stateOf(container, 'waiting'), 'reason') || undefined;
+const waitReason = (container: JsonObject): string | undefined =>
+  stringAt(stateOf(container, 'waiting'), 'reason') || undefined;
 
 function exitReason(container: JsonObject): string | undefined {
   const exit = stateOf(container, 'terminated');
   if (exit === undefined) return undefined;
   const signal = numberAt(exit, 'signal');
-  return stringAt(exit, 'reason') || (signal === 0 ? `ExitCode:${numberAt(exit, 'exitCode')}` : `Signal:${signal}`);
+  return (
+    stringAt(exit, 'reason') ||
+    (signal === 0 ? `ExitCode:${numberAt(exit, 'exitCode')}` : `Signal:${signal}`)
+  );
 }
 
-const hasFailed = (container: JsonObject): boolean => numberAt(stateOf(container, 'terminated'), 'exitCode') !== 0;
-const hasSucceeded = (container: JsonObject): boolean => stateOf(container, 'terminated') !== undefined && !hasFailed(container);
-const isServing = (container: JsonObject): boolean => container['ready'] === true && stateOf(container, 'running') !== undefined;
+const hasFailed = (container: JsonObject): boolean =>
+  numberAt(stateOf(container, 'terminated'), 'exitCode') !== 0;
+const hasSucceeded = (container: JsonObject): boolean =>
+  stateOf(container, 'terminated') !== undefined && !hasFailed(container);
+const isServing = (container: JsonObject): boolean =>
+  container['ready'] === true && stateOf(container, 'running') !== undefined;
 
 const sidecarsOf = (pod: JsonObject): readonly JsonObject[] =>
   inSpec(pod, 'initContainers').filter(({ restartPolicy }) => restartPolicy === 'Always');
@@ -40,8 +61,10 @@ interface Progress {
 }
 
 function progressOf(pod: JsonObject): Progress {
-  const isSidecar = (status: JsonObject): boolean => sidecarsOf(pod).some(({ name }) => name === status['name']);
-  const isStartedSidecar = (status: JsonObject): boolean => isSidecar(status) && status['started'] === true;
+  const isSidecar = (status: JsonObject): boolean =>
+    sidecarsOf(pod).some(({ name }) => name === status['name']);
+  const isStartedSidecar = (status: JsonObject): boolean =>
+    isSidecar(status) && status['started'] === true;
   const inits = inStatus(pod, 'initContainerStatuses');
   const position = inits.findIndex((status) => !hasSucceeded(status) && !isStartedSidecar(status));
   const current = inits[position];
@@ -49,15 +72,20 @@ function progressOf(pod: JsonObject): Progress {
   const isInitialized = current === undefined || holds(pod, 'Initialized');
   const containers = isInitialized ? inStatus(pod, 'containerStatuses') : [];
   return {
-    initReason: current && `Init:${initTrouble(current) ?? `${position}/${inSpec(pod, 'initContainers').length}`}`,
+    initReason:
+      current &&
+      `Init:${initTrouble(current) ?? `${position}/${inSpec(pod, 'initContainers').length}`}`,
     containers,
-    readySidecars: reached.filter((status) => isStartedSidecar(status) && status['ready'] === true).length,
+    readySidecars: reached.filter((status) => isStartedSidecar(status) && status['ready'] === true)
+      .length,
     restarting: isInitialized ? [...reached.filter(isSidecar), ...containers] : reached,
   };
 }
 
 const initTrouble = (container: JsonObject): string | undefined =>
-  waitReason(container) === 'PodInitializing' ? undefined : (exitReason(container) ?? waitReason(container));
+  waitReason(container) === 'PodInitializing'
+    ? undefined
+    : (exitReason(container) ?? waitReason(container));
 
 function readiness(pod: JsonObject): string {
   const { containers, readySidecars } = progressOf(pod);
@@ -75,7 +103,9 @@ function summary(pod: JsonObject): string {
   const { initReason, containers } = progressOf(pod);
   const isGated = conditionOf(pod, 'PodScheduled')['reason'] === 'SchedulingGated';
   const ofPod = isGated ? 'SchedulingGated' : reason || phaseOf(pod);
-  const [ofContainers] = containers.flatMap((container) => waitReason(container) ?? exitReason(container) ?? []);
+  const [ofContainers] = containers.flatMap(
+    (container) => waitReason(container) ?? exitReason(container) ?? [],
+  );
   const found = ofContainers ?? initReason ?? ofPod;
   if (found !== 'Completed') return found;
 
@@ -89,9 +119,14 @@ function summary(pod: JsonObject): string {
 function restarts(pod: JsonObject, now: Date): string {
   const { restarting } = progressOf(pod);
   const count = restarting.reduce((sum, container) => sum + numberAt(container, 'restartCount'), 0);
-  const exits = restarting.flatMap((container) => stringAt(objectAt(objectAt(container, 'lastState'), 'terminated'), 'finishedAt') ?? []);
+  const exits = restarting.flatMap(
+    (container) =>
+      stringAt(objectAt(objectAt(container, 'lastState'), 'terminated'), 'finishedAt') ?? [],
+  );
   const latest = exits.sort((left, right) => Date.parse(left) - Date.parse(right)).at(-1);
-  return count === 0 || latest === undefined ? String(count) : `${count} (${ageOf(latest, now)} ago)`;
+  return count === 0 || latest === undefined
+    ? String(count)
+    : `${count} (${ageOf(latest, now)} ago)`;
 }
 
 const address = (pod: JsonObject): string =>
@@ -99,7 +134,9 @@ const address = (pod: JsonObject): string =>
 
 function readinessGates(pod: JsonObject): string {
   const gates = inSpec(pod, 'readinessGates');
-  return gates.length === 0 ? none : `${gates.filter(({ conditionType }) => holds(pod, conditionType)).length}/${gates.length}`;
+  return gates.length === 0
+    ? none
+    : `${gates.filter(({ conditionType }) => holds(pod, conditionType)).length}/${gates.length}`;
 }
 
 export const podColumns: readonly Column[] = [
@@ -110,6 +147,10 @@ export const podColumns: readonly Column[] = [
   ageColumn,
   { name: 'IP', priority: 1, cell: address },
   { name: 'Node', priority: 1, cell: (pod) => stringAt(objectAt(pod, 'spec'), 'nodeName') || none },
-  { name: 'Nominated Node', priority: 1, cell: (pod) => stringAt(objectAt(pod, 'status'), 'nominatedNodeName') || none },
+  {
+    name: 'Nominated Node',
+    priority: 1,
+    cell: (pod) => stringAt(objectAt(pod, 'status'), 'nominatedNodeName') || none,
+  },
   { name: 'Readiness Gates', priority: 1, cell: readinessGates },
 ];

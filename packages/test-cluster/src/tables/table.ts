@@ -14,44 +14,70 @@ import { customColumns } from './custom-columns.js';
 function tableVersionIn(accept: string): string | undefined {
   const choices = accept.split(',').map((choice) => choice.split(';').map((part) => part.trim()));
   const preferred = choices.find(([mediaType]) => mediaType === 'application/json') ?? [];
-  const version = ['v1', 'v1beta1'].find((each) => ['as=Table', 'g=meta.k8s.io', `v=${each}`].every((part) => preferred.includes(part)));
+  const version = ['v1', 'v1beta1'].find((each) =>
+    ['as=Table', 'g=meta.k8s.io', `v=${each}`].every((part) => preferred.includes(part)),
+  );
   return version && `meta.k8s.io/${version}`;
 }
 
 /** Undefined unless the request is a read that asks for a table, of a kind that has columns. */
-export function tableViewOf(context: ServerContext, { resource, verb, query }: ApiRequest, accept: string): View | undefined {
+export function tableViewOf(
+  context: ServerContext,
+  { resource, verb, query }: ApiRequest,
+  accept: string,
+): View | undefined {
   const apiVersion = tableVersionIn(accept);
   if (apiVersion === undefined || !['get', 'list', 'watch'].includes(verb)) return undefined;
-  const columns = resource.isBuiltIn ? builtInColumns[storageKeyOf(resource)] : customColumns(definedVersionOf(context.store, resource));
+  const columns = resource.isBuiltIn
+    ? builtInColumns[storageKeyOf(resource)]
+    : customColumns(definedVersionOf(context.store, resource));
   if (columns === undefined) return undefined;
 
   const attachments = new Map<string, (object: JsonObject) => JsonObject | null>([
     ['Metadata', ({ metadata }) => ({ kind: 'PartialObjectMetadata', apiVersion, metadata })],
-    ['Object', (object) => ({ kind: resource.kind, apiVersion: apiVersionOf(resource), ...object })],
+    [
+      'Object',
+      (object) => ({ kind: resource.kind, apiVersion: apiVersionOf(resource), ...object }),
+    ],
     ['None', () => null],
   ]);
   const included = query.get('includeObject') || 'Metadata';
   const attach = attachments.get(included);
-  if (attach === undefined) throw badRequest(`includeObject must be Metadata, Object or None, not ${JSON.stringify(included)}`);
+  if (attach === undefined)
+    throw badRequest(
+      `includeObject must be Metadata, Object or None, not ${JSON.stringify(included)}`,
+    );
 
   // In a watch, only the first table names the columns.
   let columnDefinitions: readonly object[] | null = columns.map(columnDefinitionOf);
   const tableOf = (metadata: JsonObject, objects: readonly JsonObject[]): object => {
-    const rows = objects.map((object) => ({ cells: columns.map(({ cell }) => cell(object, context.now())), object: attach(object) }));
+    const rows = objects.map((object) => ({
+      cells: columns.map(({ cell }) => cell(object, context.now())),
+      object: attach(object),
+    }));
     const table = { kind: 'Table', apiVersion, metadata, columnDefinitions, rows };
     columnDefinitions = null;
     return table;
   };
   return {
-    object: (object) => tableOf({ resourceVersion: objectAt(object, 'metadata')['resourceVersion'] }, [object]),
+    object: (object) =>
+      tableOf({ resourceVersion: objectAt(object, 'metadata')['resourceVersion'] }, [object]),
     list: (list) => {
       const metadata = objectAt(list, 'metadata');
-      return tableOf(stringAt(metadata, 'continue') ? metadata : without(metadata, 'continue'), objectsAt(list, 'items'));
+      return tableOf(
+        stringAt(metadata, 'continue') ? metadata : without(metadata, 'continue'),
+        objectsAt(list, 'items'),
+      );
     },
   };
 }
 
-const columnDefinitionOf = ({ name, type = 'string', format = '', priority = 0 }: Column): object => ({
+const columnDefinitionOf = ({
+  name,
+  type = 'string',
+  format = '',
+  priority = 0,
+}: Column): object => ({
   name,
   type,
   format,

@@ -24,7 +24,11 @@ export interface Write<P extends Plan> {
  * Plans a write, asks admission, commits. Hooks take time: when the object changed meanwhile, the write is planned again from the new state.
  * The commit runs in the same turn as that check, so that nothing is overwritten unseen.
  */
-export async function admitted<P extends Plan>(context: ServerContext, request: ApiRequest, { plan, commit }: Write<P>): Promise<Answer> {
+export async function admitted<P extends Plan>(
+  context: ServerContext,
+  request: ApiRequest,
+  { plan, commit }: Write<P>,
+): Promise<Answer> {
   for (;;) {
     const planned = plan();
     const { operation, name, object, before } = planned;
@@ -41,6 +45,7 @@ export async function admitted<P extends Plan>(context: ServerContext, request: 
     });
     if (!asked) return commit(planned, []);
     const warnings = await asked;
-    if (context.store.entry(request.resource, { namespace: request.namespace, name }) === before) return commit(planned, warnings);
+    if (context.store.entry(request.resource, { namespace: request.namespace, name }) === before)
+      return commit(planned, warnings);
   }
 }

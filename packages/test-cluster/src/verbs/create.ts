@@ -12,12 +12,24 @@ import { recordWrite } from './record-write.js';
 export const create = (context: ServerContext, request: ApiRequest): Promise<Answer> =>
   createFrom(context, request, decodeObject(request.resource, parseBody(request)));
 
-export async function createFrom(context: ServerContext, request: ApiRequest, decoded: JsonObject): Promise<Answer> {
+export async function createFrom(
+  context: ServerContext,
+  request: ApiRequest,
+  decoded: JsonObject,
+): Promise<Answer> {
   const { resource, namespace } = request;
   const metadata = objectAt(decoded, 'metadata');
-  if (namespace !== undefined) context.namespaces.demandUsable(namespace, { resource, name: stringAt(metadata, 'name') ?? '' });
+  if (namespace !== undefined)
+    context.namespaces.demandUsable(namespace, {
+      resource,
+      name: stringAt(metadata, 'name') ?? '',
+    });
   const plan = () => {
-    const object = prepareCreate(resource, decoded, { namespace, now: context.now(), requester: request.requester });
+    const object = prepareCreate(resource, decoded, {
+      namespace,
+      now: context.now(),
+      requester: request.requester,
+    });
     const { name } = object.metadata;
     const other = context.store.entry(resource, { namespace, name })?.object;
     if (other) throw alreadyExists(resource, name, other.metadata.deletionTimestamp !== undefined);
@@ -36,4 +48,7 @@ export async function createFrom(context: ServerContext, request: ApiRequest, de
 }
 
 /** What a dry run creates has no version yet. */
-const withoutVersion = (object: KubeObject): object => ({ ...object, metadata: { ...object.metadata, resourceVersion: undefined } });
+const withoutVersion = (object: KubeObject): object => ({
+  ...object,
+  metadata: { ...object.metadata, resourceVersion: undefined },
+});

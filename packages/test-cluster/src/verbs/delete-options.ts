@@ -1,4 +1,10 @@
-import { badRequest, invalid, invalidValue, notSupportedValue, type FieldProblem } from '../errors/api-error.js';
+import {
+  badRequest,
+  invalid,
+  invalidValue,
+  notSupportedValue,
+  type FieldProblem,
+} from '../errors/api-error.js';
 import { arrayAt, isJsonObject, objectAt, textOf, type JsonObject } from '../json/json-object.js';
 import type { DeleteOptions } from '../objects/deletion.js';
 import { dryRunProblems } from './check-write-options.js';
@@ -20,7 +26,10 @@ export function readDeleteOptions(sent: JsonObject): DeleteOptions {
   demand(sent, 'preconditions', isJsonObject, 'an object');
   demand(preconditions, 'uid', isText, 'a string');
   demand(preconditions, 'resourceVersion', isText, 'a string');
-  const problems = [...propagationProblems(policy, orphans), ...dryRunProblems(arrayAt(sent, 'dryRun'))];
+  const problems = [
+    ...propagationProblems(policy, orphans),
+    ...dryRunProblems(arrayAt(sent, 'dryRun')),
+  ];
   if (problems.length > 0) throw invalid(optionsOfKind('DeleteOptions'), '', problems);
   const { uid, resourceVersion } = preconditions;
   const asked = isFlag(orphans) ? (orphans ? 'Orphan' : 'Background') : policy;
@@ -29,7 +38,10 @@ export function readDeleteOptions(sent: JsonObject): DeleteOptions {
     gracePeriodSeconds: typeof grace === 'number' ? (grace < 0 ? 1 : grace) : undefined,
     propagationPolicy: policies.find((each) => each === asked),
     saysAccepted: orphans === false,
-    preconditions: { uid: isText(uid) ? uid : undefined, resourceVersion: isText(resourceVersion) ? resourceVersion : undefined },
+    preconditions: {
+      uid: isText(uid) ? uid : undefined,
+      resourceVersion: isText(resourceVersion) ? resourceVersion : undefined,
+    },
   };
 }
 
@@ -37,16 +49,25 @@ const propagationProblems = (policy: unknown, orphans: unknown): readonly FieldP
   isText(policy)
     ? [
         ...(isFlag(orphans)
-          ? [invalidValue('propagationPolicy', policy, 'orphanDependents and deletionPropagation cannot be both set')]
+          ? [
+              invalidValue(
+                'propagationPolicy',
+                policy,
+                'orphanDependents and deletionPropagation cannot be both set',
+              ),
+            ]
           : []),
-        ...(policies.some((each) => each === policy) ? [] : [notSupportedValue('propagationPolicy', policy, policies)]),
+        ...(policies.some((each) => each === policy)
+          ? []
+          : [notSupportedValue('propagationPolicy', policy, policies)]),
       ]
     : [];
 
 /** The same as the body of a request, which says what it is. */
 export function readDeleteOptionsBody(sent: JsonObject): DeleteOptions {
   const { kind } = sent;
-  if (kind && kind !== 'DeleteOptions') throw badRequest(`${textOf(kind)} cannot be converted to DeleteOptions`);
+  if (kind && kind !== 'DeleteOptions')
+    throw badRequest(`${textOf(kind)} cannot be converted to DeleteOptions`);
   return readDeleteOptions(sent);
 }
 
@@ -58,13 +79,22 @@ export function deleteOptionsOf(query: URLSearchParams): DeleteOptions {
     orphanDependents: flagAt(query, 'orphanDependents') ?? null,
     dryRun: query.getAll('dryRun'),
     // Here nothing is no precondition, other than in a body.
-    preconditions: { uid: query.get('uid') || null, resourceVersion: query.get('resourceVersion') || null },
+    preconditions: {
+      uid: query.get('uid') || null,
+      resourceVersion: query.get('resourceVersion') || null,
+    },
   });
 }
 
-export const wantsDryRun = (options: JsonObject): boolean => arrayAt(options, 'dryRun').includes('All');
+export const wantsDryRun = (options: JsonObject): boolean =>
+  arrayAt(options, 'dryRun').includes('All');
 
-function demand(object: JsonObject, field: string, is: (value: unknown) => boolean, what: string): void {
+function demand(
+  object: JsonObject,
+  field: string,
+  is: (value: unknown) => boolean,
+  what: string,
+): void {
   const value = object[field];
   if (value === undefined || value === null || is(value)) return;
   throw badRequest(`${field}: Invalid value: ${JSON.stringify(value)}: must be ${what}`);

@@ -4,7 +4,11 @@ import type { KubeObject } from '../kube-object.js';
 import { isDryRun, nameOf, withDryRun, type Answer, type ApiRequest } from '../http/api-request.js';
 import { deletionOf, type DeleteOptions } from '../objects/deletion.js';
 import { parseBody } from '../objects/decode-object.js';
-import { internalKindOf, storageKeyOf, type ResourceDefinition } from '../served/resource-definition.js';
+import {
+  internalKindOf,
+  storageKeyOf,
+  type ResourceDefinition,
+} from '../served/resource-definition.js';
 import type { ServerContext } from '../server-context.js';
 import type { Stored } from '../store/stored.js';
 import { admitted } from './admitted.js';
@@ -19,7 +23,11 @@ export function remove(context: ServerContext, asked: ApiRequest): Promise<Answe
   return removeWith(context, request, options);
 }
 
-export async function removeWith(context: ServerContext, request: ApiRequest, options: DeleteOptions): Promise<Answer> {
+export async function removeWith(
+  context: ServerContext,
+  request: ApiRequest,
+  options: DeleteOptions,
+): Promise<Answer> {
   const { resource, namespace } = request;
   const name = nameOf(request);
   const reference = { namespace, name };
@@ -48,8 +56,12 @@ export async function removeWith(context: ServerContext, request: ApiRequest, op
         return answerStored(code, after, warnings);
       }
       const isPod = storageKeyOf(resource) === '/pods';
-      const last = isDryRun(request) ? deletion.object : erase(context, request, { before, last: isPod ? deletion.object : undefined });
-      return isPod ? answerObject(200, last, warnings) : { ...answerStatus(goneStatus(resource, before), 200), warnings };
+      const last = isDryRun(request)
+        ? deletion.object
+        : erase(context, request, { before, last: isPod ? deletion.object : undefined });
+      return isPod
+        ? answerObject(200, last, warnings)
+        : { ...answerStatus(goneStatus(resource, before), 200), warnings };
     },
   });
 }
@@ -64,12 +76,21 @@ function erase(
   if (last) context.store.write(resource, last);
   const { namespace, name } = before.object.metadata;
   const gone = context.store.erase(resource, { namespace, name }) ?? before;
-  recordWrite(context, request, { verb: request.verb === 'create' ? 'create' : 'delete', name, before: before.object });
+  recordWrite(context, request, {
+    verb: request.verb === 'create' ? 'create' : 'delete',
+    name,
+    before: before.object,
+  });
   return gone.object;
 }
 
 const goneStatus = ({ group, plural }: ResourceDefinition, { object: { metadata } }: Stored) =>
-  success({ name: metadata.name, ...(group && { group }), kind: plural, ...(metadata.uid && { uid: metadata.uid }) });
+  success({
+    name: metadata.name,
+    ...(group && { group }),
+    kind: plural,
+    ...(metadata.uid && { uid: metadata.uid }),
+  });
 
 /** DELETE of a collection: every object of the list that a GET would answer, which is also the answer here. */
 export async function removeCollection(context: ServerContext, asked: ApiRequest): Promise<Answer> {
@@ -85,9 +106,14 @@ export async function removeCollection(context: ServerContext, asked: ApiRequest
 }
 
 /** A stale precondition is a conflict that names the kind, not the resource. */
-export function checkPreconditions(resource: ResourceDefinition, { object: { metadata } }: Stored, { preconditions }: DeleteOptions): void {
+export function checkPreconditions(
+  resource: ResourceDefinition,
+  { object: { metadata } }: Stored,
+  { preconditions }: DeleteOptions,
+): void {
   const { uid, resourceVersion } = preconditions;
-  const refuse = (why: string) => conflict({ ...internalKindOf(resource), plural: resource.kind }, metadata.name, why);
+  const refuse = (why: string) =>
+    conflict({ ...internalKindOf(resource), plural: resource.kind }, metadata.name, why);
   if (uid !== undefined && uid !== metadata.uid) {
     throw refuse(
       `the UID in the precondition (${uid}) does not match the UID in record (${metadata.uid ?? ''}). The object might have been deleted and then recreated`,
@@ -101,7 +127,10 @@ export function checkPreconditions(resource: ResourceDefinition, { object: { met
 }
 
 /** Options, that of a dry run included, come in the body or, when there is none, in the query. */
-function deletionAsked(request: ApiRequest): { readonly request: ApiRequest; readonly options: DeleteOptions } {
+function deletionAsked(request: ApiRequest): {
+  readonly request: ApiRequest;
+  readonly options: DeleteOptions;
+} {
   if (request.body.trim() === '') return { request, options: deleteOptionsOf(request.query) };
   const sent = request.body.trim() === 'null' ? {} : parseBody(request);
   return { request: withDryRun(request, wantsDryRun(sent)), options: readDeleteOptionsBody(sent) };

@@ -13,7 +13,11 @@ import { scale } from './scale.js';
 import { update } from './update.js';
 
 /** Carries out every verb but watch. `staleAt` is an older revision to answer reads from (a fault). */
-export async function dispatch(context: ServerContext, request: ApiRequest, staleAt?: number): Promise<Answer> {
+export async function dispatch(
+  context: ServerContext,
+  request: ApiRequest,
+  staleAt?: number,
+): Promise<Answer> {
   checkTimeout(request.query);
   checkWriteOptions(request);
   if (request.subresource === 'scale') return scale(context, request, staleAt);

@@ -1,4 +1,9 @@
-import { expired, notFound, tooLargeResourceVersion, unreadableVersion } from '../errors/api-error.js';
+import {
+  expired,
+  notFound,
+  tooLargeResourceVersion,
+  unreadableVersion,
+} from '../errors/api-error.js';
 import { nameOf, type Answer, type ApiRequest } from '../http/api-request.js';
 import type { ServerContext } from '../server-context.js';
 import { answerStored } from './answers.js';
@@ -8,7 +13,10 @@ export function get(context: ServerContext, request: ApiRequest, at?: number): A
   const { resource, namespace } = request;
   const name = nameOf(request);
   checkVersion(context, request.query.get('resourceVersion'));
-  const entry = at === undefined ? context.store.entry(resource, { namespace, name }) : oldEntry(context, request, at);
+  const entry =
+    at === undefined
+      ? context.store.entry(resource, { namespace, name })
+      : oldEntry(context, request, at);
   if (!entry) throw notFound(resource, name);
   return answerStored(200, entry);
 }

@@ -1,4 +1,9 @@
-import { forbiddenValue, invalid, notSupportedValue, type FieldProblem } from '../errors/api-error.js';
+import {
+  forbiddenValue,
+  invalid,
+  notSupportedValue,
+  type FieldProblem,
+} from '../errors/api-error.js';
 import type { ApiRequest } from '../http/api-request.js';
 import { demandSelectable, parseFieldSelector } from '../selectors/field-selector.js';
 import { parseLabelSelector, type Predicate } from '../selectors/label-selector.js';
@@ -34,7 +39,10 @@ export function readListOptions(request: ApiRequest): ListOptions {
   const problems = verb === 'watch' ? watchProblems(query) : listProblems(query);
   if (problems.length > 0) throw invalid(optionsOfKind('ListOptions'), '', problems);
   if (fieldSelector) demandSelectable(fieldSelector, resource);
-  const predicates = [...(matchesLabels ? [matchesLabels] : []), ...(fieldSelector ? [fieldSelector.matches] : [])];
+  const predicates = [
+    ...(matchesLabels ? [matchesLabels] : []),
+    ...(fieldSelector ? [fieldSelector.matches] : []),
+  ];
   return {
     limit,
     timeoutSeconds,
@@ -53,11 +61,23 @@ function listProblems(query: URLSearchParams): readonly FieldProblem[] {
   const [match, version] = [query.get(versionMatch), query.get('resourceVersion')];
   const ofMatch = match
     ? [
-        ...(version ? [] : [forbiddenValue(versionMatch, 'resourceVersionMatch is forbidden unless resourceVersion is provided')]),
+        ...(version
+          ? []
+          : [
+              forbiddenValue(
+                versionMatch,
+                'resourceVersionMatch is forbidden unless resourceVersion is provided',
+              ),
+            ]),
         ...unlessContinued(query),
         ...knownMatch(match, ['Exact', 'NotOlderThan']),
         ...(match === 'Exact' && version === '0'
-          ? [forbiddenValue(versionMatch, 'resourceVersionMatch "exact" is forbidden for resourceVersion "0"')]
+          ? [
+              forbiddenValue(
+                versionMatch,
+                'resourceVersionMatch "exact" is forbidden for resourceVersion "0"',
+              ),
+            ]
           : []),
       ]
     : [];
@@ -71,10 +91,20 @@ function watchProblems(query: URLSearchParams): readonly FieldProblem[] {
   const sendsInitialEvents = flagAt(query, 'sendInitialEvents') !== undefined;
   return [
     ...(sendsInitialEvents && match !== 'NotOlderThan'
-      ? [forbiddenValue(versionMatch, 'sendInitialEvents requires setting resourceVersionMatch to NotOlderThan')]
+      ? [
+          forbiddenValue(
+            versionMatch,
+            'sendInitialEvents requires setting resourceVersionMatch to NotOlderThan',
+          ),
+        ]
       : []),
     ...(match && !sendsInitialEvents
-      ? [forbiddenValue(versionMatch, 'resourceVersionMatch is forbidden for watch unless sendInitialEvents is provided')]
+      ? [
+          forbiddenValue(
+            versionMatch,
+            'resourceVersionMatch is forbidden for watch unless sendInitialEvents is provided',
+          ),
+        ]
       : []),
     ...(match ? [...knownMatch(match, ['NotOlderThan']), ...unlessContinued(query)] : []),
   ];
@@ -84,4 +114,6 @@ const knownMatch = (match: string, known: readonly string[]): readonly FieldProb
   known.includes(match) ? [] : [notSupportedValue(versionMatch, match, known)];
 
 const unlessContinued = (query: URLSearchParams): readonly FieldProblem[] =>
-  query.get('continue') ? [forbiddenValue(versionMatch, 'resourceVersionMatch is forbidden when continue is provided')] : [];
+  query.get('continue')
+    ? [forbiddenValue(versionMatch, 'resourceVersionMatch is forbidden when continue is provided')]
+    : [];

@@ -19,21 +19,33 @@ export function list(context: ServerContext, request: ApiRequest, at?: number): 
   return answerPage(request.resource, pageOf(context, request, readListOptions(request), at));
 }
 
-export const answerPage = (resource: ResourceDefinition, page: Page): Answer => ({ code: 200, body: listText(resource, page) });
+export const answerPage = (resource: ResourceDefinition, page: Page): Answer => ({
+  code: 200,
+  body: listText(resource, page),
+});
 
-export function pageOf(context: ServerContext, request: ApiRequest, { limit, selection }: ListOptions, staleAt?: number): Page {
+export function pageOf(
+  context: ServerContext,
+  request: ApiRequest,
+  { limit, selection }: ListOptions,
+  staleAt?: number,
+): Page {
   const { query } = request;
   const token = query.get('continue');
   const version = query.get('resourceVersion');
-  if (token && version && version !== '0') throw badRequest('specifying resource version is not allowed when using continue');
+  if (token && version && version !== '0')
+    throw badRequest('specifying resource version is not allowed when using continue');
   checkVersionReached(context, version);
   const position = token ? decodeContinue(token, context.store.revision) : undefined;
   const match = query.get('resourceVersionMatch');
   // Unsaid, a version means exactly that one as soon as there is a limit; a deletion goes page by page anyway.
   const isInPages = limit > 0 || request.verb === 'deletecollection';
-  const isExact = match === 'Exact' || (!match && isInPages && !token && Boolean(version) && version !== '0');
+  const isExact =
+    match === 'Exact' || (!match && isInPages && !token && Boolean(version) && version !== '0');
   const revision =
-    (position?.revision === latest ? undefined : position?.revision) ?? staleAt ?? (isExact ? Number(version) : context.store.revision);
+    (position?.revision === latest ? undefined : position?.revision) ??
+    staleAt ??
+    (isExact ? Number(version) : context.store.revision);
   const candidates = candidatesAt(context, request, { revision, position, selection });
   const rest = position ? candidates.slice(positionAfter(candidates, position.after)) : candidates;
   const fits = selection.isNarrow ? ({ object }: Stored) => selection.matches(object) : () => true;
@@ -51,7 +63,11 @@ export function pageOf(context: ServerContext, request: ApiRequest, { limit, sel
 }
 
 /** Where a page is full. What comes behind it may not be selected at all: nobody looks that far. */
-function endOfPage(entries: readonly Stored[], limit: number, fits: (entry: Stored) => boolean): number {
+function endOfPage(
+  entries: readonly Stored[],
+  limit: number,
+  fits: (entry: Stored) => boolean,
+): number {
   let taken = 0;
   const last = entries.findIndex((entry) => fits(entry) && ++taken === limit);
   return last < 0 ? entries.length : last + 1;
@@ -64,10 +80,18 @@ interface Wanted {
 }
 
 /** All that may be selected; only one object where its name is asked for. */
-function candidatesAt({ store }: ServerContext, { resource, namespace }: ApiRequest, wanted: Wanted): readonly Stored[] {
+function candidatesAt(
+  { store }: ServerContext,
+  { resource, namespace }: ApiRequest,
+  wanted: Wanted,
+): readonly Stored[] {
   const { revision, position, selection } = wanted;
   const name = selection.wanted('metadata.name');
-  if (name !== undefined && revision === store.revision && (!resource.namespaced || namespace !== undefined)) {
+  if (
+    name !== undefined &&
+    revision === store.revision &&
+    (!resource.namespaced || namespace !== undefined)
+  ) {
     const entry = store.entry(resource, { namespace, name });
     return entry ? [entry] : [];
   }
@@ -80,7 +104,8 @@ function candidatesAt({ store }: ServerContext, { resource, namespace }: ApiRequ
 /** A version from the future cannot be served: this server is behind, says the real one. */
 function checkVersionReached({ store }: ServerContext, version: string | null): void {
   if (!version) return;
-  if (!/^\d+$/.test(version)) throw badRequest(`Invalid value: ${JSON.stringify(version)}: invalid resource version`);
+  if (!/^\d+$/.test(version))
+    throw badRequest(`Invalid value: ${JSON.stringify(version)}: invalid resource version`);
   if (Number(version) > store.revision) throw tooLargeResourceVersion(version, store.revision);
 }
 
@@ -99,15 +124,19 @@ interface Position {
 }
 
 const encodeContinue = ({ revision, after }: Position): string =>
-  Buffer.from(JSON.stringify({ v: 'meta.k8s.io/v1', rv: revision, start: after })).toString('base64url');
+  Buffer.from(JSON.stringify({ v: 'meta.k8s.io/v1', rv: revision, start: after })).toString(
+    'base64url',
+  );
 
 function decodeContinue(token: string, newest: number): Position {
   try {
     const value: unknown = JSON.parse(Buffer.from(token, 'base64url').toString());
     if (isJsonObject(value)) {
       const { rv: revision, start: after } = value;
-      const isRevision = typeof revision === 'number' && Number.isInteger(revision) && revision <= newest;
-      if (isRevision && (revision >= 0 || revision === latest) && typeof after === 'string') return { revision, after };
+      const isRevision =
+        typeof revision === 'number' && Number.isInteger(revision) && revision <= newest;
+      if (isRevision && (revision >= 0 || revision === latest) && typeof after === 'string')
+        return { revision, after };
     }
   } catch {
     // Told below, as for every other token that is not ours.
@@ -115,7 +144,10 @@ function decodeContinue(token: string, newest: number): Position {
   throw badRequest('continue key is not valid');
 }
 
-function listText(resource: ResourceDefinition, { entries, revision, continue: token, remaining }: Page): string {
+function listText(
+  resource: ResourceDefinition,
+  { entries, revision, continue: token, remaining }: Page,
+): string {
   const metadata = {
     resourceVersion: String(revision),
     // A list of custom resources always says how it goes on.

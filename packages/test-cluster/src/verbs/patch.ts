@@ -1,5 +1,11 @@
 import { mergePatch } from '@gardener-inplace/api/helpers';
-import { ApiError, badRequest, invalid, invalidValue, unsupportedMediaType } from '../errors/api-error.js';
+import {
+  ApiError,
+  badRequest,
+  invalid,
+  invalidValue,
+  unsupportedMediaType,
+} from '../errors/api-error.js';
 import type { Answer, ApiRequest } from '../http/api-request.js';
 import { isJsonObject, type JsonObject } from '../json/json-object.js';
 import { decodeObject } from '../objects/decode-object.js';
@@ -14,7 +20,10 @@ type Patcher = (target: JsonObject) => JsonObject;
 export async function patch(context: ServerContext, request: ApiRequest): Promise<Answer> {
   const { resource } = request;
   const apply = patcherOf(request);
-  return storeUpdate(context, request, { verb: 'patch', incoming: ({ object }) => outcomeOf(resource, apply(object)) });
+  return storeUpdate(context, request, {
+    verb: 'patch',
+    incoming: ({ object }) => outcomeOf(resource, apply(object)),
+  });
 }
 
 /** A patch that makes something unreadable of the object is unprocessable, though as a whole object that would be a bad request. */
@@ -23,7 +32,9 @@ function outcomeOf(resource: ResourceDefinition, patched: JsonObject): JsonObjec
     return decodeObject(resource, patched);
   } catch (error) {
     if (!(error instanceof ApiError) || error.status.reason !== 'BadRequest') throw error;
-    throw invalid({ ...resource, group: '', kind: '' }, '', [invalidValue('patch', patched, error.message)]);
+    throw invalid({ ...resource, group: '', kind: '' }, '', [
+      invalidValue('patch', patched, error.message),
+    ]);
   }
 }
 
@@ -43,17 +54,27 @@ export function patcherOf({ resource, contentType, body }: ApiRequest): Patcher 
       const changes = parsePatch(body);
       // It merges into a typed object, whose kind nothing changes.
       const { kind } = resource;
-      return (target) => ({ ...strategicMergePatch(kind, target, objectOf(changes)), apiVersion: apiVersionOf(resource), kind });
+      return (target) => ({
+        ...strategicMergePatch(kind, target, objectOf(changes)),
+        apiVersion: apiVersionOf(resource),
+        kind,
+      });
     }
     case 'application/apply-patch+yaml':
     case 'application/apply-patch+cbor':
-      throw unsupportedMediaType('server-side apply is not supported by this test server: use a merge, strategic merge or JSON patch');
+      throw unsupportedMediaType(
+        'server-side apply is not supported by this test server: use a merge, strategic merge or JSON patch',
+      );
     default:
       throw refusedMediaType(contentType, resource, resource.isBuiltIn ? {} : undefined);
   }
 }
 
-function refusedMediaType(contentType: string, { isBuiltIn }: ResourceDefinition, details?: object) {
+function refusedMediaType(
+  contentType: string,
+  { isBuiltIn }: ResourceDefinition,
+  details?: object,
+) {
   const accepted = [
     'application/json-patch+json',
     'application/merge-patch+json',
@@ -74,11 +95,15 @@ function parsePatch(body: string): unknown {
 }
 
 function listOf(value: unknown): readonly unknown[] {
-  if (!Array.isArray(value)) throw badRequest('error decoding patch: json: cannot unmarshal object into Go value of type jsonpatch.Patch');
+  if (!Array.isArray(value))
+    throw badRequest(
+      'error decoding patch: json: cannot unmarshal object into Go value of type jsonpatch.Patch',
+    );
   return value;
 }
 
 function objectOf(value: unknown): JsonObject {
-  if (!isJsonObject(value)) throw badRequest('error decoding patch: a merge patch must be a JSON object');
+  if (!isJsonObject(value))
+    throw badRequest('error decoding patch: a merge patch must be a JSON object');
   return value;
 }

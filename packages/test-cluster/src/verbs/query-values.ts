@@ -4,7 +4,11 @@ import { badRequest } from '../errors/api-error.js';
 export function wholeNumberAt(query: URLSearchParams, name: string): number | undefined {
   const text = query.get(name);
   if (text === null) return undefined;
-  if (/^[+-]?\d+$/.test(text) && BigInt.asIntN(64, BigInt(text.replace('+', ''))) === BigInt(text.replace('+', ''))) return Number(text);
+  if (
+    /^[+-]?\d+$/.test(text) &&
+    BigInt.asIntN(64, BigInt(text.replace('+', ''))) === BigInt(text.replace('+', ''))
+  )
+    return Number(text);
   throw badRequest(`${name}: Invalid value: ${JSON.stringify(text)}: must be a whole number`);
 }
 

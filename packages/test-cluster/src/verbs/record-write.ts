@@ -6,7 +6,10 @@ import type { ServerContext } from '../server-context.js';
 export function recordWrite(
   context: ServerContext,
   request: ApiRequest,
-  write: Pick<WriteRecord, 'verb' | 'name'> & { readonly before?: object | undefined; readonly after?: object | undefined },
+  write: Pick<WriteRecord, 'verb' | 'name'> & {
+    readonly before?: object | undefined;
+    readonly after?: object | undefined;
+  },
 ): void {
   const { group, version, plural, kind, namespaced } = request.resource;
   const fieldManager = request.query.get('fieldManager');

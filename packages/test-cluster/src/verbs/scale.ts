@@ -10,7 +10,10 @@ import { patcherOf } from './patch.js';
 import { storeUpdate } from './update.js';
 
 function scaleOf(workload: JsonObject): JsonObject {
-  const { name, namespace, uid, resourceVersion, creationTimestamp } = objectAt(workload, 'metadata');
+  const { name, namespace, uid, resourceVersion, creationTimestamp } = objectAt(
+    workload,
+    'metadata',
+  );
   const replicas = objectAt(workload, 'spec')['replicas'] ?? 1;
   return {
     kind: 'Scale',
@@ -22,12 +25,21 @@ function scaleOf(workload: JsonObject): JsonObject {
 }
 
 /** The workload with the Scale's replicas. The Scale's name, uid and resourceVersion remain preconditions. */
-function withScale(workload: JsonObject, scale: JsonObject, resource: ResourceDefinition): JsonObject {
+function withScale(
+  workload: JsonObject,
+  scale: JsonObject,
+  resource: ResourceDefinition,
+): JsonObject {
   const metadata = objectAt(workload, 'metadata');
-  const { name, namespace, uid, resourceVersion } = objectAt(decodeObject(resource, scale), 'metadata');
+  const { name, namespace, uid, resourceVersion } = objectAt(
+    decodeObject(resource, scale),
+    'metadata',
+  );
   const replicas = objectAt(scale, 'spec')['replicas'] ?? 0;
   if (typeof replicas !== 'number' || !Number.isInteger(replicas) || replicas < 0)
-    throw invalid(resource, String(metadata['name']), [invalidValue('spec.replicas', replicas, 'must be greater than or equal to 0')]);
+    throw invalid(resource, String(metadata['name']), [
+      invalidValue('spec.replicas', replicas, 'must be greater than or equal to 0'),
+    ]);
   return {
     ...workload,
     metadata: { ...metadata, name, namespace, uid, resourceVersion },
@@ -39,11 +51,19 @@ function write(context: ServerContext, request: ApiRequest): Promise<Answer> {
   const resource = { ...request.resource, group: 'autoscaling', version: 'v1', kind: 'Scale' };
   const verb = request.verb === 'patch' ? 'patch' : 'update';
   const change = verb === 'patch' ? patcherOf({ ...request, resource }) : () => parseBody(request);
-  return storeUpdate(context, request, { verb, incoming: ({ object }) => withScale(object, change(scaleOf(object)), resource) });
+  return storeUpdate(context, request, {
+    verb,
+    incoming: ({ object }) => withScale(object, change(scaleOf(object)), resource),
+  });
 }
 
 /** Reads, updates or patches the number of a workload's replicas. */
-export async function scale(context: ServerContext, request: ApiRequest, staleAt?: number): Promise<Answer> {
-  const answer = request.verb === 'get' ? get(context, request, staleAt) : await write(context, request);
+export async function scale(
+  context: ServerContext,
+  request: ApiRequest,
+  staleAt?: number,
+): Promise<Answer> {
+  const answer =
+    request.verb === 'get' ? get(context, request, staleAt) : await write(context, request);
   return { ...answer, body: JSON.stringify(scaleOf(JSON.parse(answer.body) as JsonObject)) };
 }

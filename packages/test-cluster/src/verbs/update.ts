@@ -12,7 +12,10 @@ import { createFrom } from './create.js';
 import { recordWrite } from './record-write.js';
 
 /** Kinds whose PUT creates what is not there. */
-const createdByUpdate: ReadonlySet<string> = new Set(['coordination.k8s.io/leases', 'events.k8s.io/events']);
+const createdByUpdate: ReadonlySet<string> = new Set([
+  'coordination.k8s.io/leases',
+  'events.k8s.io/events',
+]);
 
 export async function update(context: ServerContext, request: ApiRequest): Promise<Answer> {
   const { resource, namespace, subresource } = request;
@@ -24,7 +27,10 @@ export async function update(context: ServerContext, request: ApiRequest): Promi
   if (!isThere && subresource === undefined && createdByUpdate.has(storageKeyOf(resource))) {
     // Which version it once had is ignored, as long as it is one.
     versionOf(metadata);
-    return createFrom(context, request, { ...decoded, metadata: without(metadata, 'resourceVersion') });
+    return createFrom(context, request, {
+      ...decoded,
+      metadata: without(metadata, 'resourceVersion'),
+    });
   }
   return storeUpdate(context, request, { verb: 'update', incoming: () => decoded });
 }
@@ -33,7 +39,10 @@ export async function update(context: ServerContext, request: ApiRequest): Promi
 export async function storeUpdate(
   context: ServerContext,
   request: ApiRequest,
-  { verb, incoming }: { readonly verb: 'update' | 'patch'; readonly incoming: (current: Stored) => JsonObject },
+  {
+    verb,
+    incoming,
+  }: { readonly verb: 'update' | 'patch'; readonly incoming: (current: Stored) => JsonObject },
 ): Promise<Answer> {
   const { resource, namespace, subresource } = request;
   const name = nameOf(request);
@@ -55,7 +64,11 @@ export async function storeUpdate(
     commit: ({ before, object }, warnings) => {
       if (object === before.object) return answerStored(200, before, warnings);
       if (isDryRun(request)) return answerObject(200, object, warnings);
-      const { deletionTimestamp, deletionGracePeriodSeconds = 0, finalizers = [] } = object.metadata;
+      const {
+        deletionTimestamp,
+        deletionGracePeriodSeconds = 0,
+        finalizers = [],
+      } = object.metadata;
       if (deletionTimestamp && deletionGracePeriodSeconds === 0 && finalizers.length === 0) {
         context.store.erase(resource, { namespace, name });
         recordWrite(context, request, { verb, name, before: before.object });

@@ -23,7 +23,11 @@ export interface WatchWiring {
  * Streams what happens to a collection. Without a resourceVersion, or with "0", the objects there are come first as ADDED; from a version
  * that is forgotten the stream says 410 and ends.
  */
-export function openWatch(context: ServerContext, request: ApiRequest, { hub, begin, fault }: WatchWiring): void {
+export function openWatch(
+  context: ServerContext,
+  request: ApiRequest,
+  { hub, begin, fault }: WatchWiring,
+): void {
   const { store } = context;
   const { resource, namespace, query } = request;
   const { selection, timeoutSeconds: asked } = readListOptions(request);
@@ -65,7 +69,8 @@ export function openWatch(context: ServerContext, request: ApiRequest, { hub, be
   });
 
   if (wantsInitialEvents) {
-    for (const entry of store.entries(resource, namespace)) if (selection.matches(entry.object)) stream.event(eventLine('ADDED', entry));
+    for (const entry of store.entries(resource, namespace))
+      if (selection.matches(entry.object)) stream.event(eventLine('ADDED', entry));
     if (wantsBookmarks) stream.bookmark(bookmarkLine(resource, store.revision, true));
   }
   for (const change of missed) {

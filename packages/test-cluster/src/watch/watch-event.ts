@@ -35,7 +35,11 @@ const leavingLine = (before: Stored, after: Stored): string => {
   return `${JSON.stringify({ type: 'DELETED', object: { ...before.object, metadata: { ...before.object.metadata, resourceVersion } } })}\n`;
 };
 
-export function bookmarkLine(resource: ResourceDefinition, revision: number, endsInitialEvents = false): string {
+export function bookmarkLine(
+  resource: ResourceDefinition,
+  revision: number,
+  endsInitialEvents = false,
+): string {
   const metadata = {
     resourceVersion: String(revision),
     creationTimestamp: null,
@@ -44,4 +48,5 @@ export function bookmarkLine(resource: ResourceDefinition, revision: number, end
   return `${JSON.stringify({ type: 'BOOKMARK', object: { kind: resource.kind, apiVersion: apiVersionOf(resource), metadata } })}\n`;
 }
 
-export const errorLine = (status: Status): string => `${JSON.stringify({ type: 'ERROR', object: status })}\n`;
+export const errorLine = (status: Status): string =>
+  `${JSON.stringify({ type: 'ERROR', object: status })}\n`;

@@ -14,8 +14,13 @@ export interface WatchSink {
 export function lagging(sink: WatchSink, milliseconds: number): WatchSink {
   let isClosed = false;
   sink.onClose(() => void (isClosed = true));
-  const later = (act: () => void): void => void setTimeout(() => isClosed || act(), milliseconds).unref();
-  return { ...sink, write: (text) => later(() => sink.write(text)), end: (text) => later(() => sink.end(text)) };
+  const later = (act: () => void): void =>
+    void setTimeout(() => isClosed || act(), milliseconds).unref();
+  return {
+    ...sink,
+    write: (text) => later(() => sink.write(text)),
+    end: (text) => later(() => sink.end(text)),
+  };
 }
 
 /** A sink that lets a fault play out once its number of events has passed. Bookmarks are not events. */
@@ -29,7 +34,11 @@ export interface WatchStream {
 
 type WatchFault = Extract<FaultEffect, { type: 'watch' }>;
 
-export function createWatchStream(sink: WatchSink, fault: WatchFault | undefined, expiredLine: () => string): WatchStream {
+export function createWatchStream(
+  sink: WatchSink,
+  fault: WatchFault | undefined,
+  expiredLine: () => string,
+): WatchStream {
   let eventsLeft = fault ? (fault.afterEvents ?? 0) : Infinity;
   let isSilent = false;
   let isOver = false;

@@ -24,7 +24,11 @@ beforeAll(async () => {
       asked.push({ ...review.request, path: request.url });
       const { uid } = review.request;
       response.end(
-        JSON.stringify({ apiVersion: 'admission.k8s.io/v1', kind: 'AdmissionReview', response: { uid, ...answer(review.request) } }),
+        JSON.stringify({
+          apiVersion: 'admission.k8s.io/v1',
+          kind: 'AdmissionReview',
+          response: { uid, ...answer(review.request) },
+        }),
       );
     });
   });
@@ -41,18 +45,26 @@ const everything = { operations: ['*'], apiGroups: ['*'], apiVersions: ['*'], re
 
 async function hooked(webhook: object = {}, options?: TestClusterOptions): Promise<TestCluster> {
   const server = await cluster(options);
-  await send(server, 'POST', '/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations', {
-    metadata: { name: 'test' },
-    webhooks: [
-      {
-        name: 'test.example.com',
-        clientConfig: { url: `${base}/validate`, caBundle: Buffer.from(pair.certificate).toString('base64') },
-        rules: [everything],
-        sideEffects: 'None',
-        ...webhook,
-      },
-    ],
-  });
+  await send(
+    server,
+    'POST',
+    '/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations',
+    {
+      metadata: { name: 'test' },
+      webhooks: [
+        {
+          name: 'test.example.com',
+          clientConfig: {
+            url: `${base}/validate`,
+            caBundle: Buffer.from(pair.certificate).toString('base64'),
+          },
+          rules: [everything],
+          sideEffects: 'None',
+          ...webhook,
+        },
+      ],
+    },
+  );
   return server;
 }
 
@@ -62,7 +74,13 @@ describe('a validating webhook', () => {
     const { body: created } = await send(server, 'POST', configMaps, configMap('a'));
     await patch(server, 'merge', `${configMaps}/a`, { data: { x: 'y' } });
     await send(server, 'DELETE', `${configMaps}/a`);
-    expect(asked.map(({ operation, object, oldObject }) => [operation, object?.data, oldObject?.metadata.uid])).toEqual([
+    expect(
+      asked.map(({ operation, object, oldObject }) => [
+        operation,
+        object?.data,
+        oldObject?.metadata.uid,
+      ]),
+    ).toEqual([
       ['CREATE', undefined, undefined],
       ['UPDATE', { x: 'y' }, created.metadata.uid],
       ['DELETE', undefined, created.metadata.uid],
@@ -81,7 +99,15 @@ describe('a validating webhook', () => {
 
   it('refuses with its own code, reason and words', async () => {
     const server = await hooked();
-    answer = () => ({ allowed: false, status: { code: 422, reason: 'Invalid', message: 'no', details: { causes: [{ field: 'spec' }] } } });
+    answer = () => ({
+      allowed: false,
+      status: {
+        code: 422,
+        reason: 'Invalid',
+        message: 'no',
+        details: { causes: [{ field: 'spec' }] },
+      },
+    });
     const { status, body } = await send(server, 'POST', configMaps, configMap('a'));
     expect([status, body.reason, body.message, body.details]).toEqual([
       422,
@@ -97,49 +123,78 @@ describe('a validating webhook', () => {
     const server = await hooked();
     answer = () => ({ allowed: false });
     const { status, body } = await send(server, 'POST', configMaps, configMap('a'));
-    expect([status, body.message]).toEqual([400, 'admission webhook "test.example.com" denied the request without explanation']);
+    expect([status, body.message]).toEqual([
+      400,
+      'admission webhook "test.example.com" denied the request without explanation',
+    ]);
   });
 
   it('sends its warnings along', async () => {
     const server = await hooked();
     answer = () => ({ allowed: true, warnings: ['mind "this"'] });
-    expect((await send(server, 'POST', configMaps, configMap('a'))).headers.get('warning')).toBe('299 - "mind \\"this\\""');
+    expect((await send(server, 'POST', configMaps, configMap('a'))).headers.get('warning')).toBe(
+      '299 - "mind \\"this\\""',
+    );
   });
 
   it('sends warnings in every script, as UTF-8', async () => {
     const server = await hooked();
     answer = () => ({ allowed: true, warnings: ['größer → 大'] });
     const { status, headers } = await send(server, 'POST', configMaps, configMap('a'));
-    expect([status, Buffer.from(headers.get('warning') ?? '', 'latin1').toString()]).toEqual([201, '299 - "größer → 大"']);
+    expect([status, Buffer.from(headers.get('warning') ?? '', 'latin1').toString()]).toEqual([
+      201,
+      '299 - "größer → 大"',
+    ]);
   });
 
-  it.each([[{ code: 1000 }], [{ code: 'x' }], [{ code: 1e9 }], [{ details: { retryAfterSeconds: 'a\nb' } }]])(
-    'refuses in a way that cannot be sent, %j: that is answered 500',
-    async (unsendable) => {
-      const server = await hooked();
-      answer = () => ({ allowed: false, status: unsendable });
-      const { status, body } = await send(server, 'POST', configMaps, configMap('a'));
-      expect([status, body.message]).toEqual([500, expect.stringContaining('Internal error occurred: the answer cannot be sent: ')]);
-    },
-  );
+  it.each([
+    [{ code: 1000 }],
+    [{ code: 'x' }],
+    [{ code: 1e9 }],
+    [{ details: { retryAfterSeconds: 'a\nb' } }],
+  ])('refuses in a way that cannot be sent, %j: that is answered 500', async (unsendable) => {
+    const server = await hooked();
+    answer = () => ({ allowed: false, status: unsendable });
+    const { status, body } = await send(server, 'POST', configMaps, configMap('a'));
+    expect([status, body.message]).toEqual([
+      500,
+      expect.stringContaining('Internal error occurred: the answer cannot be sent: '),
+    ]);
+  });
 
   it('sees that a dry run is one, if it has no side effects', async () => {
     await send(await hooked(), 'POST', `${configMaps}?dryRun=All`, configMap('a'));
     expect(asked[0].dryRun).toBe(true);
-    const { status, body } = await send(await hooked({ sideEffects: 'Some' }), 'POST', `${configMaps}?dryRun=All`, configMap('a'));
-    expect([status, body.message]).toEqual([400, 'admission webhook "test.example.com" does not support dry run']);
+    const { status, body } = await send(
+      await hooked({ sideEffects: 'Some' }),
+      'POST',
+      `${configMaps}?dryRun=All`,
+      configMap('a'),
+    );
+    expect([status, body.message]).toEqual([
+      400,
+      'admission webhook "test.example.com" does not support dry run',
+    ]);
   });
 
   it('is asked about an eviction as a creation of the subresource', async () => {
     const server = await hooked({ rules: [{ ...everything, resources: ['pods/eviction'] }] });
     await send(server, 'POST', pods, pod('a'));
     answer = () => ({ allowed: true, warnings: ['mind'] });
-    expect((await send(server, 'POST', `${pods}/none/eviction`, { metadata: { name: 'none' } })).status).toBe(404);
-    const { headers } = await send(server, 'POST', `${pods}/a/eviction?dryRun=All`, { metadata: { name: 'a' } });
+    expect(
+      (await send(server, 'POST', `${pods}/none/eviction`, { metadata: { name: 'none' } })).status,
+    ).toBe(404);
+    const { headers } = await send(server, 'POST', `${pods}/a/eviction?dryRun=All`, {
+      metadata: { name: 'a' },
+    });
     expect([headers.get('warning'), asked.splice(0).length]).toEqual(['299 - "mind"', 2]);
     answer = () => ({ allowed: false });
-    expect((await send(server, 'POST', `${pods}/a/eviction`, { metadata: { name: 'a' } })).status).toBe(400);
-    expect(asked.map(({ operation, subResource, name }) => [operation, subResource, name])).toEqual([['CREATE', 'eviction', 'a']]);
+    expect(
+      (await send(server, 'POST', `${pods}/a/eviction`, { metadata: { name: 'a' } })).status,
+    ).toBe(400);
+    expect(asked.map(({ operation, subResource, name }) => [operation, subResource, name])).toEqual(
+      [['CREATE', 'eviction', 'a']],
+    );
   });
 
   it('never decides about webhook configurations', async () => {
@@ -181,10 +236,17 @@ describe('which writes a webhook is asked about', () => {
     ['cluster-scoped ones', { rules: [{ ...everything, scope: 'Cluster' }] }, 1],
     ['labelled objects', { objectSelector: { matchLabels: { pool: 'a' } } }, 1],
     ['objects labelled otherwise', { objectSelector: { matchLabels: { pool: 'b' } } }, 0],
-    ['a namespace selector, which has no say over a node', { namespaceSelector: { matchLabels: { x: 'y' } } }, 1],
+    [
+      'a namespace selector, which has no say over a node',
+      { namespaceSelector: { matchLabels: { x: 'y' } } },
+      1,
+    ],
   ])('%s', async (_, webhook, times) => {
     const server = await hooked(webhook);
-    await send(server, 'POST', nodes, { ...node('a'), metadata: { name: 'a', labels: { pool: 'a' } } });
+    await send(server, 'POST', nodes, {
+      ...node('a'),
+      metadata: { name: 'a', labels: { pool: 'a' } },
+    });
     expect(asked.length).toBe(times);
   });
 
@@ -197,7 +259,11 @@ describe('which writes a webhook is asked about', () => {
 
   it('objects in a namespace by the labels of the namespace', async () => {
     const server = await hooked({
-      namespaceSelector: { matchExpressions: [{ key: 'kubernetes.io/metadata.name', operator: 'NotIn', values: ['kube-system'] }] },
+      namespaceSelector: {
+        matchExpressions: [
+          { key: 'kubernetes.io/metadata.name', operator: 'NotIn', values: ['kube-system'] },
+        ],
+      },
     });
     await send(server, 'POST', '/api/v1/namespaces/kube-system/configmaps', configMap('a'));
     expect(asked.length).toBe(0);
@@ -206,7 +272,9 @@ describe('which writes a webhook is asked about', () => {
   });
 
   it('objects whose namespace is made on use, by the label it will have', async () => {
-    const server = await hooked({ namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'new' } } });
+    const server = await hooked({
+      namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'new' } },
+    });
     await send(server, 'POST', '/api/v1/namespaces/new/configmaps', configMap('a'));
     expect(asked.length).toBe(1);
   });
@@ -215,7 +283,12 @@ describe('which writes a webhook is asked about', () => {
 describe('a webhook that fails', () => {
   const untrusted = () => ({ clientConfig: { url: `${base}/validate` } });
   it('stops the write, saying which and why', async () => {
-    const { status, body } = await send(await hooked(untrusted()), 'POST', configMaps, configMap('a'));
+    const { status, body } = await send(
+      await hooked(untrusted()),
+      'POST',
+      configMaps,
+      configMap('a'),
+    );
     expect([status, body.reason]).toEqual([500, 'InternalError']);
     // Newer Nodes add a hint of their own.
     expect(body.message).toMatch(
@@ -224,7 +297,16 @@ describe('a webhook that fails', () => {
   });
 
   it('stops nothing with failurePolicy Ignore', async () => {
-    expect((await send(await hooked({ ...untrusted(), failurePolicy: 'Ignore' }), 'POST', configMaps, configMap('a'))).status).toBe(201);
+    expect(
+      (
+        await send(
+          await hooked({ ...untrusted(), failurePolicy: 'Ignore' }),
+          'POST',
+          configMaps,
+          configMap('a'),
+        )
+      ).status,
+    ).toBe(201);
   });
 
   it.each<[string, (review: Review) => object, string]>([
@@ -232,7 +314,9 @@ describe('a webhook that fails', () => {
   ])('answers %s', async (_, badAnswer, message) => {
     const server = await hooked();
     answer = badAnswer;
-    expect((await send(server, 'POST', configMaps, configMap('a'))).body.message).toContain(message);
+    expect((await send(server, 'POST', configMaps, configMap('a'))).body.message).toContain(
+      message,
+    );
   });
 
   it('with conditions in CEL is asked: they are not evaluated, and count as met', async () => {
@@ -268,7 +352,9 @@ describe('a webhook behind a Service', () => {
   });
   it('fails when the test does not say', async () => {
     const { body } = await send(await hooked(service()), 'POST', configMaps, configMap('a'));
-    expect(body.message).toContain('service garden/admission is not reachable: name its URL in startTestCluster({ webhookServices })');
+    expect(body.message).toContain(
+      'service garden/admission is not reachable: name its URL in startTestCluster({ webhookServices })',
+    );
   });
 });
 
@@ -283,7 +369,9 @@ describe('the API server over TLS', () => {
       }).on('error', reject);
     });
     expect([status, server.url.startsWith('https://127.0.0.1:')]).toEqual([200, true]);
-    expect(server.kubeconfig()).toContain(Buffer.from(pair.certificate).toString('base64').slice(0, 40));
+    expect(server.kubeconfig()).toContain(
+      Buffer.from(pair.certificate).toString('base64').slice(0, 40),
+    );
     await server.stop();
   });
 });

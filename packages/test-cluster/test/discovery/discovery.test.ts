@@ -5,7 +5,10 @@ describe('discovery', () => {
   it('tells versions, groups and resources', async () => {
     const server = await cluster();
     expect((await send(server, 'GET', '/version')).body).toMatchObject({ major: '1', minor: '37' });
-    expect((await send(server, 'GET', '/api')).body).toMatchObject({ kind: 'APIVersions', versions: ['v1'] });
+    expect((await send(server, 'GET', '/api')).body).toMatchObject({
+      kind: 'APIVersions',
+      versions: ['v1'],
+    });
     const { body: groups } = await send(server, 'GET', '/apis');
     expect(groups.groups).toContainEqual({
       name: 'machine.sapcloud.io',
@@ -49,20 +52,36 @@ describe('discovery', () => {
   it('tells kubectl that a patch takes fieldValidation', async () => {
     const { body } = await send(await cluster(), 'GET', '/openapi/v3/api/v1');
     const operation = body.paths['/api/v1/namespaces/{namespace}/pods/{name}'].patch;
-    expect(operation.parameters.map(({ name }: { name: string }) => name)).toEqual(['dryRun', 'fieldManager', 'fieldValidation']);
-    expect(operation['x-kubernetes-group-version-kind']).toEqual({ group: '', version: 'v1', kind: 'Pod' });
+    expect(operation.parameters.map(({ name }: { name: string }) => name)).toEqual([
+      'dryRun',
+      'fieldManager',
+      'fieldValidation',
+    ]);
+    expect(operation['x-kubernetes-group-version-kind']).toEqual({
+      group: '',
+      version: 'v1',
+      kind: 'Pod',
+    });
   });
 
   it('describes an InPlacePool to kubectl explain, and says which kinds it cannot describe', async () => {
     const server = await cluster();
-    const explain = (path: string) => send(server, 'GET', `/openapi/v3/${path}`, undefined, { 'kubectl-command': 'kubectl explain' });
+    const explain = (path: string) =>
+      send(server, 'GET', `/openapi/v3/${path}`, undefined, {
+        'kubectl-command': 'kubectl explain',
+      });
     const { body } = await explain('apis/inplace.gardener.cloud/v1alpha1');
     expect(body.components.schemas['cloud.gardener.inplace.v1alpha1.InPlacePool']).toMatchObject({
       properties: { spec: { required: ['nodeSelector', 'upToDate'] } },
-      'x-kubernetes-group-version-kind': [{ group: 'inplace.gardener.cloud', version: 'v1alpha1', kind: 'InPlacePool' }],
+      'x-kubernetes-group-version-kind': [
+        { group: 'inplace.gardener.cloud', version: 'v1alpha1', kind: 'InPlacePool' },
+      ],
     });
     for (const path of ['api/v1', 'apis/machine.sapcloud.io/v1alpha1'])
-      expect(await explain(path)).toMatchObject({ status: 406, body: expect.stringContaining('ask a real cluster') });
+      expect(await explain(path)).toMatchObject({
+        status: 406,
+        body: expect.stringContaining('ask a real cluster'),
+      });
   });
 
   it('serves the kinds that a test brings', async () => {

@@ -9,7 +9,8 @@ const podNamed = (name: string, isReady = true, metadata: object = {}): KubeObje
   metadata: { name, ...metadata },
   status: { conditions: [{ type: 'Ready', status: isReady ? 'True' : 'False' }] },
 });
-const healthy = (count: number) => Array.from({ length: count }, (_, index) => podNamed(`p${index}`));
+const healthy = (count: number) =>
+  Array.from({ length: count }, (_, index) => podNamed(`p${index}`));
 const budget = (spec: object, status?: object): KubeObject => ({
   apiVersion: 'policy/v1',
   kind: 'PodDisruptionBudget',
@@ -19,7 +20,12 @@ const budget = (spec: object, status?: object): KubeObject => ({
 });
 const numbers = (spec: object, pods: readonly KubeObject[], scale: number) => {
   const status = budgetStatus(budget(spec), pods, () => scale, now);
-  return [status['expectedPods'], status['currentHealthy'], status['desiredHealthy'], status.disruptionsAllowed];
+  return [
+    status['expectedPods'],
+    status['currentHealthy'],
+    status['desiredHealthy'],
+    status.disruptionsAllowed,
+  ];
 };
 
 describe('expected, healthy, desired, allowed', () => {
@@ -40,23 +46,51 @@ describe('expected, healthy, desired, allowed', () => {
   });
 
   it('pods that are not ready, being deleted or just evicted are not healthy', () => {
-    const pods = [podNamed('a'), podNamed('b', false), podNamed('c', true, { deletionTimestamp: 'x' }), podNamed('d')];
-    const status = budgetStatus(budget({ minAvailable: 1 }, { disruptedPods: { d: '2026-03-01T09:59:00Z' } }), pods, () => 4, now);
-    expect([status['expectedPods'], status['currentHealthy'], status['disruptedPods']]).toEqual([4, 1, { d: '2026-03-01T09:59:00Z' }]);
+    const pods = [
+      podNamed('a'),
+      podNamed('b', false),
+      podNamed('c', true, { deletionTimestamp: 'x' }),
+      podNamed('d'),
+    ];
+    const status = budgetStatus(
+      budget({ minAvailable: 1 }, { disruptedPods: { d: '2026-03-01T09:59:00Z' } }),
+      pods,
+      () => 4,
+      now,
+    );
+    expect([status['expectedPods'], status['currentHealthy'], status['disruptedPods']]).toEqual([
+      4,
+      1,
+      { d: '2026-03-01T09:59:00Z' },
+    ]);
   });
 
   it('a pod is evicted by its name only, even if that is `constructor`', () => {
-    const status = budgetStatus(budget({ minAvailable: 0 }), [podNamed('constructor')], () => 1, now);
+    const status = budgetStatus(
+      budget({ minAvailable: 0 }),
+      [podNamed('constructor')],
+      () => 1,
+      now,
+    );
     expect(status['currentHealthy']).toBe(1);
   });
 
   it('an evicted pod that is still there after two minutes counts again', () => {
-    const status = budgetStatus(budget({ minAvailable: 1 }, { disruptedPods: { p0: '2026-03-01T09:58:00Z' } }), healthy(1), () => 1, now);
+    const status = budgetStatus(
+      budget({ minAvailable: 1 }, { disruptedPods: { p0: '2026-03-01T09:58:00Z' } }),
+      healthy(1),
+      () => 1,
+      now,
+    );
     expect([status['currentHealthy'], status['disruptedPods']]).toEqual([1, undefined]);
   });
 
   it('moves the time of its condition only when the answer changes', () => {
-    const before = { conditions: [{ type: 'DisruptionAllowed', status: 'True', lastTransitionTime: '2026-01-01T00:00:00Z' }] };
+    const before = {
+      conditions: [
+        { type: 'DisruptionAllowed', status: 'True', lastTransitionTime: '2026-01-01T00:00:00Z' },
+      ],
+    };
     const times = (spec: object) =>
       budgetStatus(budget(spec, before), healthy(2), () => 2, now).conditions.map(
         (condition) => (condition as { lastTransitionTime: string }).lastTransitionTime,
@@ -66,7 +100,13 @@ describe('expected, healthy, desired, allowed', () => {
   });
 
   it('allows nothing, says why and leaves the rest when the controllers cannot be found', () => {
-    const before = { observedGeneration: 2, expectedPods: 5, currentHealthy: 4, desiredHealthy: 3, disruptionsAllowed: 1 };
+    const before = {
+      observedGeneration: 2,
+      expectedPods: 5,
+      currentHealthy: 4,
+      desiredHealthy: 3,
+      disruptionsAllowed: 1,
+    };
     const status = budgetStatus(
       budget({ maxUnavailable: 1 }, before),
       healthy(2),

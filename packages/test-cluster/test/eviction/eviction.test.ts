@@ -6,7 +6,11 @@ import { budgets, cluster, patch, pod, pods, send, settled } from '../cluster.js
 const ready = { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] };
 const web = { labels: { app: 'web' } };
 
-async function withPods(count: number, budget?: object, status: object = ready): Promise<TestCluster> {
+async function withPods(
+  count: number,
+  budget?: object,
+  status: object = ready,
+): Promise<TestCluster> {
   const server = await cluster();
   for (let index = 0; index < count; index++) {
     await send(server, 'POST', pods, pod(`p${index}`, { nodeName: 'n' }, web));
@@ -17,7 +21,10 @@ async function withPods(count: number, budget?: object, status: object = ready):
 }
 
 async function addBudget(server: TestCluster, name: string, spec: object) {
-  await send(server, 'POST', budgets, { metadata: { name }, spec: { selector: { matchLabels: { app: 'web' } }, ...spec } });
+  await send(server, 'POST', budgets, {
+    metadata: { name },
+    spec: { selector: { matchLabels: { app: 'web' } }, ...spec },
+  });
   await settled();
 }
 
@@ -41,7 +48,11 @@ describe('eviction', () => {
     expect([status, body.kind, body.status, body.code]).toEqual([201, 'Status', 'Success', 201]);
     const { body: left } = await send(server, 'GET', `${pods}/p0`);
     expect(left.metadata.deletionGracePeriodSeconds).toBe(30);
-    expect(left.status.conditions.at(-1)).toMatchObject({ type: 'DisruptionTarget', status: 'True', reason: 'EvictionByEvictionAPI' });
+    expect(left.status.conditions.at(-1)).toMatchObject({
+      type: 'DisruptionTarget',
+      status: 'True',
+      reason: 'EvictionByEvictionAPI',
+    });
   });
 
   it('takes one disruption and is then refused, naming the budget', async () => {
@@ -54,7 +65,10 @@ describe('eviction', () => {
       "Cannot evict pod as it would violate the pod's disruption budget.",
     ]);
     expect(body.details.causes).toEqual([
-      { reason: 'DisruptionBudget', message: 'The disruption budget web needs 1 healthy pods and has 1 currently' },
+      {
+        reason: 'DisruptionBudget',
+        message: 'The disruption budget web needs 1 healthy pods and has 1 currently',
+      },
     ]);
     expect(headers.get('retry-after')).toBeNull();
   });
@@ -70,15 +84,27 @@ describe('eviction', () => {
     // The spec changes in the very turn of the eviction: the controller cannot have seen it.
     server.onRequest(({ subresource }) => {
       if (subresource !== 'eviction') return;
-      const budget = server.store.get(resources.podDisruptionBudgets, { namespace: 'default', name: 'web' });
-      if (budget) server.store.put(resources.podDisruptionBudgets, { ...budget, metadata: { ...budget.metadata, generation: 2 } });
+      const budget = server.store.get(resources.podDisruptionBudgets, {
+        namespace: 'default',
+        name: 'web',
+      });
+      if (budget)
+        server.store.put(resources.podDisruptionBudgets, {
+          ...budget,
+          metadata: { ...budget.metadata, generation: 2 },
+        });
     });
     const { status, headers, body } = await evict(server, 'p0');
     expect([status, headers.get('retry-after'), body.details]).toEqual([
       429,
       '10',
       {
-        causes: [{ reason: 'DisruptionBudget', message: 'The disruption budget web is still being processed by the server.' }],
+        causes: [
+          {
+            reason: 'DisruptionBudget',
+            message: 'The disruption budget web is still being processed by the server.',
+          },
+        ],
         retryAfterSeconds: 10,
       },
     ]);
@@ -117,7 +143,10 @@ describe('eviction', () => {
       expect((await evict(await withOneUnready({ minAvailable: 2 }, 1), 'sick')).status).toBe(429);
     });
     it('is always free with AlwaysAllow', async () => {
-      const server = await withOneUnready({ minAvailable: 2, unhealthyPodEvictionPolicy: 'AlwaysAllow' }, 1);
+      const server = await withOneUnready(
+        { minAvailable: 2, unhealthyPodEvictionPolicy: 'AlwaysAllow' },
+        1,
+      );
       expect((await evict(server, 'sick')).status).toBe(201);
     });
   });
@@ -134,20 +163,25 @@ describe('eviction', () => {
       const server = await withPods(1);
       const body = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name: 'p0' }, ...odd };
       expect((await send(server, 'POST', `${pods}/p0/eviction`, body)).status).toBe(400);
-      expect((await send(server, 'GET', `${pods}/p0`)).body.metadata.deletionTimestamp).toBe(undefined);
+      expect((await send(server, 'GET', `${pods}/p0`)).body.metadata.deletionTimestamp).toBe(
+        undefined,
+      );
     },
   );
 
   it('asks the budget first: another uid takes a disruption and is then a conflict, or is refused for the budget', async () => {
     const server = await withPods(2, { minAvailable: 1 });
-    const wrongly = async () => (await evict(server, 'p0', { preconditions: { uid: 'other' } })).status;
+    const wrongly = async () =>
+      (await evict(server, 'p0', { preconditions: { uid: 'other' } })).status;
     expect([await wrongly(), await wrongly()]).toEqual([409, 429]);
   });
 
   it('passes the grace period on', async () => {
     const server = await withPods(1);
     await evict(server, 'p0', { gracePeriodSeconds: 5 });
-    expect((await send(server, 'GET', `${pods}/p0`)).body.metadata.deletionGracePeriodSeconds).toBe(5);
+    expect((await send(server, 'GET', `${pods}/p0`)).body.metadata.deletionGracePeriodSeconds).toBe(
+      5,
+    );
   });
 
   it.each([
@@ -163,7 +197,9 @@ describe('eviction', () => {
   it('answers 404 for no pod and 400 for another name', async () => {
     const server = await withPods(1);
     expect((await evict(server, 'none')).status).toBe(404);
-    expect((await send(server, 'POST', `${pods}/p0/eviction`, { metadata: { name: 'p1' } })).status).toBe(400);
+    expect(
+      (await send(server, 'POST', `${pods}/p0/eviction`, { metadata: { name: 'p1' } })).status,
+    ).toBe(400);
   });
 });
 
@@ -177,12 +213,26 @@ describe('the status of a budget', () => {
       disruptionsAllowed: 2,
       observedGeneration: 1,
     });
-    await patch(server, 'merge', `${pods}/p0/status`, { status: { conditions: [{ type: 'Ready', status: 'False' }] } });
-    expect(await budgetStatus(server)).toMatchObject({ expectedPods: 3, currentHealthy: 2, disruptionsAllowed: 1 });
+    await patch(server, 'merge', `${pods}/p0/status`, {
+      status: { conditions: [{ type: 'Ready', status: 'False' }] },
+    });
+    expect(await budgetStatus(server)).toMatchObject({
+      expectedPods: 3,
+      currentHealthy: 2,
+      disruptionsAllowed: 1,
+    });
     await evict(server, 'p1');
-    expect(await budgetStatus(server)).toMatchObject({ expectedPods: 3, currentHealthy: 1, disruptionsAllowed: 0 });
+    expect(await budgetStatus(server)).toMatchObject({
+      expectedPods: 3,
+      currentHealthy: 1,
+      disruptionsAllowed: 0,
+    });
     await send(server, 'DELETE', `${pods}/p1`, { gracePeriodSeconds: 0 });
-    expect(await budgetStatus(server)).toMatchObject({ expectedPods: 2, currentHealthy: 1, disruptionsAllowed: 0 });
+    expect(await budgetStatus(server)).toMatchObject({
+      expectedPods: 2,
+      currentHealthy: 1,
+      disruptionsAllowed: 0,
+    });
   });
 
   it('says whether disruptions are allowed, and follows its own spec', async () => {

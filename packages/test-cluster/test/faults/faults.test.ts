@@ -5,9 +5,13 @@ import { cluster, configMap, configMaps, node, nodes, patch, send, watch } from 
 
 describe('which requests a fault hits', () => {
   const broken = { type: 'error', code: 503 } as const;
-  const codes = async (server: Awaited<ReturnType<typeof cluster>>, ...paths: readonly string[]) => {
+  const codes = async (
+    server: Awaited<ReturnType<typeof cluster>>,
+    ...paths: readonly string[]
+  ) => {
     const all: number[] = [];
-    for (const path of paths) all.push((await send(server, 'GET', path, undefined, { 'user-agent': 'agent/1.0' })).status);
+    for (const path of paths)
+      all.push((await send(server, 'GET', path, undefined, { 'user-agent': 'agent/1.0' })).status);
     return all;
   };
 
@@ -31,7 +35,14 @@ describe('which requests a fault hits', () => {
     expect(await codes(server, nodes, `${nodes}/a`, configMaps)).toEqual([503, 503, 200]);
     server.faults.clear();
     server.faults.add({ match: { namespace: 'default', name: 'a' }, effect: broken });
-    expect(await codes(server, `${configMaps}/a`, `${configMaps}/b`, '/api/v1/namespaces/x/configmaps/a')).toEqual([503, 404, 404]);
+    expect(
+      await codes(
+        server,
+        `${configMaps}/a`,
+        `${configMaps}/b`,
+        '/api/v1/namespaces/x/configmaps/a',
+      ),
+    ).toEqual([503, 404, 404]);
     server.faults.clear();
     server.faults.add({ match: { subresource: 'status' }, effect: broken });
     expect(await codes(server, `${nodes}/a/status`, `${nodes}/a`)).toEqual([503, 404]);
@@ -72,10 +83,22 @@ describe('which requests a fault hits', () => {
   it.each<[FaultEffect, string]>([
     [{ type: 'error', code: 0 }, 'a fault of type error needs a code from 200 to 599, not 0'],
     [{ type: 'error', code: 1000 }, 'a fault of type error needs a code from 200 to 599, not 1000'],
-    [{ type: 'error', code: Number.NaN }, 'a fault of type error needs a code from 200 to 599, not NaN'],
-    [{ type: 'drip', bytes: 0, everyMilliseconds: 1 }, 'a fault of type drip needs at least 1 byte at a time, not 0'],
-    [{ type: 'drip', bytes: -1, everyMilliseconds: 1 }, 'a fault of type drip needs at least 1 byte at a time, not -1'],
-    [{ type: 'stale', resourceVersion: 'abc' }, 'a fault of type stale needs a whole number as resourceVersion, not abc'],
+    [
+      { type: 'error', code: Number.NaN },
+      'a fault of type error needs a code from 200 to 599, not NaN',
+    ],
+    [
+      { type: 'drip', bytes: 0, everyMilliseconds: 1 },
+      'a fault of type drip needs at least 1 byte at a time, not 0',
+    ],
+    [
+      { type: 'drip', bytes: -1, everyMilliseconds: 1 },
+      'a fault of type drip needs at least 1 byte at a time, not -1',
+    ],
+    [
+      { type: 'stale', resourceVersion: 'abc' },
+      'a fault of type stale needs a whole number as resourceVersion, not abc',
+    ],
   ])('refuses %j: it cannot be carried out', async (effect, message) => {
     const server = await cluster();
     expect(() => server.faults.add({ effect })).toThrow(new TypeError(message));
@@ -117,7 +140,11 @@ describe('errors', () => {
 
   it('can hide that the write was carried out', async () => {
     const server = await cluster();
-    server.faults.add({ match: { verb: 'create' }, times: 1, effect: { type: 'error', code: 504, afterWrite: true } });
+    server.faults.add({
+      match: { verb: 'create' },
+      times: 1,
+      effect: { type: 'error', code: 504, afterWrite: true },
+    });
     expect((await send(server, 'POST', nodes, node('a'))).status).toBe(504);
     expect((await send(server, 'GET', `${nodes}/a`)).status).toBe(200);
   });
@@ -138,7 +165,10 @@ describe('errors', () => {
 describe('§12.1 slow and broken connections', () => {
   it('latency delays a request, not the others', async () => {
     const server = await cluster();
-    server.faults.add({ match: { resource: 'nodes' }, effect: { type: 'latency', milliseconds: 500 } });
+    server.faults.add({
+      match: { resource: 'nodes' },
+      effect: { type: 'latency', milliseconds: 500 },
+    });
     const order: string[] = [];
     await Promise.all([
       send(server, 'GET', nodes).then(() => order.push('slow')),
@@ -173,7 +203,9 @@ describe('§12.1 slow and broken connections', () => {
     server.faults.add({ times: 2, effect: { type: 'latency', milliseconds: 50 } });
     const caller = new AbortController();
     server.onRequest(() => caller.abort());
-    await expect(fetch(`${server.url}${nodes}?watch=true`, { signal: caller.signal })).rejects.toThrow();
+    await expect(
+      fetch(`${server.url}${nodes}?watch=true`, { signal: caller.signal }),
+    ).rejects.toThrow();
     // This one waits as long, so the watch has had its turn.
     await send(server, 'GET', nodes);
     while (server.watches.count > 0) await new Promise((resolve) => setTimeout(resolve, 5));
@@ -198,7 +230,10 @@ describe('an answer that drips', () => {
     server.faults.add({ times: 1, effect: { type: 'drip', bytes: 40, everyMilliseconds: 1 } });
     const response = await fetch(`${server.url}${configMaps}`);
     const pieces: string[] = [];
-    for await (const piece of (response.body as ReadableStream<Uint8Array>).pipeThrough(new TextDecoderStream())) pieces.push(piece);
+    for await (const piece of (response.body as ReadableStream<Uint8Array>).pipeThrough(
+      new TextDecoderStream(),
+    ))
+      pieces.push(piece);
     expect(JSON.parse(pieces.join(''))).toEqual(whole);
     expect(pieces.length).toBeGreaterThan(1);
   });
@@ -219,7 +254,10 @@ describe('reads from the past', () => {
     server.store.put(resources.nodes, { metadata: { name: 'a' } });
     const resourceVersion = server.store.resourceVersion;
     server.store.put(resources.nodes, { metadata: { name: 'b' } });
-    const remove = server.faults.add({ match: { resource: 'nodes' }, effect: { type: 'stale', resourceVersion } });
+    const remove = server.faults.add({
+      match: { resource: 'nodes' },
+      effect: { type: 'stale', resourceVersion },
+    });
     const { body } = await send(server, 'GET', nodes);
     expect([body.metadata.resourceVersion, body.items.length]).toEqual([resourceVersion, 1]);
     expect((await send(server, 'GET', `${nodes}/b`)).status).toBe(404);
@@ -279,7 +317,11 @@ describe('watches', () => {
 
   it('go silent and stay open, even beyond their timeout: half-open', async () => {
     const server = await cluster();
-    server.faults.add({ match: { resource: 'configmaps' }, times: 1, effect: { type: 'watch', end: 'silence', afterEvents: 1 } });
+    server.faults.add({
+      match: { resource: 'configmaps' },
+      times: 1,
+      effect: { type: 'watch', end: 'silence', afterEvents: 1 },
+    });
     // Written first, so that the watch is silent before its timeout can pass.
     await send(server, 'POST', configMaps, configMap('a'));
     const stream = await watch(server, configMaps, 'timeoutSeconds=1');
@@ -288,7 +330,12 @@ describe('watches', () => {
     server.watches.bookmark();
     const silence = Symbol('silence');
     const next = stream.next();
-    expect(await Promise.race([next, new Promise((resolve) => setTimeout(() => resolve(silence), 1200))])).toBe(silence);
+    expect(
+      await Promise.race([
+        next,
+        new Promise((resolve) => setTimeout(() => resolve(silence), 1200)),
+      ]),
+    ).toBe(silence);
     expect(server.watches.count).toBe(1);
     server.watches.drop('close');
     expect(await next).toBeUndefined();
@@ -301,7 +348,10 @@ describe('watches', () => {
     end();
     const prompt = await watch(server, configMaps);
     const lateEvents = late.take(2);
-    const firsts = Promise.race([lateEvents.then(() => 'late'), prompt.take(2).then(() => 'prompt')]);
+    const firsts = Promise.race([
+      lateEvents.then(() => 'late'),
+      prompt.take(2).then(() => 'prompt'),
+    ]);
     for (const name of ['a', 'b']) await send(server, 'POST', configMaps, configMap(name));
     expect([await firsts, await lateEvents]).toEqual(['prompt', ['ADDED a', 'ADDED b']]);
   });

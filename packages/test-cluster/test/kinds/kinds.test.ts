@@ -6,9 +6,19 @@ describe('Node', () => {
     const server = await cluster();
     const taint = { key: 'node.kubernetes.io/not-ready', effect: 'NoSchedule' };
     expect(
-      (await send(server, 'POST', nodes, node('a', { spec: { taints: [{ key: 'x', effect: 'NoExecute' }] } }))).body.spec.taints,
+      (
+        await send(
+          server,
+          'POST',
+          nodes,
+          node('a', { spec: { taints: [{ key: 'x', effect: 'NoExecute' }] } }),
+        )
+      ).body.spec.taints,
     ).toEqual([{ key: 'x', effect: 'NoExecute' }, taint]);
-    expect((await send(server, 'POST', nodes, node('b', { spec: { taints: [taint] } }))).body.spec.taints).toEqual([taint]);
+    expect(
+      (await send(server, 'POST', nodes, node('b', { spec: { taints: [taint] } }))).body.spec
+        .taints,
+    ).toEqual([taint]);
   });
 });
 
@@ -25,7 +35,12 @@ describe('Lease', () => {
   });
 
   it('says what it could not read', async () => {
-    const { body } = await send(await cluster(), 'POST', leases, lease({ acquireTime: '2026-03-01T10:00:00.123Z' }));
+    const { body } = await send(
+      await cluster(),
+      'POST',
+      leases,
+      lease({ acquireTime: '2026-03-01T10:00:00.123Z' }),
+    );
     expect([body.reason, body.message]).toEqual([
       'BadRequest',
       'Lease in version "v1" cannot be handled as a Lease: json: cannot unmarshal 2026-03-01T10:00:00.123Z into spec.acquireTime',
@@ -35,7 +50,10 @@ describe('Lease', () => {
   it('refuses it in an update too', async () => {
     const server = await cluster();
     await send(server, 'POST', leases, lease({}));
-    expect((await patch(server, 'merge', `${leases}/a`, { spec: { renewTime: '2026-03-01T10:00:00Z' } })).status).toBe(422);
+    expect(
+      (await patch(server, 'merge', `${leases}/a`, { spec: { renewTime: '2026-03-01T10:00:00Z' } }))
+        .status,
+    ).toBe(422);
   });
 
   it.each([
@@ -64,7 +82,8 @@ describe('Event', () => {
   it('about a cluster-scoped object lives in default', async () => {
     expect((await send(await cluster(), 'POST', path, event)).status).toBe(201);
     expect(
-      (await send(await cluster(), 'POST', '/apis/events.k8s.io/v1/namespaces/other/events', event)).body.details.causes[0].field,
+      (await send(await cluster(), 'POST', '/apis/events.k8s.io/v1/namespaces/other/events', event))
+        .body.details.causes[0].field,
     ).toBe('involvedObject.namespace');
   });
 
@@ -96,8 +115,12 @@ describe('Event', () => {
     const series = { count: 2, lastObservedTime: '2026-03-01T10:01:00.000000Z' };
     expect((await patch(server, 'merge', `${path}/e`, { series })).status).toBe(200);
     expect((await patch(server, 'merge', `${path}/e`, { reason: 'Other' })).status).toBe(422);
-    expect((await patch(server, 'merge', `${path}/e`, { series: { lastObservedTime: 'now' } })).status).toBe(422);
-    expect((await patch(server, 'merge', `${path}/e`, { note: 'other' })).body.details.causes[0].field).toBe('message');
+    expect(
+      (await patch(server, 'merge', `${path}/e`, { series: { lastObservedTime: 'now' } })).status,
+    ).toBe(422);
+    expect(
+      (await patch(server, 'merge', `${path}/e`, { note: 'other' })).body.details.causes[0].field,
+    ).toBe('message');
   });
 });
 
@@ -113,24 +136,47 @@ describe('Pod', () => {
       containers: [{ name: 'main', image: 'nginx' }],
     });
     const qos = async (name: string, resources: object) =>
-      (await send(server, 'POST', pods, pod(name, { containers: [{ name: 'c', image: 'nginx', resources }] }))).body.status.qosClass;
+      (
+        await send(
+          server,
+          'POST',
+          pods,
+          pod(name, { containers: [{ name: 'c', image: 'nginx', resources }] }),
+        )
+      ).body.status.qosClass;
     expect(await qos('b', { requests: { cpu: 1 } })).toBe('Burstable');
     expect(await qos('c', { limits: { cpu: 1, memory: '1Gi' } })).toBe('Guaranteed');
-    expect(await qos('e', { limits: { cpu: '1', memory: '1Gi' }, requests: { cpu: '1000m', memory: '1024Mi' } })).toBe('Guaranteed');
-    expect(await qos('d', { limits: { cpu: 2, memory: '1Gi' }, requests: { cpu: 1 } })).toBe('Burstable');
+    expect(
+      await qos('e', {
+        limits: { cpu: '1', memory: '1Gi' },
+        requests: { cpu: '1000m', memory: '1024Mi' },
+      }),
+    ).toBe('Guaranteed');
+    expect(await qos('d', { limits: { cpu: 2, memory: '1Gi' }, requests: { cpu: 1 } })).toBe(
+      'Burstable',
+    );
   });
 
   it('needs a container', async () => {
-    expect((await send(await cluster(), 'POST', pods, { metadata: { name: 'a' }, spec: {} })).body.details.causes[0].field).toBe(
-      'spec.containers',
-    );
+    expect(
+      (await send(await cluster(), 'POST', pods, { metadata: { name: 'a' }, spec: {} })).body
+        .details.causes[0].field,
+    ).toBe('spec.containers');
   });
 
   it('keeps its spec but for images and tolerations', async () => {
     const server = await cluster();
     await send(server, 'POST', pods, pod('a'));
-    expect((await patch(server, 'json', `${pods}/a`, [{ op: 'replace', path: '/spec/containers/0/image', value: 'b' }])).status).toBe(200);
-    expect((await patch(server, 'merge', `${pods}/a`, { spec: { tolerations: [{ key: 'x' }] } })).status).toBe(200);
+    expect(
+      (
+        await patch(server, 'json', `${pods}/a`, [
+          { op: 'replace', path: '/spec/containers/0/image', value: 'b' },
+        ])
+      ).status,
+    ).toBe(200);
+    expect(
+      (await patch(server, 'merge', `${pods}/a`, { spec: { tolerations: [{ key: 'x' }] } })).status,
+    ).toBe(200);
     const { status, body } = await patch(server, 'merge', `${pods}/a`, { spec: { nodeName: 'n' } });
     expect([status, body.details.causes[0].reason]).toEqual([422, 'FieldValueForbidden']);
   });
@@ -139,7 +185,10 @@ describe('Pod', () => {
     const server = await cluster();
     await send(server, 'POST', pods, pod('a'));
     const bind = (name: string, to: string) =>
-      send(server, 'POST', `${pods}/${name}/binding`, { metadata: { name }, target: { kind: 'Node', name: to } });
+      send(server, 'POST', `${pods}/${name}/binding`, {
+        metadata: { name },
+        target: { kind: 'Node', name: to },
+      });
     expect((await bind('a', 'n1')).status).toBe(201);
     const { body } = await send(server, 'GET', `${pods}/a`);
     expect([body.spec.nodeName, body.status.conditions[0].type]).toEqual(['n1', 'PodScheduled']);
@@ -168,12 +217,26 @@ describe('Pod', () => {
     ['no name of a target', { target: {} }, 500],
     ['a target that is no node', { target: { kind: 'Pod', name: 'n1' } }, 500],
     ['a target that is no object', { target: 'n1' }, 400],
-  ])('is not bound with %s', async (_, { metadata, target = { name: 'n1' } }: { metadata?: object; target?: unknown }, code) => {
-    const server = await cluster();
-    await send(server, 'POST', pods, pod('a'));
-    expect((await send(server, 'POST', `${pods}/a/binding`, { metadata: { name: 'a', ...metadata }, target })).status).toBe(code);
-    expect((await send(server, 'GET', `${pods}/a`)).body.spec.nodeName).toBe(undefined);
-  });
+  ])(
+    'is not bound with %s',
+    async (
+      _,
+      { metadata, target = { name: 'n1' } }: { metadata?: object; target?: unknown },
+      code,
+    ) => {
+      const server = await cluster();
+      await send(server, 'POST', pods, pod('a'));
+      expect(
+        (
+          await send(server, 'POST', `${pods}/a/binding`, {
+            metadata: { name: 'a', ...metadata },
+            target,
+          })
+        ).status,
+      ).toBe(code);
+      expect((await send(server, 'GET', `${pods}/a`)).body.spec.nodeName).toBe(undefined);
+    },
+  );
 
   it.each([
     ['containers', { requests: { cpu: 'x' } }],
@@ -181,14 +244,22 @@ describe('Pod', () => {
     ['initContainers', { requests: { cpu: '1 ' } }],
   ])('asks in its %s for amounts that are amounts: %j', async (field, resources) => {
     const container = { name: 'odd', image: 'a', resources };
-    const { status } = await send(await cluster(), 'POST', pods, pod('a', { [field]: [container] }));
+    const { status } = await send(
+      await cluster(),
+      'POST',
+      pods,
+      pod('a', { [field]: [container] }),
+    );
     expect(status).toBe(400);
   });
 
   it('is not bound while it waits for its gates', async () => {
     const server = await cluster();
     await send(server, 'POST', pods, pod('a', { schedulingGates: [{ name: 'example.org/wait' }] }));
-    const { status, body } = await send(server, 'POST', `${pods}/a/binding`, { metadata: { name: 'a' }, target: { name: 'n1' } });
+    const { status, body } = await send(server, 'POST', `${pods}/a/binding`, {
+      metadata: { name: 'a' },
+      target: { name: 'n1' },
+    });
     expect([status, body.message]).toEqual([
       409,
       'Operation cannot be fulfilled on pods/binding "a": pod a has non-empty .spec.schedulingGates',
@@ -200,12 +271,19 @@ describe('CertificateSigningRequest', () => {
   const path = '/apis/certificates.k8s.io/v1/certificatesigningrequests';
   const request = {
     metadata: { name: 'a' },
-    spec: { request: 'eA==', signerName: 'kubernetes.io/kubelet-serving', usages: ['server auth'], username: 'forged' },
+    spec: {
+      request: 'eA==',
+      signerName: 'kubernetes.io/kubelet-serving',
+      usages: ['server auth'],
+      username: 'forged',
+    },
   };
 
   it('names who asked, is approved through a subresource and issued through status', async () => {
     const server = await cluster();
-    expect((await send(server, 'POST', path, request)).body.spec.username).toBe('test-cluster:client');
+    expect((await send(server, 'POST', path, request)).body.spec.username).toBe(
+      'test-cluster:client',
+    );
     const conditions = [{ type: 'Approved', status: 'True', reason: 'Test' }];
     await patch(server, 'merge', `${path}/a/approval`, { status: { conditions } });
     await patch(server, 'merge', `${path}/a/status`, { status: { certificate: 'eA==' } });
@@ -219,7 +297,10 @@ describe('CertificateSigningRequest', () => {
   it('keeps what was asked, by whom, and what was signed, whatever an update says', async () => {
     const server = await cluster();
     const { body: asked } = await send(server, 'POST', path, request);
-    const forged = { spec: { username: 'system:node:victim', request: 'Yg==' }, status: { certificate: 'eA==' } };
+    const forged = {
+      spec: { username: 'system:node:victim', request: 'Yg==' },
+      status: { certificate: 'eA==' },
+    };
     for (const way of ['', '/approval']) await patch(server, 'merge', `${path}/a${way}`, forged);
     await patch(server, 'merge', `${path}/a/status`, { spec: forged.spec });
     const { body } = await send(server, 'GET', `${path}/a`);
@@ -241,12 +322,21 @@ describe('CertificateSigningRequest', () => {
       undefined,
       'updates may not remove a condition of type "Approved"',
     ],
-    ['status', 'stays denied', { type: 'Denied', status: 'True' }, undefined, 'updates may not remove a condition of type "Denied"'],
+    [
+      'status',
+      'stays denied',
+      { type: 'Denied', status: 'True' },
+      undefined,
+      'updates may not remove a condition of type "Denied"',
+    ],
   ])('through %s: %s', async (way, _, before, after, why) => {
     const server = await cluster();
     await send(server, 'POST', path, request);
-    if (before) await patch(server, 'merge', `${path}/a/approval`, { status: { conditions: [before] } });
-    const { status, body } = await patch(server, 'merge', `${path}/a/${way}`, { status: { conditions: after ? [after] : [] } });
+    if (before)
+      await patch(server, 'merge', `${path}/a/approval`, { status: { conditions: [before] } });
+    const { status, body } = await patch(server, 'merge', `${path}/a/${way}`, {
+      status: { conditions: after ? [after] : [] },
+    });
     expect([status, body.details.causes]).toEqual([
       422,
       [{ reason: 'FieldValueForbidden', field: 'status.conditions', message: `Forbidden: ${why}` }],
@@ -254,23 +344,40 @@ describe('CertificateSigningRequest', () => {
   });
 
   it('names whom the request impersonates', async () => {
-    const impersonation = new Headers({ 'content-type': 'application/json', 'impersonate-user': 'system:node:worker-1' });
-    for (const group of ['system:nodes', 'system:authenticated']) impersonation.append('impersonate-group', group);
+    const impersonation = new Headers({
+      'content-type': 'application/json',
+      'impersonate-user': 'system:node:worker-1',
+    });
+    for (const group of ['system:nodes', 'system:authenticated'])
+      impersonation.append('impersonate-group', group);
     const server = await cluster();
     const { body } = await send(server, 'POST', path, request, Object.fromEntries(impersonation));
-    expect([body.spec.username, body.spec.groups]).toEqual(['system:node:worker-1', ['system:nodes', 'system:authenticated']]);
+    expect([body.spec.username, body.spec.groups]).toEqual([
+      'system:node:worker-1',
+      ['system:nodes', 'system:authenticated'],
+    ]);
   });
 
   it('needs request, signer and usages', async () => {
-    const { body } = await send(await cluster(), 'POST', path, { metadata: { name: 'a' }, spec: {} });
-    expect(body.details.causes.map(({ field }: { field: string }) => field)).toEqual(['spec.request', 'spec.signerName', 'spec.usages']);
+    const { body } = await send(await cluster(), 'POST', path, {
+      metadata: { name: 'a' },
+      spec: {},
+    });
+    expect(body.details.causes.map(({ field }: { field: string }) => field)).toEqual([
+      'spec.request',
+      'spec.signerName',
+      'spec.usages',
+    ]);
   });
 });
 
 describe('PodDisruptionBudget', () => {
   it('has one of its two fields', async () => {
     const path = '/apis/policy/v1/namespaces/default/poddisruptionbudgets';
-    const { status } = await send(await cluster(), 'POST', path, { metadata: { name: 'a' }, spec: { minAvailable: 1, maxUnavailable: 1 } });
+    const { status } = await send(await cluster(), 'POST', path, {
+      metadata: { name: 'a' },
+      spec: { minAvailable: 1, maxUnavailable: 1 },
+    });
     expect(status).toBe(422);
   });
 
@@ -282,6 +389,13 @@ describe('PodDisruptionBudget', () => {
     [0, 201],
   ])('with minAvailable %s is answered %d', async (minAvailable, code) => {
     const path = '/apis/policy/v1/namespaces/default/poddisruptionbudgets';
-    expect((await send(await cluster(), 'POST', path, { metadata: { name: 'a' }, spec: { minAvailable } })).status).toBe(code);
+    expect(
+      (
+        await send(await cluster(), 'POST', path, {
+          metadata: { name: 'a' },
+          spec: { minAvailable },
+        })
+      ).status,
+    ).toBe(code);
   });
 });

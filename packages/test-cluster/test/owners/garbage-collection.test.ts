@@ -2,7 +2,10 @@ import { describe, expect, it } from '@jest/globals';
 import { cluster, configMap, configMaps, patch, send, settled } from '../cluster.js';
 import type { TestCluster } from '../../src/index.js';
 
-const owned = (name: string, ...owners: readonly { readonly metadata: { readonly name: string; readonly uid: string } }[]) =>
+const owned = (
+  name: string,
+  ...owners: readonly { readonly metadata: { readonly name: string; readonly uid: string } }[]
+) =>
   configMap(
     name,
     {},
@@ -16,10 +19,13 @@ const owned = (name: string, ...owners: readonly { readonly metadata: { readonly
       })),
     },
   );
-const create = async (server: TestCluster, object: object) => (await send(server, 'POST', configMaps, object)).body;
+const create = async (server: TestCluster, object: object) =>
+  (await send(server, 'POST', configMaps, object)).body;
 const left = async (server: TestCluster): Promise<readonly string[]> => {
   await settled();
-  return (await send(server, 'GET', configMaps)).body.items.map((item: { metadata: { name: string } }) => item.metadata.name);
+  return (await send(server, 'GET', configMaps)).body.items.map(
+    (item: { metadata: { name: string } }) => item.metadata.name,
+  );
 };
 
 describe('what has owners', () => {
@@ -40,7 +46,9 @@ describe('what has owners', () => {
     await send(server, 'DELETE', `${configMaps}/one`);
     expect(await left(server)).toEqual(['child', 'two']);
     expect(
-      (await send(server, 'GET', `${configMaps}/child`)).body.metadata.ownerReferences.map((owner: { name: string }) => owner.name),
+      (await send(server, 'GET', `${configMaps}/child`)).body.metadata.ownerReferences.map(
+        (owner: { name: string }) => owner.name,
+      ),
     ).toEqual(['two']);
   });
 
@@ -50,14 +58,21 @@ describe('what has owners', () => {
     await create(server, owned('child', parent));
     await send(server, 'DELETE', `${configMaps}/parent`, { propagationPolicy: 'Orphan' });
     expect(await left(server)).toEqual(['child']);
-    expect((await send(server, 'GET', `${configMaps}/child`)).body.metadata.ownerReferences).toBeUndefined();
+    expect(
+      (await send(server, 'GET', `${configMaps}/child`)).body.metadata.ownerReferences,
+    ).toBeUndefined();
   });
 
   it('goes first in a foreground deletion', async () => {
     const server = await cluster();
     const parent = await create(server, configMap('parent'));
-    await create(server, { ...owned('child', parent), metadata: { ...owned('child', parent).metadata, finalizers: ['example.com/hold'] } });
-    const { body } = await send(server, 'DELETE', `${configMaps}/parent`, { propagationPolicy: 'Foreground' });
+    await create(server, {
+      ...owned('child', parent),
+      metadata: { ...owned('child', parent).metadata, finalizers: ['example.com/hold'] },
+    });
+    const { body } = await send(server, 'DELETE', `${configMaps}/parent`, {
+      propagationPolicy: 'Foreground',
+    });
     expect(body.metadata.finalizers).toEqual(['foregroundDeletion']);
     expect(await left(server)).toEqual(['child', 'parent']);
     await patch(server, 'merge', `${configMaps}/child`, { metadata: { finalizers: null } });
@@ -83,10 +98,18 @@ describe('namespaces', () => {
   it('are there by default, or come with their first object', async () => {
     const server = await cluster();
     const names = async () =>
-      (await send(server, 'GET', '/api/v1/namespaces')).body.items.map((item: { metadata: { name: string } }) => item.metadata.name);
+      (await send(server, 'GET', '/api/v1/namespaces')).body.items.map(
+        (item: { metadata: { name: string } }) => item.metadata.name,
+      );
     expect(await names()).toEqual(['default', 'kube-node-lease', 'kube-public', 'kube-system']);
     await send(server, 'POST', '/api/v1/namespaces/garden/configmaps', configMap('a'));
-    expect(await names()).toEqual(['default', 'garden', 'kube-node-lease', 'kube-public', 'kube-system']);
+    expect(await names()).toEqual([
+      'default',
+      'garden',
+      'kube-node-lease',
+      'kube-public',
+      'kube-system',
+    ]);
   });
 
   it('must be there when required', async () => {

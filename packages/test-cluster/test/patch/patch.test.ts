@@ -1,11 +1,31 @@
 import { describe, expect, it } from '@jest/globals';
-import { cluster, configMap, configMaps, machine, machines, node, nodes, patch, pod, pods, send, untimed } from '../cluster.js';
+import {
+  cluster,
+  configMap,
+  configMaps,
+  machine,
+  machines,
+  node,
+  nodes,
+  patch,
+  pod,
+  pods,
+  send,
+  untimed,
+} from '../cluster.js';
 
 describe('merge patch', () => {
   it('merges objects, removes with null, replaces lists', async () => {
     const server = await cluster();
-    await send(server, 'POST', machines, machine('a', { spec: { keep: 1, drop: 2, list: [1, 2], nested: { a: 1 } } }));
-    const { body } = await patch(server, 'merge', `${machines}/a`, { spec: { drop: null, list: [3], nested: { b: 2 } } });
+    await send(
+      server,
+      'POST',
+      machines,
+      machine('a', { spec: { keep: 1, drop: 2, list: [1, 2], nested: { a: 1 } } }),
+    );
+    const { body } = await patch(server, 'merge', `${machines}/a`, {
+      spec: { drop: null, list: [3], nested: { b: 2 } },
+    });
     expect(body.spec).toEqual({ keep: 1, list: [3], nested: { a: 1, b: 2 } });
   });
 
@@ -13,7 +33,9 @@ describe('merge patch', () => {
     const server = await cluster();
     const { body: read } = await send(server, 'POST', machines, machine('a'));
     const under = (resourceVersion: string) =>
-      patch(server, 'merge', `${machines}/a`, { metadata: { resourceVersion, labels: { a: resourceVersion } } });
+      patch(server, 'merge', `${machines}/a`, {
+        metadata: { resourceVersion, labels: { a: resourceVersion } },
+      });
     expect((await under(read.metadata.resourceVersion)).status).toBe(200);
     expect((await under(read.metadata.resourceVersion)).status).toBe(409);
   });
@@ -21,14 +43,26 @@ describe('merge patch', () => {
   it('answers 422 to another uid', async () => {
     const server = await cluster();
     await send(server, 'POST', nodes, node('a'));
-    const { status, body } = await patch(server, 'merge', `${nodes}/a`, { metadata: { uid: 'other' } });
-    expect([status, body.details.causes[0].message]).toEqual([422, 'Invalid value: "other": field is immutable']);
+    const { status, body } = await patch(server, 'merge', `${nodes}/a`, {
+      metadata: { uid: 'other' },
+    });
+    expect([status, body.details.causes[0].message]).toEqual([
+      422,
+      'Invalid value: "other": field is immutable',
+    ]);
   });
 
   it('writes nothing when nothing changes', async () => {
     const server = await cluster();
-    const { body: read } = await send(server, 'POST', nodes, node('a', { metadata: { name: 'a', labels: { x: 'y' } } }));
-    const { body } = await patch(server, 'merge', `${nodes}/a`, { metadata: { labels: { x: 'y', z: null } } });
+    const { body: read } = await send(
+      server,
+      'POST',
+      nodes,
+      node('a', { metadata: { name: 'a', labels: { x: 'y' } } }),
+    );
+    const { body } = await patch(server, 'merge', `${nodes}/a`, {
+      metadata: { labels: { x: 'y', z: null } },
+    });
     expect(body.metadata.resourceVersion).toBe(read.metadata.resourceVersion);
   });
 });
@@ -73,7 +107,12 @@ describe('a JSON patch of a list', () => {
     [{ op: 'add', path: '/spec/taints/3', value: taint }, 422],
   ])('finds only the items that it has: %j', async (operation, code) => {
     const server = await cluster();
-    await send(server, 'POST', nodes, node('a', { spec: { taints: [{ key: 'a', effect: 'NoSchedule' }] } }));
+    await send(
+      server,
+      'POST',
+      nodes,
+      node('a', { spec: { taints: [{ key: 'a', effect: 'NoSchedule' }] } }),
+    );
     expect((await patch(server, 'json', `${nodes}/a`, [operation])).status).toBe(code);
   });
 });
@@ -81,7 +120,11 @@ describe('a JSON patch of a list', () => {
 describe('a JSON patch that copies', () => {
   const doubling = (times: number) => [
     { op: 'add', path: '/spec', value: { a: 'x'.repeat(100) } },
-    ...Array.from({ length: times }, (_, index) => ({ op: 'copy', from: '/spec', path: `/spec/k${index}` })),
+    ...Array.from({ length: times }, (_, index) => ({
+      op: 'copy',
+      from: '/spec',
+      path: `/spec/k${index}`,
+    })),
   ];
 
   it('is stopped at 3 MiB (413)', async () => {
@@ -108,7 +151,12 @@ describe('a JSON patch that copies', () => {
 describe('strategic merge patch', () => {
   it('merges node conditions by type', async () => {
     const server = await cluster();
-    await send(server, 'POST', nodes, node('a', { status: { conditions: [{ type: 'Ready', status: 'True', reason: 'Ok' }] } }));
+    await send(
+      server,
+      'POST',
+      nodes,
+      node('a', { status: { conditions: [{ type: 'Ready', status: 'True', reason: 'Ok' }] } }),
+    );
     const { body } = await patch(server, 'strategic-merge', `${nodes}/a/status`, {
       status: {
         conditions: [
@@ -126,15 +174,22 @@ describe('strategic merge patch', () => {
   it('merges containers by name and their env by name', async () => {
     const server = await cluster();
     await send(server, 'POST', pods, pod('a'));
-    const { body } = await patch(server, 'strategic-merge', `${pods}/a`, { spec: { containers: [{ name: 'main', image: 'nginx:2' }] } });
+    const { body } = await patch(server, 'strategic-merge', `${pods}/a`, {
+      spec: { containers: [{ name: 'main', image: 'nginx:2' }] },
+    });
     expect(body.spec.containers).toEqual([{ name: 'main', image: 'nginx:2' }]);
   });
 
   it('refuses an element without its merge key', async () => {
     const server = await cluster();
     await send(server, 'POST', nodes, node('a'));
-    const { status, body } = await patch(server, 'strategic-merge', `${nodes}/a/status`, { status: { conditions: [{ status: 'True' }] } });
-    expect([status, body.message]).toEqual([400, 'map: {"status":"True"} does not contain declared merge key: type']);
+    const { status, body } = await patch(server, 'strategic-merge', `${nodes}/a/status`, {
+      status: { conditions: [{ status: 'True' }] },
+    });
+    expect([status, body.message]).toEqual([
+      400,
+      'map: {"status":"True"} does not contain declared merge key: type',
+    ]);
   });
 
   it('is refused for custom resources (415)', async () => {
@@ -147,7 +202,10 @@ describe('strategic merge patch', () => {
 
 describe('other content types', () => {
   it.each([
-    ['application/apply-patch+yaml', 'server-side apply is not supported by this test server: use a merge, strategic merge or JSON patch'],
+    [
+      'application/apply-patch+yaml',
+      'server-side apply is not supported by this test server: use a merge, strategic merge or JSON patch',
+    ],
     [
       'application/json',
       'the body of the request was in an unknown format - accepted media types include: application/json-patch+json, application/merge-patch+json, application/strategic-merge-patch+json; got "application/json"',
@@ -155,7 +213,13 @@ describe('other content types', () => {
   ])('%s answers 415', async (type, message) => {
     const server = await cluster();
     await send(server, 'POST', nodes, node('a'));
-    const { status, body } = await send(server, 'PATCH', `${nodes}/a`, {}, { 'content-type': type });
+    const { status, body } = await send(
+      server,
+      'PATCH',
+      `${nodes}/a`,
+      {},
+      { 'content-type': type },
+    );
     expect([status, body.message]).toEqual([415, message]);
   });
 });

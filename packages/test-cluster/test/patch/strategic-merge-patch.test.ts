@@ -2,8 +2,12 @@ import { describe, expect, it } from '@jest/globals';
 import { strategicMergePatch } from '../../src/patch/strategic-merge-patch.js';
 
 type Json = Record<string, unknown>;
-const types = (...all: readonly string[]) => ({ status: { conditions: all.map((type) => ({ type })) } });
-const conditions = (list: readonly Json[], rest: Json = {}) => ({ status: { conditions: list, ...rest } });
+const types = (...all: readonly string[]) => ({
+  status: { conditions: all.map((type) => ({ type })) },
+});
+const conditions = (list: readonly Json[], rest: Json = {}) => ({
+  status: { conditions: list, ...rest },
+});
 
 describe('how the fields of built-in kinds merge', () => {
   it.each<[string, string, Json, Json, Json]>([
@@ -34,9 +38,17 @@ describe('how the fields of built-in kinds merge', () => {
     [
       'containers by name, their env by name, their args replaced',
       'Pod',
-      { spec: { containers: [{ name: 'c', image: 'i', args: ['a'], env: [{ name: 'A', value: '1' }] }] } },
+      {
+        spec: {
+          containers: [{ name: 'c', image: 'i', args: ['a'], env: [{ name: 'A', value: '1' }] }],
+        },
+      },
       { spec: { containers: [{ name: 'c', args: ['b'], env: [{ name: 'A', value: '2' }] }] } },
-      { spec: { containers: [{ name: 'c', image: 'i', args: ['b'], env: [{ name: 'A', value: '2' }] }] } },
+      {
+        spec: {
+          containers: [{ name: 'c', image: 'i', args: ['b'], env: [{ name: 'A', value: '2' }] }],
+        },
+      },
     ],
     [
       'a pod template as a pod',
@@ -66,7 +78,13 @@ describe('how the fields of built-in kinds merge', () => {
       { spec: { selector: { matchLabels: { c: 'd' } } } },
       { spec: { selector: { matchLabels: { c: 'd' } } } },
     ],
-    ['the conditions of a signing request are replaced', 'CertificateSigningRequest', types('A'), types('B'), types('B')],
+    [
+      'the conditions of a signing request are replaced',
+      'CertificateSigningRequest',
+      types('A'),
+      types('B'),
+      types('B'),
+    ],
     [
       'pull secrets of an account are replaced',
       'ServiceAccount',
@@ -82,10 +100,18 @@ describe('how the fields of built-in kinds merge', () => {
 describe('where elements stand after a merge', () => {
   const live = types('A', 'B', 'C');
   it.each<[string, Json, Json]>([
-    ['a new one stands before those that the patch leaves alone', types('D'), types('D', 'A', 'B', 'C')],
+    [
+      'a new one stands before those that the patch leaves alone',
+      types('D'),
+      types('D', 'A', 'B', 'C'),
+    ],
     ['a known one keeps its place', types('B', 'D'), types('A', 'B', 'D', 'C')],
     ['the order of the patch wins over the live one', types('C', 'A'), types('B', 'C', 'A')],
-    ['what stood before a named element still does', types('D', 'B', 'E'), types('D', 'A', 'B', 'E', 'C')],
+    [
+      'what stood before a named element still does',
+      types('D', 'B', 'E'),
+      types('D', 'A', 'B', 'E', 'C'),
+    ],
     ['an order without elements', conditionsOrder(['C', 'A']), types('B', 'C', 'A')],
     [
       'an order with a new element',
@@ -98,7 +124,11 @@ describe('where elements stand after a merge', () => {
 
   it('plain values follow the same rule', () => {
     expect(
-      strategicMergePatch('Node', { metadata: { finalizers: ['a', 'b', 'c'] } }, { metadata: { finalizers: ['d', 'b', 'e'] } }),
+      strategicMergePatch(
+        'Node',
+        { metadata: { finalizers: ['a', 'b', 'c'] } },
+        { metadata: { finalizers: ['d', 'b', 'e'] } },
+      ),
     ).toEqual({
       metadata: { finalizers: ['d', 'a', 'b', 'e', 'c'] },
     });
@@ -111,16 +141,36 @@ function conditionsOrder(all: readonly string[]) {
 
 describe('directives', () => {
   it.each<[string, Json, Json, Json]>([
-    ['delete an element', types('A', 'B'), conditions([{ $patch: 'delete', type: 'A' }, { type: 'C' }]), types('C', 'B')],
-    ['replace a list', types('A', 'B'), conditions([{ $patch: 'replace' }, { type: 'C' }]), types('C')],
+    [
+      'delete an element',
+      types('A', 'B'),
+      conditions([{ $patch: 'delete', type: 'A' }, { type: 'C' }]),
+      types('C', 'B'),
+    ],
+    [
+      'replace a list',
+      types('A', 'B'),
+      conditions([{ $patch: 'replace' }, { type: 'C' }]),
+      types('C'),
+    ],
     [
       'replace an object',
       { metadata: { labels: { a: 1 } } },
       { metadata: { labels: { $patch: 'replace', b: 2 } } },
       { metadata: { labels: { b: 2 } } },
     ],
-    ['empty an object', { metadata: { labels: { a: 1 } } }, { metadata: { labels: { $patch: 'delete' } } }, { metadata: { labels: {} } }],
-    ['keep only some fields', { spec: { a: 1, b: 2 } }, { spec: { $retainKeys: ['b', 'c'], c: 3 } }, { spec: { b: 2, c: 3 } }],
+    [
+      'empty an object',
+      { metadata: { labels: { a: 1 } } },
+      { metadata: { labels: { $patch: 'delete' } } },
+      { metadata: { labels: {} } },
+    ],
+    [
+      'keep only some fields',
+      { spec: { a: 1, b: 2 } },
+      { spec: { $retainKeys: ['b', 'c'], c: 3 } },
+      { spec: { b: 2, c: 3 } },
+    ],
     [
       'take plain values out',
       { metadata: { finalizers: ['a', 'b', 'c'] } },
@@ -133,8 +183,16 @@ describe('directives', () => {
 
   it.each<[string, Json, string]>([
     ['an unknown one in an object', { spec: { $patch: 'shake' } }, 'unknown patch type: shake'],
-    ['an unknown one in an element', conditions([{ $patch: 'shake', type: 'A' }]), 'unknown patch type: shake'],
-    ['an element without its key', conditions([{ status: 'True' }]), 'map: {"status":"True"} does not contain declared merge key: type'],
+    [
+      'an unknown one in an element',
+      conditions([{ $patch: 'shake', type: 'A' }]),
+      'unknown patch type: shake',
+    ],
+    [
+      'an element without its key',
+      conditions([{ status: 'True' }]),
+      'map: {"status":"True"} does not contain declared merge key: type',
+    ],
   ])('refuses %s', (_, patch, message) => {
     expect(() => strategicMergePatch('Node', types('A'), patch)).toThrow(message);
   });

@@ -9,7 +9,13 @@ const widgets = {
   metadata: { name: 'widgets.example.com' },
   spec: {
     group: 'example.com',
-    names: { plural: 'widgets', singular: 'widget', kind: 'Widget', listKind: 'WidgetList', shortNames: ['wd'] },
+    names: {
+      plural: 'widgets',
+      singular: 'widget',
+      kind: 'Widget',
+      listKind: 'WidgetList',
+      shortNames: ['wd'],
+    },
     scope: 'Namespaced',
     versions: [
       { name: 'v1alpha1', served: true, storage: false },
@@ -18,7 +24,13 @@ const widgets = {
   },
 };
 const path = '/apis/example.com/v1/namespaces/default/widgets';
-const widget = { apiVersion: 'example.com/v1', kind: 'Widget', metadata: { name: 'a' }, spec: { size: 1 }, status: { dropped: true } };
+const widget = {
+  apiVersion: 'example.com/v1',
+  kind: 'Widget',
+  metadata: { name: 'a' },
+  spec: { size: 1 },
+  status: { dropped: true },
+};
 
 /** As `kubectl apply` sends them. */
 const manifests = join(import.meta.dirname, '../../../api/manifests/crds');
@@ -35,7 +47,12 @@ describe('custom resource definitions', () => {
       const described = ({ spec: { scope, names, versions } }: typeof manifest) => ({
         scope,
         names,
-        versions: versions.map(({ name: version, subresources }: { name: string; subresources?: object }) => [version, subresources]),
+        versions: versions.map(
+          ({ name: version, subresources }: { name: string; subresources?: object }) => [
+            version,
+            subresources,
+          ],
+        ),
       });
       expect(described(present)).toEqual(described(manifest));
       const { status } = await send(server, 'PUT', `${definitions}/${name}`, {
@@ -47,7 +64,11 @@ describe('custom resource definitions', () => {
   );
 
   it('are there for every custom kind, established', async () => {
-    const { body } = await send(await cluster(), 'GET', `${definitions}/machines.machine.sapcloud.io`);
+    const { body } = await send(
+      await cluster(),
+      'GET',
+      `${definitions}/machines.machine.sapcloud.io`,
+    );
     expect(body.spec.names).toEqual({
       plural: 'machines',
       singular: 'machine',
@@ -55,7 +76,12 @@ describe('custom resource definitions', () => {
       listKind: 'MachineList',
       shortNames: ['mc'],
     });
-    expect(body.status.conditions.map(({ type, status }: { type: string; status: string }) => [type, status])).toEqual([
+    expect(
+      body.status.conditions.map(({ type, status }: { type: string; status: string }) => [
+        type,
+        status,
+      ]),
+    ).toEqual([
       ['NamesAccepted', 'True'],
       ['Established', 'True'],
     ]);
@@ -67,12 +93,19 @@ describe('custom resource definitions', () => {
     const { status, body } = await send(server, 'POST', definitions, widgets);
     expect([status, body.status.storedVersions]).toEqual([201, ['v1']]);
     const created = await send(server, 'POST', path, widget);
-    expect([created.status, created.body.spec, created.body.status]).toEqual([201, { size: 1 }, undefined]);
-    expect((await patch(server, 'merge', `${path}/a/status`, { status: { seen: true } })).body.status).toEqual({ seen: true });
-    expect((await send(server, 'GET', '/apis/example.com/v1')).body.resources.map(({ name }: { name: string }) => name)).toEqual([
-      'widgets',
-      'widgets/status',
+    expect([created.status, created.body.spec, created.body.status]).toEqual([
+      201,
+      { size: 1 },
+      undefined,
     ]);
+    expect(
+      (await patch(server, 'merge', `${path}/a/status`, { status: { seen: true } })).body.status,
+    ).toEqual({ seen: true });
+    expect(
+      (await send(server, 'GET', '/apis/example.com/v1')).body.resources.map(
+        ({ name }: { name: string }) => name,
+      ),
+    ).toEqual(['widgets', 'widgets/status']);
   });
 
   it('come back with a loaded state, and their objects', async () => {
@@ -85,9 +118,21 @@ describe('custom resource definitions', () => {
   });
 
   it.each([
-    ['a name that is not plural.group', { ...widgets, metadata: { name: 'widgets' } }, 'metadata.name'],
-    ['no storage version', { ...widgets, spec: { ...widgets.spec, versions: [] } }, 'spec.versions'],
-    ['no kind', { ...widgets, spec: { ...widgets.spec, names: { plural: 'widgets' } } }, 'spec.names.kind'],
+    [
+      'a name that is not plural.group',
+      { ...widgets, metadata: { name: 'widgets' } },
+      'metadata.name',
+    ],
+    [
+      'no storage version',
+      { ...widgets, spec: { ...widgets.spec, versions: [] } },
+      'spec.versions',
+    ],
+    [
+      'no kind',
+      { ...widgets, spec: { ...widgets.spec, names: { plural: 'widgets' } } },
+      'spec.names.kind',
+    ],
   ])('are refused with %s', async (_, definition, field) => {
     const { status, body } = await send(await cluster(), 'POST', definitions, definition);
     expect([status, body.details.causes[0].field]).toEqual([422, field]);
@@ -98,9 +143,20 @@ describe('custom resource definitions', () => {
     ['its kind', 'others', 'PodDisruptionBudget'],
   ])('leave a built-in resource as it is when they want %s', async (_, plural, kind) => {
     const server = await cluster();
-    const spec = { group: 'policy', names: { plural, kind }, scope: 'Cluster', versions: [{ name: 'v1', served: true, storage: true }] };
-    expect((await send(server, 'POST', definitions, { metadata: { name: `${plural}.policy` }, spec })).status).toBe(201);
-    const { status } = await send(server, 'POST', budgets, { metadata: { name: 'a' }, spec: { minAvailable: 1 } });
+    const spec = {
+      group: 'policy',
+      names: { plural, kind },
+      scope: 'Cluster',
+      versions: [{ name: 'v1', served: true, storage: true }],
+    };
+    expect(
+      (await send(server, 'POST', definitions, { metadata: { name: `${plural}.policy` }, spec }))
+        .status,
+    ).toBe(201);
+    const { status } = await send(server, 'POST', budgets, {
+      metadata: { name: 'a' },
+      spec: { minAvailable: 1 },
+    });
     expect(status).toBe(201);
     const other = await cluster();
     other.load(server.save());

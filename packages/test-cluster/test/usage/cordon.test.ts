@@ -17,7 +17,11 @@ it('cordons a node', async () => {
 });
 
 it('tries once more when the server is overloaded', async () => {
-  cluster.faults.add({ match: { verb: 'patch', resource: 'nodes' }, times: 1, effect: { type: 'error', code: 429 } });
+  cluster.faults.add({
+    match: { verb: 'patch', resource: 'nodes' },
+    times: 1,
+    effect: { type: 'error', code: 429 },
+  });
   await cordon(cluster.url, 'worker-1');
   expect(cluster.store.get(nodes, { name: 'worker-1' })?.['spec']).toEqual({ unschedulable: true });
 });

@@ -1,10 +1,27 @@
 import { describe, expect, it } from '@jest/globals';
-import { cluster, configMap, configMaps, machine, machines, node, nodes, pod, pods, send, untimed } from '../cluster.js';
+import {
+  cluster,
+  configMap,
+  configMaps,
+  machine,
+  machines,
+  node,
+  nodes,
+  pod,
+  pods,
+  send,
+  untimed,
+} from '../cluster.js';
 
 describe('create', () => {
   it('fills in uid, creationTimestamp, resourceVersion and namespace', async () => {
     const server = await cluster({ now: () => new Date('2026-03-01T10:00:00.789Z') });
-    const { status, body } = await send(server, 'POST', configMaps, configMap('a', { key: 'value' }));
+    const { status, body } = await send(
+      server,
+      'POST',
+      configMaps,
+      configMap('a', { key: 'value' }),
+    );
     expect(status).toBe(201);
     expect(body).toEqual({
       kind: 'ConfigMap',
@@ -20,27 +37,38 @@ describe('create', () => {
     });
   });
 
-  it.each(['true', 'all', 'All,All', ''])('refuses a dry run of "%s", which would be carried out', async (dryRun) => {
-    const server = await cluster();
-    await send(server, 'POST', configMaps, configMap('a'));
-    const query = `?dryRun=${encodeURIComponent(dryRun)}`;
-    const answers = [
-      await send(server, 'POST', `${configMaps}${query}`, configMap('b')),
-      await send(server, 'PUT', `${configMaps}/a${query}`, configMap('a')),
-      await send(server, 'DELETE', `${configMaps}/a${query}`),
-      await send(server, 'DELETE', `${configMaps}/a`, { dryRun: [dryRun] }),
-    ];
-    expect(answers.map(({ status, body }) => [status, body.details.kind, body.details.causes[0].field])).toEqual([
-      [422, 'CreateOptions', 'dryRun'],
-      [422, 'UpdateOptions', 'dryRun'],
-      [422, 'DeleteOptions', 'dryRun'],
-      [422, 'DeleteOptions', 'dryRun'],
-    ]);
-    expect((await send(server, 'GET', configMaps)).body.items).toHaveLength(1);
-  });
+  it.each(['true', 'all', 'All,All', ''])(
+    'refuses a dry run of "%s", which would be carried out',
+    async (dryRun) => {
+      const server = await cluster();
+      await send(server, 'POST', configMaps, configMap('a'));
+      const query = `?dryRun=${encodeURIComponent(dryRun)}`;
+      const answers = [
+        await send(server, 'POST', `${configMaps}${query}`, configMap('b')),
+        await send(server, 'PUT', `${configMaps}/a${query}`, configMap('a')),
+        await send(server, 'DELETE', `${configMaps}/a${query}`),
+        await send(server, 'DELETE', `${configMaps}/a`, { dryRun: [dryRun] }),
+      ];
+      expect(
+        answers.map(({ status, body }) => [
+          status,
+          body.details.kind,
+          body.details.causes[0].field,
+        ]),
+      ).toEqual([
+        [422, 'CreateOptions', 'dryRun'],
+        [422, 'UpdateOptions', 'dryRun'],
+        [422, 'DeleteOptions', 'dryRun'],
+        [422, 'DeleteOptions', 'dryRun'],
+      ]);
+      expect((await send(server, 'GET', configMaps)).body.items).toHaveLength(1);
+    },
+  );
 
   it('generates a name of five letters behind generateName', async () => {
-    const { body } = await send(await cluster(), 'POST', configMaps, { metadata: { generateName: 'map-' } });
+    const { body } = await send(await cluster(), 'POST', configMaps, {
+      metadata: { generateName: 'map-' },
+    });
     expect(body.metadata.name).toMatch(/^map-[bcdfghjklmnpqrstvwxz2456789]{5}$/);
   });
 
@@ -53,11 +81,16 @@ describe('create', () => {
   it('drops the status of a custom resource and of a pod, and keeps that of a node', async () => {
     const server = await cluster();
     const status = { conditions: [{ type: 'Ready', status: 'True' }] };
-    expect((await send(server, 'POST', machines, machine('a', { status }))).body.status).toBeUndefined();
-    expect((await send(server, 'POST', pods, { ...pod('a'), status })).body.status).toEqual({ phase: 'Pending', qosClass: 'BestEffort' });
-    expect((await send(server, 'POST', nodes, node('a', { status }))).body.status.conditions).toEqual([
-      { ...untimed, type: 'Ready', status: 'True' },
-    ]);
+    expect(
+      (await send(server, 'POST', machines, machine('a', { status }))).body.status,
+    ).toBeUndefined();
+    expect((await send(server, 'POST', pods, { ...pod('a'), status })).body.status).toEqual({
+      phase: 'Pending',
+      qosClass: 'BestEffort',
+    });
+    expect(
+      (await send(server, 'POST', nodes, node('a', { status }))).body.status.conditions,
+    ).toEqual([{ ...untimed, type: 'Ready', status: 'True' }]);
   });
 
   it('takes null for nothing in a built-in kind, and as it is in a custom one', async () => {
@@ -75,7 +108,11 @@ describe('create', () => {
   it('answers with the object and stores nothing under dryRun=All', async () => {
     const server = await cluster();
     const { status, body } = await send(server, 'POST', `${configMaps}?dryRun=All`, configMap('a'));
-    expect([status, body.metadata.name, body.metadata.resourceVersion]).toEqual([201, 'a', undefined]);
+    expect([status, body.metadata.name, body.metadata.resourceVersion]).toEqual([
+      201,
+      'a',
+      undefined,
+    ]);
     expect((await send(server, 'GET', `${configMaps}/a`)).status).toBe(404);
   });
 
@@ -95,7 +132,13 @@ describe('create', () => {
   });
 
   it.each([
-    ['no name', {}, 422, 'Invalid', 'ConfigMap "" is invalid: metadata.name: Required value: name or generateName is required'],
+    [
+      'no name',
+      {},
+      422,
+      'Invalid',
+      'ConfigMap "" is invalid: metadata.name: Required value: name or generateName is required',
+    ],
     [
       'a name in capitals',
       { name: 'A' },
@@ -194,9 +237,9 @@ describe('create', () => {
   });
 
   it('refuses a custom resource without kind', async () => {
-    expect((await send(await cluster(), 'POST', machines, { metadata: { name: 'a' } })).body.message).toMatch(
-      /^Object 'Kind' is missing in/,
-    );
+    expect(
+      (await send(await cluster(), 'POST', machines, { metadata: { name: 'a' } })).body.message,
+    ).toMatch(/^Object 'Kind' is missing in/);
   });
 
   it('refuses a body that is not JSON by its content type', async () => {
@@ -209,7 +252,12 @@ describe('create', () => {
   });
 
   it('refuses more than 3 MiB', async () => {
-    const { status, body } = await send(await cluster(), 'POST', configMaps, configMap('a', { key: 'x'.repeat(3 * 1024 * 1024) }));
+    const { status, body } = await send(
+      await cluster(),
+      'POST',
+      configMaps,
+      configMap('a', { key: 'x'.repeat(3 * 1024 * 1024) }),
+    );
     expect([status, body.reason]).toEqual([413, 'RequestEntityTooLarge']);
   });
 });

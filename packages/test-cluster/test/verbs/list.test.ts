@@ -3,7 +3,8 @@ import { resources } from '@gardener-inplace/api';
 import type { TestCluster } from '../../src/index.js';
 import { cluster, configMaps, machines, nodes, send, type Reply } from '../cluster.js';
 
-const names = ({ body }: Reply): readonly string[] => body.items.map((item: { metadata: { name: string } }) => item.metadata.name);
+const names = ({ body }: Reply): readonly string[] =>
+  body.items.map((item: { metadata: { name: string } }) => item.metadata.name);
 
 async function withConfigMaps(...all: readonly string[]): Promise<TestCluster> {
   const server = await cluster();
@@ -55,9 +56,15 @@ describe('list', () => {
       expect(first.body.metadata.remainingItemCount).toBe(1);
       server.store.remove(resources.configMaps, { namespace: 'default', name: 'c' });
       server.store.put(resources.configMaps, { metadata: { namespace: 'default', name: 'd' } });
-      const second = await send(server, 'GET', `${configMaps}?limit=2&continue=${first.body.metadata.continue}`);
+      const second = await send(
+        server,
+        'GET',
+        `${configMaps}?limit=2&continue=${first.body.metadata.continue}`,
+      );
       expect(names(second)).toEqual(['c']);
-      expect(second.body.metadata).toEqual({ resourceVersion: first.body.metadata.resourceVersion });
+      expect(second.body.metadata).toEqual({
+        resourceVersion: first.body.metadata.resourceVersion,
+      });
     });
 
     it('answers 410 once that state is compacted', async () => {
@@ -65,7 +72,11 @@ describe('list', () => {
       const first = await send(server, 'GET', `${configMaps}?limit=1`);
       server.store.put(resources.configMaps, { metadata: { namespace: 'default', name: 'c' } });
       server.store.compact();
-      const second = await send(server, 'GET', `${configMaps}?limit=1&continue=${first.body.metadata.continue}`);
+      const second = await send(
+        server,
+        'GET',
+        `${configMaps}?limit=1&continue=${first.body.metadata.continue}`,
+      );
       expect([second.status, second.body.reason]).toEqual([410, 'Expired']);
     });
 
@@ -77,16 +88,25 @@ describe('list', () => {
       ['-1', 200],
       ['+2', 200],
     ])('reads a limit of "%s" as Go does: %d', async (limit, code) => {
-      expect((await send(await cluster(), 'GET', `${configMaps}?limit=${encodeURIComponent(limit)}`)).status).toBe(code);
+      expect(
+        (await send(await cluster(), 'GET', `${configMaps}?limit=${encodeURIComponent(limit)}`))
+          .status,
+      ).toBe(code);
     });
 
-    it.each(['timeoutSeconds=abc', 'watch=true&timeoutSeconds=abc', 'watch=true&limit=abc'])('refuses %s', async (query) => {
-      expect((await send(await cluster(), 'GET', `${configMaps}?${query}`)).status).toBe(400);
-    });
+    it.each(['timeoutSeconds=abc', 'watch=true&timeoutSeconds=abc', 'watch=true&limit=abc'])(
+      'refuses %s',
+      async (query) => {
+        expect((await send(await cluster(), 'GET', `${configMaps}?${query}`)).status).toBe(400);
+      },
+    );
 
     it('ignores the limit of a read that may come from the cache', async () => {
       const server = await withConfigMaps('default/a', 'default/b');
-      expect(names(await send(server, 'GET', `${configMaps}?limit=1&resourceVersion=0`))).toEqual(['a', 'b']);
+      expect(names(await send(server, 'GET', `${configMaps}?limit=1&resourceVersion=0`))).toEqual([
+        'a',
+        'b',
+      ]);
     });
 
     it.each([
@@ -104,26 +124,51 @@ describe('list', () => {
       const server = await withConfigMaps('default/a');
       const before = server.store.resourceVersion;
       server.store.put(resources.configMaps, { metadata: { namespace: 'default', name: 'b' } });
-      expect(names(await send(server, 'GET', `${configMaps}?resourceVersion=${before}&resourceVersionMatch=Exact`))).toEqual(['a']);
-      expect(names(await send(server, 'GET', `${configMaps}?resourceVersion=${before}`))).toEqual(['a', 'b']);
+      expect(
+        names(
+          await send(
+            server,
+            'GET',
+            `${configMaps}?resourceVersion=${before}&resourceVersionMatch=Exact`,
+          ),
+        ),
+      ).toEqual(['a']);
+      expect(names(await send(server, 'GET', `${configMaps}?resourceVersion=${before}`))).toEqual([
+        'a',
+        'b',
+      ]);
     });
 
     it('takes a version without a match for exactly that one as soon as there is a limit', async () => {
       const server = await withConfigMaps('default/a');
       const before = server.store.resourceVersion;
       server.store.put(resources.configMaps, { metadata: { namespace: 'default', name: 'b' } });
-      const list = async (more: string) => names(await send(server, 'GET', `${configMaps}?resourceVersion=${before}&limit=500${more}`));
-      expect([await list(''), await list('&resourceVersionMatch=NotOlderThan')]).toEqual([['a'], ['a', 'b']]);
+      const list = async (more: string) =>
+        names(
+          await send(server, 'GET', `${configMaps}?resourceVersion=${before}&limit=500${more}`),
+        );
+      expect([await list(''), await list('&resourceVersionMatch=NotOlderThan')]).toEqual([
+        ['a'],
+        ['a', 'b'],
+      ]);
     });
 
     it('is behind a version from the future: 504 with a cause', async () => {
-      const { status, headers, body } = await send(await cluster(), 'GET', `${configMaps}?resourceVersion=1000`);
+      const { status, headers, body } = await send(
+        await cluster(),
+        'GET',
+        `${configMaps}?resourceVersion=1000`,
+      );
       expect([status, body.reason, headers.get('retry-after')]).toEqual([504, 'Timeout', '1']);
-      expect(body.details.causes).toEqual([{ reason: 'ResourceVersionTooLarge', message: 'Too large resource version' }]);
+      expect(body.details.causes).toEqual([
+        { reason: 'ResourceVersionTooLarge', message: 'Too large resource version' },
+      ]);
     });
 
     it('refuses a version that is no number', async () => {
-      expect((await send(await cluster(), 'GET', `${configMaps}?resourceVersion=x`)).status).toBe(400);
+      expect((await send(await cluster(), 'GET', `${configMaps}?resourceVersion=x`)).status).toBe(
+        400,
+      );
     });
   });
 
@@ -152,8 +197,14 @@ describe('list', () => {
     ])('labels: %s', async (selector, expected) => {
       const server = await cluster();
       for (const [name, labels] of Object.entries(labelled))
-        server.store.put(resources.configMaps, { metadata: { namespace: 'default', name, labels } });
-      expect(names(await send(server, 'GET', `${configMaps}?labelSelector=${encodeURIComponent(selector)}`))).toEqual(expected);
+        server.store.put(resources.configMaps, {
+          metadata: { namespace: 'default', name, labels },
+        });
+      expect(
+        names(
+          await send(server, 'GET', `${configMaps}?labelSelector=${encodeURIComponent(selector)}`),
+        ),
+      ).toEqual(expected);
     });
 
     it.each([
@@ -166,25 +217,40 @@ describe('list', () => {
     ])('fields of pods: %s', async (selector, expected) => {
       const server = await cluster();
       const put = (name: string, spec: object, status: object) =>
-        server.store.put(resources.pods, { metadata: { namespace: 'default', name }, spec, status });
+        server.store.put(resources.pods, {
+          metadata: { namespace: 'default', name },
+          spec,
+          status,
+        });
       put('a', { nodeName: 'n1' }, { phase: 'Running' });
       put('b', { nodeName: 'n1' }, { phase: 'Pending' });
       put('c', {}, { phase: 'Pending' });
-      expect(names(await send(server, 'GET', `/api/v1/namespaces/default/pods?fieldSelector=${encodeURIComponent(selector)}`))).toEqual(
-        expected,
-      );
+      expect(
+        names(
+          await send(
+            server,
+            'GET',
+            `/api/v1/namespaces/default/pods?fieldSelector=${encodeURIComponent(selector)}`,
+          ),
+        ),
+      ).toEqual(expected);
     });
 
     it('reads an unset boolean as false', async () => {
       const server = await cluster();
       server.store.put(resources.nodes, { metadata: { name: 'a' }, spec: { unschedulable: true } });
       server.store.put(resources.nodes, { metadata: { name: 'b' } });
-      expect(names(await send(server, 'GET', `${nodes}?fieldSelector=spec.unschedulable=false`))).toEqual(['b']);
+      expect(
+        names(await send(server, 'GET', `${nodes}?fieldSelector=spec.unschedulable=false`)),
+      ).toEqual(['b']);
     });
 
     it.each([
       ['fieldSelector=status.color=red', 'field label not supported: status.color'],
-      ['labelSelector=a%20b%20c', "unable to parse requirement: found 'b', expected: in, notin, =, ==, !=, gt, lt"],
+      [
+        'labelSelector=a%20b%20c',
+        "unable to parse requirement: found 'b', expected: in, notin, =, ==, !=, gt, lt",
+      ],
     ])('refuses %s', async (query, message) => {
       const { status, body } = await send(await cluster(), 'GET', `${nodes}?${query}`);
       expect([status, body.message]).toEqual([400, message]);
@@ -221,13 +287,21 @@ describe('a list that says wrongly how its version is meant', () => {
     ['resourceVersion=1&resourceVersionMatch=About', 'FieldValueNotSupported'],
   ])('by %s is invalid', async (query, reason) => {
     const { status, body } = await send(await cluster(), 'GET', `${configMaps}?${query}`);
-    expect([status, body.details.kind, body.details.causes[0].reason]).toEqual([422, 'ListOptions', reason]);
+    expect([status, body.details.kind, body.details.causes[0].reason]).toEqual([
+      422,
+      'ListOptions',
+      reason,
+    ]);
   });
 });
 
 describe('a path of a group that nobody serves', () => {
   it('is answered by a page, not by a Status', async () => {
-    const { status, body } = await send(await cluster(), 'GET', '/apis/nothing.invalid/v1/nothings');
+    const { status, body } = await send(
+      await cluster(),
+      'GET',
+      '/apis/nothing.invalid/v1/nothings',
+    );
     expect([status, body]).toEqual([404, '404 page not found\n']);
   });
 });
@@ -238,8 +312,14 @@ describe('a page of a forgotten list', () => {
     const { body: first } = await send(server, 'GET', `${configMaps}?limit=1`);
     server.store.remove(resources.configMaps, { namespace: 'default', name: 'b' });
     server.store.compact();
-    const { status, body } = await send(server, 'GET', `${configMaps}?limit=1&continue=${first.metadata.continue}`);
+    const { status, body } = await send(
+      server,
+      'GET',
+      `${configMaps}?limit=1&continue=${first.metadata.continue}`,
+    );
     expect([status, body.reason]).toEqual([410, 'Expired']);
-    expect(names(await send(server, 'GET', `${configMaps}?limit=9&continue=${body.metadata.continue}`))).toEqual(['c']);
+    expect(
+      names(await send(server, 'GET', `${configMaps}?limit=9&continue=${body.metadata.continue}`)),
+    ).toEqual(['c']);
   });
 });

@@ -2,7 +2,9 @@ import { describe, expect, it } from '@jest/globals';
 import { resources } from '@gardener-inplace/api';
 import { cluster, configMap, configMaps, nodes, patch, send, watch } from '../cluster.js';
 
-const named = (name: string, labels?: Record<string, string>) => ({ metadata: { namespace: 'default', name, ...(labels && { labels }) } });
+const named = (name: string, labels?: Record<string, string>) => ({
+  metadata: { namespace: 'default', name, ...(labels && { labels }) },
+});
 
 describe('watch', () => {
   it('without a version tells what is there, then what happens', async () => {
@@ -20,7 +22,11 @@ describe('watch', () => {
   it('that wants nothing of what is there tells what happens from now on', async () => {
     const server = await cluster();
     server.store.put(resources.configMaps, named('a'));
-    const stream = await watch(server, configMaps, 'sendInitialEvents=false&resourceVersionMatch=NotOlderThan');
+    const stream = await watch(
+      server,
+      configMaps,
+      'sendInitialEvents=false&resourceVersionMatch=NotOlderThan',
+    );
     server.store.put(resources.configMaps, named('b'));
     expect(await stream.take(1)).toEqual(['ADDED b']);
     stream.close();
@@ -42,13 +48,13 @@ describe('watch', () => {
     const stream = await watch(server, nodes, `resourceVersion=${server.store.resourceVersion}`);
     server.store.remove(resources.nodes, { name: 'a' });
     const { type, object } = await stream.next();
-    expect([type, object.kind, object.apiVersion, object.spec, object.metadata.resourceVersion]).toEqual([
-      'DELETED',
-      'Node',
-      'v1',
-      { unschedulable: true },
-      server.store.resourceVersion,
-    ]);
+    expect([
+      type,
+      object.kind,
+      object.apiVersion,
+      object.spec,
+      object.metadata.resourceVersion,
+    ]).toEqual(['DELETED', 'Node', 'v1', { unschedulable: true }, server.store.resourceVersion]);
     stream.close();
   });
 
@@ -78,10 +84,17 @@ describe('watch', () => {
   it('shows who goes as it last matched, at the version of the change', async () => {
     const server = await cluster();
     server.store.put(resources.configMaps, named('a', { app: 'web' }));
-    const stream = await watch(server, configMaps, `labelSelector=app=web&resourceVersion=${server.store.resourceVersion}`);
+    const stream = await watch(
+      server,
+      configMaps,
+      `labelSelector=app=web&resourceVersion=${server.store.resourceVersion}`,
+    );
     const { metadata } = server.store.put(resources.configMaps, named('a', { app: 'db' }));
     const { object } = await stream.next();
-    expect([object.metadata.labels, object.metadata.resourceVersion]).toEqual([{ app: 'web' }, metadata.resourceVersion]);
+    expect([object.metadata.labels, object.metadata.resourceVersion]).toEqual([
+      { app: 'web' },
+      metadata.resourceVersion,
+    ]);
     stream.close();
   });
 
@@ -125,7 +138,11 @@ describe('watch', () => {
     );
     server.store.put(resources.nodes, { metadata: { name: 'a' } });
     const { type, object } = await stream.next();
-    expect([type, object.kind, object.metadata.resourceVersion]).toEqual(['BOOKMARK', 'ConfigMap', server.store.resourceVersion]);
+    expect([type, object.kind, object.metadata.resourceVersion]).toEqual([
+      'BOOKMARK',
+      'ConfigMap',
+      server.store.resourceVersion,
+    ]);
     expect(await stream.next()).toBeUndefined();
   });
 
@@ -142,32 +159,56 @@ describe('watch', () => {
   });
 
   it('sends bookmarks at its own pace', async () => {
-    const stream = await watch(await cluster({ bookmarkIntervalMilliseconds: 10 }), configMaps, 'allowWatchBookmarks=1');
-    expect([(await stream.next()).type, (await stream.next()).type]).toEqual(['BOOKMARK', 'BOOKMARK']);
+    const stream = await watch(
+      await cluster({ bookmarkIntervalMilliseconds: 10 }),
+      configMaps,
+      'allowWatchBookmarks=1',
+    );
+    expect([(await stream.next()).type, (await stream.next()).type]).toEqual([
+      'BOOKMARK',
+      'BOOKMARK',
+    ]);
     stream.close();
   });
 
   it('streams the initial list on demand and marks its end', async () => {
     const server = await cluster();
     server.store.put(resources.configMaps, named('a'));
-    const stream = await watch(server, configMaps, 'sendInitialEvents=true&resourceVersionMatch=NotOlderThan&allowWatchBookmarks=true');
+    const stream = await watch(
+      server,
+      configMaps,
+      'sendInitialEvents=true&resourceVersionMatch=NotOlderThan&allowWatchBookmarks=true',
+    );
     expect(await stream.take(1)).toEqual(['ADDED a']);
-    expect((await stream.next()).object.metadata.annotations).toEqual({ 'k8s.io/initial-events-end': 'true' });
+    expect((await stream.next()).object.metadata.annotations).toEqual({
+      'k8s.io/initial-events-end': 'true',
+    });
     stream.close();
   });
 
   it('finds out late that a version is none, as the real server does', async () => {
-    const { status, body } = await send(await cluster(), 'GET', `${configMaps}?watch=1&resourceVersion=x`);
+    const { status, body } = await send(
+      await cluster(),
+      'GET',
+      `${configMaps}?watch=1&resourceVersion=x`,
+    );
     expect([status, body.reason]).toEqual([500, undefined]);
   });
 
   it('refuses initial events without saying how new they must be', async () => {
-    expect((await send(await cluster(), 'GET', `${configMaps}?watch=1&sendInitialEvents=true`)).status).toBe(422);
+    expect(
+      (await send(await cluster(), 'GET', `${configMaps}?watch=1&sendInitialEvents=true`)).status,
+    ).toBe(422);
   });
 
-  it.each(['fieldSelector=status.color%3Dred', 'labelSelector=a%3D%3D%3Db'])('refuses %s with a plain 400', async (query) => {
-    expect((await send(await cluster(), 'GET', `${configMaps}?watch=1&${query}`)).status).toBe(400);
-  });
+  it.each(['fieldSelector=status.color%3Dred', 'labelSelector=a%3D%3D%3Db'])(
+    'refuses %s with a plain 400',
+    async (query) => {
+      expect((await send(await cluster(), 'GET', `${configMaps}?watch=1&${query}`)).status).toBe(
+        400,
+      );
+    },
+  );
 
   it('is counted while it is open', async () => {
     const server = await cluster();

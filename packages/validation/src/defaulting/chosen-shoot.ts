@@ -4,7 +4,12 @@ import { indexByName, type Pool, type ShootView } from '../model/shoot.js';
 
 // Each function gives what `readShoot` would read after the change, at a fraction of the cost. The stored Shoot must have no defects.
 
-const withPools = (stored: ShootView, object: unknown, version: string, pools: readonly Pool[]): ShootView => ({
+const withPools = (
+  stored: ShootView,
+  object: unknown,
+  version: string,
+  pools: readonly Pool[],
+): ShootView => ({
   ...stored,
   object: membersOf(object),
   spec: memberAt(object, 'spec'),
@@ -16,14 +21,23 @@ const withPools = (stored: ShootView, object: unknown, version: string, pools: r
 function withPool(stored: ShootView, pool: Pool): ShootView {
   const pools = stored.pools.map((each) => (each.index === pool.index ? pool : each));
   const workers = pools.map(({ worker }) => worker);
-  return withPools(stored, withValueAt(stored.object, ['spec', 'provider', 'workers'], workers), stored.version, pools);
+  return withPools(
+    stored,
+    withValueAt(stored.object, ['spec', 'provider', 'workers'], workers),
+    stored.version,
+    pools,
+  );
 }
 
 /** The Shoot with another image for one pool. */
 export function withImage(stored: ShootView, pool: Pool, name: string, version: string): ShootView {
   const image = { ...membersOf(memberAt(pool.worker, 'machine', 'image')), name, version };
   const worker = membersOf(withValueAt(pool.worker, ['machine', 'image'], image));
-  return withPool(stored, { ...pool, worker, image: { name, version, providerConfig: pool.image?.providerConfig } });
+  return withPool(stored, {
+    ...pool,
+    worker,
+    image: { name, version, providerConfig: pool.image?.providerConfig },
+  });
 }
 
 /** The Shoot with a Kubernetes version of its own for one pool. */
@@ -34,6 +48,13 @@ export function withPoolVersion(stored: ShootView, pool: Pool, version: string):
 
 /** The Shoot with another Kubernetes version for its control plane and the pools that follow it. */
 export function withControlPlaneVersion(stored: ShootView, version: string): ShootView {
-  const pools = stored.pools.map((pool) => (pool.pinnedVersion === undefined ? { ...pool, version } : pool));
-  return withPools(stored, withValueAt(stored.object, ['spec', 'kubernetes', 'version'], version), version, pools);
+  const pools = stored.pools.map((pool) =>
+    pool.pinnedVersion === undefined ? { ...pool, version } : pool,
+  );
+  return withPools(
+    stored,
+    withValueAt(stored.object, ['spec', 'kubernetes', 'version'], version),
+    version,
+    pools,
+  );
 }

@@ -1,12 +1,21 @@
-import { isInPlace, isManualInPlace, toPlain, type Input, type Shoot, type ShootWorker } from '@gardener-inplace/api';
+import {
+  isInPlace,
+  isManualInPlace,
+  toPlain,
+  type Input,
+  type Shoot,
+  type ShootWorker,
+} from '@gardener-inplace/api';
 import { entriesOf, isMembers, memberAt, textOf, type Members } from '../model/input.js';
 import { isUnmanaged, readShoot } from '../model/shoot.js';
 import { mapPools, withDefaults } from './edits.js';
 
-const poolsOf = (shoot: unknown): readonly unknown[] => entriesOf(memberAt(shoot, 'spec', 'provider', 'workers'));
+const poolsOf = (shoot: unknown): readonly unknown[] =>
+  entriesOf(memberAt(shoot, 'spec', 'provider', 'workers'));
 
 const hasBinding = (shoot: unknown): boolean =>
-  (memberAt(shoot, 'spec', 'credentialsBindingName') ?? memberAt(shoot, 'spec', 'secretBindingName')) !== undefined;
+  (memberAt(shoot, 'spec', 'credentialsBindingName') ??
+    memberAt(shoot, 'spec', 'secretBindingName')) !== undefined;
 
 /** A section that is filled in only as a whole: in one that is given, an omitted flag is false. */
 const ifAbsent = (parent: unknown, name: string, section: Members): Members =>
@@ -14,7 +23,9 @@ const ifAbsent = (parent: unknown, name: string, section: Members): Members =>
 
 function strategyDefaults(pool: Members, defaultStrategy: string): Members {
   const strategy = textOf(memberAt(pool, 'updateStrategy') ?? defaultStrategy);
-  const bounds = isInPlace(strategy) ? { maxSurge: 0, maxUnavailable: 1 } : { maxSurge: 1, maxUnavailable: 0 };
+  const bounds = isInPlace(strategy)
+    ? { maxSurge: 0, maxUnavailable: 1 }
+    : { maxSurge: 1, maxUnavailable: 0 };
   return {
     updateStrategy: defaultStrategy,
     ...(!isManualInPlace(strategy) && bounds),
@@ -31,11 +42,14 @@ function strategyDefaults(pool: Members, defaultStrategy: string): Members {
  */
 export function defaultPool(pool: Input<ShootWorker>): ShootWorker {
   const plain = toPlain<ShootWorker>(pool);
-  return isMembers(plain) ? (withDefaults(plain, strategyDefaults(plain, 'AutoRollingUpdate')) as ShootWorker) : plain;
+  return isMembers(plain)
+    ? (withDefaults(plain, strategyDefaults(plain, 'AutoRollingUpdate')) as ShootWorker)
+    : plain;
 }
 
 const swapDefaults = (kubelet: unknown): Members =>
-  memberAt(kubelet, 'failSwapOn') === false && memberAt(kubelet, 'featureGates', 'NodeSwap') === true
+  memberAt(kubelet, 'failSwapOn') === false &&
+  memberAt(kubelet, 'featureGates', 'NodeSwap') === true
     ? { memorySwap: { swapBehavior: 'LimitedSwap' } }
     : { failSwapOn: true };
 
@@ -52,7 +66,9 @@ export const defaultShoot = (shoot: Input<Shoot>): Shoot => withPoolDefaults(toP
 
 function withPoolDefaults(shoot: Shoot): Shoot {
   // Machines that Gardener did not create can't be replaced.
-  const strategy = isUnmanaged(readShoot(shoot, 'shipped')) ? 'AutoInPlaceUpdate' : 'AutoRollingUpdate';
+  const strategy = isUnmanaged(readShoot(shoot, 'shipped'))
+    ? 'AutoInPlaceUpdate'
+    : 'AutoRollingUpdate';
   return mapPools(shoot, (pool) => {
     const kubelet = memberAt(pool, 'kubernetes', 'kubelet');
     return withDefaults(pool, {
@@ -88,8 +104,13 @@ function nodeRangeDefaults(shoot: unknown, old: unknown): Members {
     const maxPods = memberAt(specOrPool, 'kubernetes', 'kubelet', 'maxPods');
     return typeof maxPods === 'number' ? maxPods : otherwise;
   };
-  const most = poolsOf(shoot).reduce<number>((max, pool) => Math.max(max, maxPodsIn(pool, 0)), maxPodsIn(memberAt(shoot, 'spec'), 110));
-  return most > 0 && (families.length === 0 || families.includes('IPv4')) ? { nodeCIDRMaskSize: 31 - Math.ceil(Math.log2(most)) } : {};
+  const most = poolsOf(shoot).reduce<number>(
+    (max, pool) => Math.max(max, maxPodsIn(pool, 0)),
+    maxPodsIn(memberAt(shoot, 'spec'), 110),
+  );
+  return most > 0 && (families.length === 0 || families.includes('IPv4'))
+    ? { nodeCIDRMaskSize: 31 - Math.ceil(Math.log2(most)) }
+    : {};
 }
 
 /** These do not affect nodes. They matter where whole specs are compared: in deletion, in migration, and to see that nothing changed. */
@@ -109,7 +130,9 @@ const controlPlaneDefaults = {
 /** {@link defaultShoot}, and the API's defaults outside the pools. Left out: the random maintenance window, tolerations, and optional sections such as autoscalers. */
 export function withApiDefaults(shoot: Shoot, old?: unknown): unknown {
   const spec = memberAt(shoot, 'spec');
-  const maintenance = ifAbsent(memberAt(spec, 'maintenance'), 'autoUpdate', { kubernetesVersion: true });
+  const maintenance = ifAbsent(memberAt(spec, 'maintenance'), 'autoUpdate', {
+    kubernetesVersion: true,
+  });
   const defaulted = withDefaults(withPoolDefaults(shoot), {
     spec: { ...controlPlaneDefaults, maintenance, networking: { ipFamilies: ['IPv4'] } },
   });
@@ -118,12 +141,19 @@ export function withApiDefaults(shoot: Shoot, old?: unknown): unknown {
     spec: {
       kubernetes: {
         kubelet: kubeletDefaults(memberAt(spec, 'kubernetes', 'kubelet')),
-        kubeAPIServer: { defaultNotReadyTolerationSeconds: 300, defaultUnreachableTolerationSeconds: 300 },
+        kubeAPIServer: {
+          defaultNotReadyTolerationSeconds: 300,
+          defaultUnreachableTolerationSeconds: 300,
+        },
         kubeControllerManager: { nodeMonitorGracePeriod: '40s', ...nodeRangeDefaults(shoot, old) },
         kubeScheduler: { profile: 'balanced' },
         kubeProxy: { mode: 'IPTables', enabled: true },
       },
-      provider: { workersSettings: ifAbsent(memberAt(spec, 'provider', 'workersSettings'), 'sshAccess', { enabled: true }) },
+      provider: {
+        workersSettings: ifAbsent(memberAt(spec, 'provider', 'workersSettings'), 'sshAccess', {
+          enabled: true,
+        }),
+      },
       systemComponents: { coreDNS: { autoscaling: { mode: 'horizontal' } } },
       ...(hasBinding(shoot) && { maintenance: { autoUpdate: { machineImageVersion: true } } }),
     },

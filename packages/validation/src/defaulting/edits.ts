@@ -2,12 +2,24 @@ import { toPlain, type Input, type Shoot } from '@gardener-inplace/api';
 import { warnOfKind } from '@gardener-inplace/api/helpers';
 import { isMembers, memberAt, membersOf, type Members, type Settings } from '../model/input.js';
 import type { ShootView } from '../model/shoot.js';
-import { invalid, runRules, type FieldError, type FieldPath, type Params, type Rule } from '../rule.js';
+import {
+  invalid,
+  runRules,
+  type FieldError,
+  type FieldPath,
+  type Params,
+  type Rule,
+} from '../rule.js';
 
 /** A rule that is checked while a Shoot is completed, not afterwards. */
 export type CompletionRule = Omit<Rule<never>, 'check'>;
 
-export const completionErrors = (rule: CompletionRule, path: FieldPath, value: string, params: Params): readonly FieldError[] =>
+export const completionErrors = (
+  rule: CompletionRule,
+  path: FieldPath,
+  value: string,
+  params: Params,
+): readonly FieldError[] =>
   runRules([{ ...rule, check: () => [invalid(path, value, params)] }], undefined);
 
 /** What a Shoot is completed from. */
@@ -32,7 +44,10 @@ export function withDefaults(value: unknown, defaults: unknown): unknown {
   if (!isMembers(defaults)) return value ?? defaults;
   const given = value ?? {};
   if (!isMembers(given)) return value;
-  const filled = Object.entries(defaults).map(([name, each]) => [name, withDefaults(memberAt(given, name), each)]);
+  const filled = Object.entries(defaults).map(([name, each]) => [
+    name,
+    withDefaults(memberAt(given, name), each),
+  ]);
   return { ...given, ...Object.fromEntries(filled) };
 }
 
@@ -51,7 +66,10 @@ export function withValueAt(root: unknown, path: readonly string[], value: unkno
 const poolsPath = ['spec', 'provider', 'workers'];
 
 /** A copy of a Shoot with each pool changed. */
-export function mapPools(shoot: unknown, change: (pool: Members, index: number) => unknown): unknown {
+export function mapPools(
+  shoot: unknown,
+  change: (pool: Members, index: number) => unknown,
+): unknown {
   const pools = memberAt(shoot, ...poolsPath);
   if (!Array.isArray(pools)) return shoot;
   return withValueAt(
@@ -97,10 +115,28 @@ export function asUpdateOf(stored: Input<Shoot>, manifest: Input<Shoot>): Shoot 
   let spec = memberAt(manifest, 'spec');
   for (const path of assigned) {
     const value = memberAt(stored, 'spec', ...path);
-    if (value !== undefined && memberAt(spec, ...path) === undefined) spec = withValueAt(spec, path, value);
+    if (value !== undefined && memberAt(spec, ...path) === undefined)
+      spec = withValueAt(spec, path, value);
   }
-  const [before, after] = [membersOf(memberAt(stored, 'metadata')), membersOf(memberAt(manifest, 'metadata'))];
-  const merged = (name: string): Members => ({ ...membersOf(before[name]), ...membersOf(after[name]) });
-  const metadata = { ...after, ...before, labels: merged('labels'), annotations: merged('annotations') };
-  return toPlain<unknown>({ ...membersOf(stored), ...membersOf(manifest), metadata, spec, status: memberAt(stored, 'status') }) as Shoot;
+  const [before, after] = [
+    membersOf(memberAt(stored, 'metadata')),
+    membersOf(memberAt(manifest, 'metadata')),
+  ];
+  const merged = (name: string): Members => ({
+    ...membersOf(before[name]),
+    ...membersOf(after[name]),
+  });
+  const metadata = {
+    ...after,
+    ...before,
+    labels: merged('labels'),
+    annotations: merged('annotations'),
+  };
+  return toPlain<unknown>({
+    ...membersOf(stored),
+    ...membersOf(manifest),
+    metadata,
+    spec,
+    status: memberAt(stored, 'status'),
+  }) as Shoot;
 }

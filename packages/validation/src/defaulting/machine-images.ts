@@ -1,48 +1,94 @@
-import { requireOptions, toPlain, type CloudProfile, type Input, type Shoot } from '@gardener-inplace/api';
-import { isOfferedFor, isUsableInPlace, readImageCatalog, type Image, type ImageVersion } from '../model/cloud-profile.js';
-import { memberAt, membersOf, settingsOf, type Settings, type ValidationOptions } from '../model/input.js';
+import {
+  requireOptions,
+  toPlain,
+  type CloudProfile,
+  type Input,
+  type Shoot,
+} from '@gardener-inplace/api';
+import {
+  isOfferedFor,
+  isUsableInPlace,
+  readImageCatalog,
+  type Image,
+  type ImageVersion,
+} from '../model/cloud-profile.js';
+import {
+  memberAt,
+  membersOf,
+  settingsOf,
+  type Settings,
+  type ValidationOptions,
+} from '../model/input.js';
 import { machineTypesIn, type MachineType, type MachineTypes } from '../model/machine-types.js';
 import { isUnmanaged, readShoot, type Pool } from '../model/shoot.js';
 import { beginsWith, highestVersion, isTooOpen, prefixOf, stageOf } from '../model/versions.js';
 import type { FieldError } from '../rule.js';
 import { readRequest } from '../rules/kinds.js';
-import { completionErrors, gathered, mapPools, withValueAt, type Completion, type CompletionRule, type Sources } from './edits.js';
+import {
+  completionErrors,
+  gathered,
+  mapPools,
+  withValueAt,
+  type Completion,
+  type CompletionRule,
+  type Sources,
+} from './edits.js';
 
 /** The image a pool ends up with, or why there is none. */
 type ChosenImage =
   | { readonly ok: true; readonly name: string; readonly version: string }
-  | { readonly ok: false; readonly problem: 'unknown-image' | 'no-image' | 'not-a-number' | 'no-version'; readonly name: string };
+  | {
+      readonly ok: false;
+      readonly problem: 'unknown-image' | 'no-image' | 'not-a-number' | 'no-version';
+      readonly name: string;
+    };
 
 /** Unlike a Kubernetes version, the beginning of an image version may have a leading `v`. */
-const imagePrefixOf = (version: string): ReturnType<typeof prefixOf> => prefixOf(version.replace(/^v/, ''));
+const imagePrefixOf = (version: string): ReturnType<typeof prefixOf> =>
+  prefixOf(version.replace(/^v/, ''));
 
 /** The highest version that is not a preview; a deprecated one only when there is no other. */
 const best = (versions: readonly ImageVersion[], now: number | undefined): string | undefined => {
   const offered = versions.filter((version) => stageOf(version, now) !== 'preview');
-  return highestVersion(offered.filter((version) => stageOf(version, now) !== 'deprecated')) ?? highestVersion(offered);
+  return (
+    highestVersion(offered.filter((version) => stageOf(version, now) !== 'deprecated')) ??
+    highestVersion(offered)
+  );
 };
 
 /**
  * Completes the image a pool asks for. Gardener: `getDefaultMachineImage`. Like the server, it may choose a version that has expired
  * or is out of reach, which the admission rules then refuse.
  */
-export function chooseImage(pool: Pool, type: MachineType | undefined, images: readonly Image[], now: number | undefined): ChosenImage {
+export function chooseImage(
+  pool: Pool,
+  type: MachineType | undefined,
+  images: readonly Image[],
+  now: number | undefined,
+): ChosenImage {
   const { name = '', version = '' } = pool.image ?? {};
-  const hasArchitecture = (offer: ImageVersion): boolean => isOfferedFor(offer, pool.architecture ?? 'amd64');
+  const hasArchitecture = (offer: ImageVersion): boolean =>
+    isOfferedFor(offer, pool.architecture ?? 'amd64');
   // Either is enough for the server. In a profile without capabilities, a known machine type therefore always gets the first image.
-  const isDefault = ({ versions }: Image): boolean => versions.some((offer) => hasArchitecture(offer) || type?.canRun(offer));
+  const isDefault = ({ versions }: Image): boolean =>
+    versions.some((offer) => hasArchitecture(offer) || type?.canRun(offer));
   const image = images.find((each) => (name === '' ? isDefault(each) : each.name === name));
   if (!image) return { ok: false, problem: name === '' ? 'no-image' : 'unknown-image', name };
 
-  const isListed = name !== '' && version !== '' && image.versions.some((offer) => offer.version === version);
+  const isListed =
+    name !== '' && version !== '' && image.versions.some((offer) => offer.version === version);
   const prefix = isListed ? 'complete' : imagePrefixOf(version);
   if (prefix === 'complete') return { ok: true, name, version };
   if (prefix === 'not-a-number') return { ok: false, problem: prefix, name: image.name };
   const candidates = image.versions
     .filter((offer) => hasArchitecture(offer) && (type?.canRun(offer) ?? true))
-    .filter((offer) => (!pool.isInPlace || isUsableInPlace(offer)) && beginsWith(offer.version, prefix));
+    .filter(
+      (offer) => (!pool.isInPlace || isUsableInPlace(offer)) && beginsWith(offer.version, prefix),
+    );
   const chosen = best(candidates, now);
-  return chosen === undefined ? { ok: false, problem: 'no-version', name: image.name } : { ok: true, name: image.name, version: chosen };
+  return chosen === undefined
+    ? { ok: false, problem: 'no-version', name: image.name }
+    : { ok: true, name: image.name, version: chosen };
 }
 
 /** A pool that omits its image or version gets one from the CloudProfile, and cannot be stored without it. */
@@ -55,8 +101,10 @@ export const imageFits: CompletionRule = {
   source: 'getDefaultMachineImage; checked while defaults are filled in',
   messages: {
     'M-01/unknown-image': 'the CloudProfile has no image "{image}"; choose one of: {offered}',
-    'M-01/no-images': 'the CloudProfile lists no images; add "{image}" to it, or use another profile',
-    'M-01/no-image': 'the CloudProfile has no image for {architecture}; choose a machine type of another architecture',
+    'M-01/no-images':
+      'the CloudProfile lists no images; add "{image}" to it, or use another profile',
+    'M-01/no-image':
+      'the CloudProfile has no image for {architecture}; choose a machine type of another architecture',
     'M-01/not-a-number':
       'the image version "{version}" is neither complete nor the beginning of one; write it like 1877.3.0, 1877.3 or 1877',
     'M-01/no-version':
@@ -71,7 +119,11 @@ export interface DefaultedImages {
 }
 
 /** Where the profile lists no machine types, a pool that keeps its type keeps its architecture. Gardener: `defaultWorkerArchitectures`. */
-const architectureOf = (pool: Pool, before: Pool | undefined, types: MachineTypes): string | undefined =>
+const architectureOf = (
+  pool: Pool,
+  before: Pool | undefined,
+  types: MachineTypes,
+): string | undefined =>
   pool.architecture ??
   types.find(pool.machineType)?.architecture ??
   (!types.areListed && before?.machineType === pool.machineType ? before.architecture : undefined);
@@ -83,18 +135,34 @@ function keptImage(pool: Pool, before: Pool | undefined): Completion | undefined
   if (!before?.image) return undefined;
   if (!pool.image) return { value: imageOf(before) };
   const { name, version } = before.image;
-  const isSame = pool.image.name === name && (pool.image.version === '' || pool.image.version === version);
+  const isSame =
+    pool.image.name === name && (pool.image.version === '' || pool.image.version === version);
   return isSame ? { value: withValueAt(imageOf(pool), ['version'], version) } : undefined;
 }
 
-function offeredImage(pool: Pool, type: MachineType | undefined, images: readonly Image[], { now }: Settings): Completion {
+function offeredImage(
+  pool: Pool,
+  type: MachineType | undefined,
+  images: readonly Image[],
+  { now }: Settings,
+): Completion {
   const chosen = chooseImage(pool, type, images, now);
-  if (chosen.ok) return { value: { ...membersOf(imageOf(pool)), name: chosen.name, version: chosen.version } };
+  if (chosen.ok)
+    return { value: { ...membersOf(imageOf(pool)), name: chosen.name, version: chosen.version } };
   const { architecture, image: { version = '' } = {} } = pool;
   const wanted = version === '' ? `for ${architecture}` : `beginning with ${version}`;
   const offered = images.map(({ name }) => name);
-  const problem = chosen.problem === 'unknown-image' && offered.length === 0 ? 'no-images' : chosen.problem;
-  const params = { problem, pool: pool.name, image: chosen.name, version, architecture, wanted, offered };
+  const problem =
+    chosen.problem === 'unknown-image' && offered.length === 0 ? 'no-images' : chosen.problem;
+  const params = {
+    problem,
+    pool: pool.name,
+    image: chosen.name,
+    version,
+    architecture,
+    wanted,
+    offered,
+  };
   return { value: imageOf(pool), errors: completionErrors(imageFits, pool.path, version, params) };
 }
 
@@ -116,7 +184,10 @@ function assumedImage(pool: Pool, before: Pool | undefined): Completion {
 }
 
 /** Completes the architecture and the image of every pool. */
-export function completeMachines(shoot: unknown, { sent, old, cloudProfile, settings }: Sources): Required<Completion> {
+export function completeMachines(
+  shoot: unknown,
+  { sent, old, cloudProfile, settings }: Sources,
+): Required<Completion> {
   const types = machineTypesIn(cloudProfile);
   const leavesImages = sent.isInDeletion || isUnmanaged(sent);
   const wasUnmanaged = old !== undefined && isUnmanaged(old);
@@ -132,12 +203,15 @@ export function completeMachines(shoot: unknown, { sent, old, cloudProfile, sett
   };
   const machines = sent.pools.map((pool) => {
     const before = old?.poolsByName.get(pool.name);
-    const architecture = architectureOf(pool, before, types) ?? (cloudProfile === undefined ? undefined : 'amd64');
+    const architecture =
+      architectureOf(pool, before, types) ?? (cloudProfile === undefined ? undefined : 'amd64');
     const image = completeImage({ ...pool, architecture }, before);
     const machine = memberAt(pool.worker, 'machine');
     return {
       ...image,
-      value: image.errors ? machine : withValueAt(withValueAt(machine, ['architecture'], architecture), ['image'], image.value),
+      value: image.errors
+        ? machine
+        : withValueAt(withValueAt(machine, ['architecture'], architecture), ['image'], image.value),
     };
   });
   return gathered(
@@ -156,7 +230,11 @@ export function completeMachines(shoot: unknown, { sent, old, cloudProfile, sett
  * @source Gardener, plugin/pkg/shoot/mutator
  */
 export function defaultMachineImages(
-  request: Input<{ readonly shoot: Shoot; readonly old?: Shoot; readonly cloudProfile: CloudProfile }>,
+  request: Input<{
+    readonly shoot: Shoot;
+    readonly old?: Shoot;
+    readonly cloudProfile: CloudProfile;
+  }>,
   options: ValidationOptions = {},
 ): DefaultedImages {
   const settings = settingsOf(options);

@@ -50,7 +50,9 @@ function lastStop<Offer extends { readonly version: string }, State>(
   offer: Offer,
   state: State,
 ): Stop<State> | undefined {
-  const near = stops.slice(stops.findLastIndex(({ version }) => !isNear(version, offer)) + 1).reverse();
+  const near = stops
+    .slice(stops.findLastIndex(({ version }) => !isNear(version, offer)) + 1)
+    .reverse();
   for (const stop of near.sort((a, b) => a.cost - b.cost)) {
     const reasons = judge(stop.state, state);
     if (reasons.length === 0) return stop;
@@ -60,9 +62,13 @@ function lastStop<Offer extends { readonly version: string }, State>(
 }
 
 /** Judges every offer, in the order given. Paths only lead upwards, so each is an earlier path with one more step. */
-export function choicesOf<Offer extends { readonly version: string }, State>(field: ChoiceField<Offer, State>): readonly VersionChoice[] {
+export function choicesOf<Offer extends { readonly version: string }, State>(
+  field: ChoiceField<Offer, State>,
+): readonly VersionChoice[] {
   const { offers, stored, draft, choose, judge, classify, hasPaths } = field;
-  const ascending = offers.map((offer, index) => ({ offer, index })).sort((a, b) => order(a.offer.version, b.offer.version));
+  const ascending = offers
+    .map((offer, index) => ({ offer, index }))
+    .sort((a, b) => order(a.offer.version, b.offer.version));
   const choices = Array.from<VersionChoice>({ length: offers.length });
   const stops: Stop<State>[] = [];
   for (const { offer, index } of ascending) {
@@ -70,11 +76,21 @@ export function choicesOf<Offer extends { readonly version: string }, State>(fie
     const reasons = judge(stored, state);
     const current = state === draft;
     const allowed = reasons.length === 0;
-    const before = hasPaths && !allowed && isOnlyTooFar(reasons) ? lastStop(field, stops, offer, state) : undefined;
+    const before =
+      hasPaths && !allowed && isOnlyTooFar(reasons)
+        ? lastStop(field, stops, offer, state)
+        : undefined;
     const path = before ? [...before.path, version] : [];
     choices[index] = { version, classification, current, allowed, reasons, path };
-    if (state === stored || !(allowed || before) || classification === 'preview' || classification === 'unavailable') continue;
-    const cost = (before?.cost ?? 0) + weights.update + (classification === 'expired' ? weights.expired : 0);
+    if (
+      state === stored ||
+      !(allowed || before) ||
+      classification === 'preview' ||
+      classification === 'unavailable'
+    )
+      continue;
+    const cost =
+      (before?.cost ?? 0) + weights.update + (classification === 'expired' ? weights.expired : 0);
     stops.push({ version, state, path: before ? path : [version], cost });
   }
   return choices;

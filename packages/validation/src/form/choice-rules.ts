@@ -50,28 +50,51 @@ export const dependentRules: Readonly<Record<Subject | 'minor', readonly string[
     'V-SHOOT-32',
     'V-SHOOT-34',
   ],
-  minor: ['V-ADM-12', 'V-SHOOT-27b', 'V-SHOOT-28b', 'V-SHOOT-49', 'V-SHOOT-50', 'V-SHOOT-51', 'V-SHOOT-53', 'V-SHOOT-54'],
+  minor: [
+    'V-ADM-12',
+    'V-SHOOT-27b',
+    'V-SHOOT-28b',
+    'V-SHOOT-49',
+    'V-SHOOT-50',
+    'V-SHOOT-51',
+    'V-SHOOT-53',
+    'V-SHOOT-54',
+  ],
 };
 
 /** Runs rules on a Shoot with this Kubernetes version in the field of a list. No version stands for the versions of the draft. */
-export type Runner<Context> = (version: string | undefined, context: Context) => readonly ChoiceReason[];
+export type Runner<Context> = (
+  version: string | undefined,
+  context: Context,
+) => readonly ChoiceReason[];
 
 /**
  * Does what `runBlocks` does, for the versions of one list. A rule that doesn't depend on their kind runs once, on the draft. One that
  * depends on the minor runs on the first version of each, unless its errors name that version.
  */
-export function runnersOf<Context>(all: readonly Block<Context>[], draft: Context, strict: boolean): (subject: Subject) => Runner<Context> {
-  const run = (rule: Rule<Context>, context: Context): readonly ChoiceReason[] => runRules([rule], context, strict).map(reasonOf);
+export function runnersOf<Context>(
+  all: readonly Block<Context>[],
+  draft: Context,
+  strict: boolean,
+): (subject: Subject) => Runner<Context> {
+  const run = (rule: Rule<Context>, context: Context): readonly ChoiceReason[] =>
+    runRules([rule], context, strict).map(reasonOf);
   const ofDraft = all.map((block) => block.map((rule) => ({ rule, found: run(rule, draft) })));
 
   function planOf(subject: Subject, { rule, found }: (typeof ofDraft)[number][number]) {
     const isByMinor = subject === 'kubernetes' && dependentRules.minor.includes(rule.id);
     const byMinor = isByMinor ? new Map<number | undefined, readonly ChoiceReason[]>() : undefined;
-    return { rule, byMinor, always: isByMinor || dependentRules[subject].includes(rule.id) ? undefined : found };
+    return {
+      rule,
+      byMinor,
+      always: isByMinor || dependentRules[subject].includes(rule.id) ? undefined : found,
+    };
   }
 
   return (subject) => {
-    const blocks = ofDraft.map((block) => block.map((each) => planOf(subject, each)).filter(({ always }) => always?.length !== 0));
+    const blocks = ofDraft.map((block) =>
+      block.map((each) => planOf(subject, each)).filter(({ always }) => always?.length !== 0),
+    );
     return (version, context) => {
       const minor = version === undefined ? undefined : Math.min(minorOf(version), newestMinor + 1);
       const reasons: ChoiceReason[] = [];
@@ -79,7 +102,8 @@ export function runnersOf<Context>(all: readonly Block<Context>[], draft: Contex
         for (const { rule, byMinor, always } of block) {
           const known = always ?? byMinor?.get(minor);
           const found = known ?? run(rule, context);
-          if (!known && byMinor && !found.some(({ params }) => 'version' in params)) byMinor.set(minor, found);
+          if (!known && byMinor && !found.some(({ params }) => 'version' in params))
+            byMinor.set(minor, found);
           for (const reason of found) reasons.push(reason);
           if (rule.decisive && found.length > 0) break;
         }

@@ -11,9 +11,18 @@ interface Problem<Code> {
   readonly detail: string;
 }
 
-export function unreadableShoot({ spec, defects: [defect] }: ShootView, name: string): Problem<'SHOOT_UNREADABLE'> | undefined {
-  if (spec === undefined) return { code: 'SHOOT_UNREADABLE', detail: `${name} is missing or has no spec` };
-  return defect && { code: 'SHOOT_UNREADABLE', detail: `${defect.path.toString()} of ${name} must be ${defect.expected}` };
+export function unreadableShoot(
+  { spec, defects: [defect] }: ShootView,
+  name: string,
+): Problem<'SHOOT_UNREADABLE'> | undefined {
+  if (spec === undefined)
+    return { code: 'SHOOT_UNREADABLE', detail: `${name} is missing or has no spec` };
+  return (
+    defect && {
+      code: 'SHOOT_UNREADABLE',
+      detail: `${defect.path.toString()} of ${name} must be ${defect.expected}`,
+    }
+  );
 }
 
 /** What keeps every list empty. */
@@ -24,8 +33,10 @@ export function problemOf(
 ): Problem<'SHOOT_UNREADABLE' | 'NO_POOL' | 'NO_PROFILE' | 'WRONG_PROFILE'> | undefined {
   const unreadable = unreadableShoot(shoot, 'the Shoot');
   if (unreadable) return unreadable;
-  if (pool !== undefined && !shoot.poolsByName.has(pool)) return { code: 'NO_POOL', detail: `the Shoot has no pool "${pool}"` };
-  if (!isMembers(memberAt(profile, 'spec'))) return { code: 'NO_PROFILE', detail: 'the CloudProfile is missing or has no spec' };
+  if (pool !== undefined && !shoot.poolsByName.has(pool))
+    return { code: 'NO_POOL', detail: `the Shoot has no pool "${pool}"` };
+  if (!isMembers(memberAt(profile, 'spec')))
+    return { code: 'NO_PROFILE', detail: 'the CloudProfile is missing or has no spec' };
   const detail = otherProfile(shoot, profile);
   return detail === undefined ? undefined : { code: 'WRONG_PROFILE', detail };
 }
@@ -44,14 +55,24 @@ export function wrongKind(
 const holdsVersions = /^spec\.(?:kubernetes|machineImages(?:\[\d+\])?)(?:\.versions)?$/;
 
 /** A mistyped field of the profile that hides a whole list of versions. A single entry that can't be read is just left out. */
-export function unreadableOffers({ defects }: ImageCatalog): Problem<'PROFILE_UNREADABLE'> | undefined {
+export function unreadableOffers({
+  defects,
+}: ImageCatalog): Problem<'PROFILE_UNREADABLE'> | undefined {
   const defect = defects.find(({ path }) => holdsVersions.test(path.toString()));
-  return defect && { code: 'PROFILE_UNREADABLE', detail: `${defect.path.toString()} of the CloudProfile must be ${defect.expected}` };
+  return (
+    defect && {
+      code: 'PROFILE_UNREADABLE',
+      detail: `${defect.path.toString()} of the CloudProfile must be ${defect.expected}`,
+    }
+  );
 }
 
 const ifOpen = (version: string, field: string): Problem<'VERSION_OPEN'> | undefined =>
   isTooOpen(version)
-    ? { code: 'VERSION_OPEN', detail: `${field} is left open: set it, or pass the Shoot as the server stores it` }
+    ? {
+        code: 'VERSION_OPEN',
+        detail: `${field} is left open: set it, or pass the Shoot as the server stores it`,
+      }
     : undefined;
 
 /** For each list, the version that its choices are compared with, if a manifest leaves that to the server. */
@@ -60,7 +81,10 @@ export function openVersionsOf(shoot: ShootView, pool: Pool | undefined) {
   if (pool === undefined) return { images: undefined, kubernetes: controlPlane, controlPlane };
   const path = pool.path.toString();
   return {
-    images: pool.isInPlace && !isUnmanaged(shoot) ? ifOpen(pool.image?.version ?? '', `${path}.machine.image.version`) : undefined,
+    images:
+      pool.isInPlace && !isUnmanaged(shoot)
+        ? ifOpen(pool.image?.version ?? '', `${path}.machine.image.version`)
+        : undefined,
     kubernetes: controlPlane ?? ifOpen(pool.version, `${path}.kubernetes.version`),
     controlPlane,
   };

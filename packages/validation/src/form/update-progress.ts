@@ -6,7 +6,14 @@ import { readShoot, type Pool, type ShootView } from '../model/shoot.js';
 /** Where an update stands. Only `done` means that the nodes match the spec. */
 export interface Progress {
   /** `waiting` needs a person or another event. `unknown` means that the Shoot does not tell. */
-  readonly state: 'unknown' | 'waiting' | 'updating' | 'failed' | 'hibernated' | 'deleting' | 'done';
+  readonly state:
+    | 'unknown'
+    | 'waiting'
+    | 'updating'
+    | 'failed'
+    | 'hibernated'
+    | 'deleting'
+    | 'done';
   /** The cause of the state. Later releases may add codes, so show `detail` for those that you don't know. */
   readonly code:
     | 'NO_STATUS'
@@ -52,11 +59,20 @@ const meanings: Readonly<Record<Code, readonly [Progress['state'], string]>> = {
   STATUS_UNREADABLE: ['unknown', 'The Shoot or its status cannot be read, or contradicts itself.'],
   STATUS_STALE: ['unknown', 'Gardener has not reported on the latest change yet.'],
   NOT_REPORTED: ['unknown', 'The Shoot does not show whether these nodes are up to date.'],
-  MAINTENANCE_WINDOW: ['unknown', 'The last operation succeeded, but any later change waits for the maintenance window.'],
+  MAINTENANCE_WINDOW: [
+    'unknown',
+    'The last operation succeeded, but any later change waits for the maintenance window.',
+  ],
   OPERATION_PENDING: ['waiting', 'The operation has not started yet.'],
   MIGRATING: ['waiting', 'The control plane is moving to another seed.'],
-  MANUAL_SELECTION: ['waiting', 'Nodes of a manual pool are updated as they are selected, and some are left.'],
-  ROLLOUT_DEFERRED: ['waiting', 'Nodes get the new credentials once the rollout of their pool is requested.'],
+  MANUAL_SELECTION: [
+    'waiting',
+    'Nodes of a manual pool are updated as they are selected, and some are left.',
+  ],
+  ROLLOUT_DEFERRED: [
+    'waiting',
+    'Nodes get the new credentials once the rollout of their pool is requested.',
+  ],
   RECONCILING: ['updating', 'Gardener is applying the spec.'],
   RETRYING: ['updating', 'The operation was interrupted, and Gardener will try again.'],
   IN_PLACE_UPDATE: ['updating', 'Nodes are being updated in place.'],
@@ -69,9 +85,14 @@ const meanings: Readonly<Record<Code, readonly [Progress['state'], string]>> = {
   UP_TO_DATE: ['done', 'All nodes match the spec.'],
 };
 
-const progressOf = (code: Code): Progress => ({ state: meanings[code][0], code, detail: meanings[code][1] });
+const progressOf = (code: Code): Progress => ({
+  state: meanings[code][0],
+  code,
+  detail: meanings[code][1],
+});
 
-const statusAt = ({ object }: ShootView, ...names: readonly string[]): unknown => memberAt(object, 'status', ...names);
+const statusAt = ({ object }: ShootView, ...names: readonly string[]): unknown =>
+  memberAt(object, 'status', ...names);
 
 /**
  * The names in every list of pending pools, in either spelling, or undefined if one is unreadable. `pendingWorkersOf` skips such lists
@@ -80,7 +101,9 @@ const statusAt = ({ object }: ShootView, ...names: readonly string[]): unknown =
 function pendingNames(shoot: ShootView): readonly unknown[] | undefined {
   const pending = statusAt(shoot, 'inPlaceUpdates', 'pendingWorkerUpdates') ?? {};
   if (!isMembers(statusAt(shoot, 'inPlaceUpdates') ?? {}) || !isMembers(pending)) return undefined;
-  const lists = [...Object.values(pending), statusAt(shoot, 'pendingWorkersInPlaceUpdate')].map((list) => list ?? []);
+  const lists = [...Object.values(pending), statusAt(shoot, 'pendingWorkersInPlaceUpdate')].map(
+    (list) => list ?? [],
+  );
   return lists.every((list) => Array.isArray(list)) ? lists.flat() : undefined;
 }
 
@@ -94,21 +117,29 @@ const unfinished: Readonly<Record<string, Code>> = {
 
 /** What the last operation says about the current spec. */
 function operationCode(shoot: ShootView): Code {
-  const [type, state = ''] = ['type', 'state'].map((name) => textOf(statusAt(shoot, 'lastOperation', name)));
+  const [type, state = ''] = ['type', 'state'].map((name) =>
+    textOf(statusAt(shoot, 'lastOperation', name)),
+  );
   if (shoot.isInDeletion || type === 'Delete') return 'DELETING';
   if (statusAt(shoot, 'lastOperation') === undefined) return 'NO_STATUS';
-  if (shoot.defects.length + shoot.conflicts.length > 0 || !pendingNames(shoot)) return 'STATUS_UNREADABLE';
+  if (shoot.defects.length + shoot.conflicts.length > 0 || !pendingNames(shoot))
+    return 'STATUS_UNREADABLE';
   const generation = memberAt(shoot.object, 'metadata', 'generation');
-  if (typeof generation !== 'number' || generation !== statusAt(shoot, 'observedGeneration')) return 'STATUS_STALE';
+  if (typeof generation !== 'number' || generation !== statusAt(shoot, 'observedGeneration'))
+    return 'STATUS_STALE';
   const isLeaving = type === 'Migrate' || type === 'LiveMigrate';
-  if (state === 'Processing' ? isLeaving || type === 'Restore' : state === 'Succeeded' && isLeaving) return 'MIGRATING';
-  if (state !== 'Succeeded') return (Object.hasOwn(unfinished, state) && unfinished[state]) || 'STATUS_UNREADABLE';
+  if (state === 'Processing' ? isLeaving || type === 'Restore' : state === 'Succeeded' && isLeaving)
+    return 'MIGRATING';
+  if (state !== 'Succeeded')
+    return (Object.hasOwn(unfinished, state) && unfinished[state]) || 'STATUS_UNREADABLE';
   if (type !== 'Create' && type !== 'Reconcile' && type !== 'Restore') return 'STATUS_UNREADABLE';
   const isAsleep = statusAt(shoot, 'hibernated') === true;
   if (isAsleep !== (memberAt(shoot.spec, 'hibernation', 'enabled') === true)) return 'STATUS_STALE';
   if (isAsleep) return 'HIBERNATED';
   // Such a Shoot keeps its generation when its spec changes.
-  return memberAt(shoot.spec, 'maintenance', 'confineSpecUpdateRollout') === true ? 'MAINTENANCE_WINDOW' : 'UP_TO_DATE';
+  return memberAt(shoot.spec, 'maintenance', 'confineSpecUpdateRollout') === true
+    ? 'MAINTENANCE_WINDOW'
+    : 'UP_TO_DATE';
 }
 
 /** The credentials that nodes hold. */
@@ -117,15 +148,23 @@ const nodeCredentials = ['certificateAuthorities', 'serviceAccountKey'];
 /** What the status lists as still to do for a pool. */
 function listedCode(shoot: ShootView, { name, isManual }: Pool): Code | undefined {
   const isListedIn = (...path: readonly string[]): boolean =>
-    entriesOf(statusAt(shoot, ...path, 'pendingWorkersRollouts')).some((entry) => memberAt(entry, 'name') === name);
+    entriesOf(statusAt(shoot, ...path, 'pendingWorkersRollouts')).some(
+      (entry) => memberAt(entry, 'name') === name,
+    );
   const { auto = [], manual = [] } = shoot.pending ?? {};
-  if (auto.includes(name) || manual.includes(name)) return isManual ? 'MANUAL_SELECTION' : 'IN_PLACE_UPDATE';
+  if (auto.includes(name) || manual.includes(name))
+    return isManual ? 'MANUAL_SELECTION' : 'IN_PLACE_UPDATE';
   if (isListedIn('manualWorkerPoolRollout')) return 'ROLLING_UPDATE';
-  if (nodeCredentials.some((credential) => isListedIn('credentials', 'rotation', credential))) return 'ROLLOUT_DEFERRED';
+  if (nodeCredentials.some((credential) => isListedIn('credentials', 'rotation', credential)))
+    return 'ROLLOUT_DEFERRED';
   const isConstrained = entriesOf(statusAt(shoot, 'constraints')).some(
-    (each) => memberAt(each, 'type') === 'ManualInPlaceWorkersUpdated' && memberAt(each, 'status') !== 'True',
+    (each) =>
+      memberAt(each, 'type') === 'ManualInPlaceWorkersUpdated' &&
+      memberAt(each, 'status') !== 'True',
   );
-  return (isManual && isConstrained && manual.length === 0) || pendingNames(shoot)?.includes(name) ? 'NOT_REPORTED' : undefined;
+  return (isManual && isConstrained && manual.length === 0) || pendingNames(shoot)?.includes(name)
+    ? 'NOT_REPORTED'
+    : undefined;
 }
 
 /**
@@ -136,10 +175,13 @@ const hasOutdatedNodes = (shoot: ShootView): boolean =>
   entriesOf(statusAt(shoot, 'conditions')).some(
     (each) =>
       memberAt(each, 'type') === 'EveryNodeReady' &&
-      /^(?:NodesRollOut|OperatingSystemConfigOutdated|KubeletVersionMismatch)/.test(textOf(memberAt(each, 'reason')) ?? ''),
+      /^(?:NodesRollOut|OperatingSystemConfigOutdated|KubeletVersionMismatch)/.test(
+        textOf(memberAt(each, 'reason')) ?? '',
+      ),
   );
 
-const hasSucceeded = (code: Code): boolean => code === 'UP_TO_DATE' || code === 'MAINTENANCE_WINDOW';
+const hasSucceeded = (code: Code): boolean =>
+  code === 'UP_TO_DATE' || code === 'MAINTENANCE_WINDOW';
 
 function poolCode(operation: Code, listed: Code | undefined, isOutdated: boolean): Code {
   if (hasSucceeded(operation)) return listed ?? (isOutdated ? 'NOT_REPORTED' : operation);
@@ -150,9 +192,17 @@ function poolCode(operation: Code, listed: Code | undefined, isOutdated: boolean
 }
 
 /** After an operation has succeeded, the Shoot is as far as its slowest pool. */
-function shootCode(shoot: ShootView, operation: Code, pools: readonly Progress[], isOutdated: boolean): Code {
-  const first = (state: Progress['state']): Code | undefined => pools.find((pool) => pool.state === state)?.code;
-  const isRotating = nodeCredentials.some((credential) => !['', 'Prepared', 'Completed'].includes(rotationPhase(shoot, credential)));
+function shootCode(
+  shoot: ShootView,
+  operation: Code,
+  pools: readonly Progress[],
+  isOutdated: boolean,
+): Code {
+  const first = (state: Progress['state']): Code | undefined =>
+    pools.find((pool) => pool.state === state)?.code;
+  const isRotating = nodeCredentials.some(
+    (credential) => !['', 'Prepared', 'Completed'].includes(rotationPhase(shoot, credential)),
+  );
   const rest = pendingNames(shoot)?.length ? 'NOT_REPORTED' : operation;
   const unlisted = isOutdated ? 'NODES_OUTDATED' : (first('unknown') ?? rest);
   return first('updating') ?? first('waiting') ?? (isRotating ? 'CREDENTIALS_ROTATION' : unlisted);
@@ -170,14 +220,30 @@ function shootCode(shoot: ShootView, operation: Code, pools: readonly Progress[]
 export function updateProgress(shoot: unknown): UpdateProgress {
   const problem = kindProblem(shoot, 'Shoot');
   if (problem !== undefined)
-    return { ...progressOf('STATUS_UNREADABLE'), detail: `The argument must be ${problem}.`, percent: undefined, pools: [] };
+    return {
+      ...progressOf('STATUS_UNREADABLE'),
+      detail: `The argument must be ${problem}.`,
+      percent: undefined,
+      pools: [],
+    };
   const view = readShoot(shoot, 'shipped');
   const [operation, isOutdated] = [operationCode(view), hasOutdatedNodes(view)];
-  const pools = view.pools.map((pool) => ({ name: pool.name, ...progressOf(poolCode(operation, listedCode(view, pool), isOutdated)) }));
+  const pools = view.pools.map((pool) => ({
+    name: pool.name,
+    ...progressOf(poolCode(operation, listedCode(view, pool), isOutdated)),
+  }));
   const code = hasSucceeded(operation) ? shootCode(view, operation, pools, isOutdated) : operation;
   const reported = statusAt(view, 'lastOperation', 'progress');
-  const isMoving = code === 'MIGRATING' && statusAt(view, 'lastOperation', 'state') === 'Processing';
+  const isMoving =
+    code === 'MIGRATING' && statusAt(view, 'lastOperation', 'state') === 'Processing';
   const isMeasured =
-    (isMoving || Object.values(unfinished).includes(code)) && typeof reported === 'number' && reported >= 0 && reported <= 100;
-  return { ...progressOf(code), percent: code === 'UP_TO_DATE' ? 100 : isMeasured ? reported : undefined, pools };
+    (isMoving || Object.values(unfinished).includes(code)) &&
+    typeof reported === 'number' &&
+    reported >= 0 &&
+    reported <= 100;
+  return {
+    ...progressOf(code),
+    percent: code === 'UP_TO_DATE' ? 100 : isMeasured ? reported : undefined,
+    pools,
+  };
 }

@@ -4,7 +4,12 @@ import { untyped } from '../custom-rule.js';
 import { withControlPlaneVersion, withImage, withPoolVersion } from '../defaulting/chosen-shoot.js';
 import { withValueAt } from '../defaulting/edits.js';
 import { admissionOf, isTouched, regionOf } from '../model/admission.js';
-import { isReachableFrom, readImageCatalog, type ImageVersion, type KubernetesOffer } from '../model/cloud-profile.js';
+import {
+  isReachableFrom,
+  readImageCatalog,
+  type ImageVersion,
+  type KubernetesOffer,
+} from '../model/cloud-profile.js';
 import { memberAt, settingsOf } from '../model/input.js';
 import { offersIn, type Offers } from '../model/offers.js';
 import { updateOf } from '../model/shoot-update.js';
@@ -17,7 +22,13 @@ import { providerRules } from '../rules/shoot/providers.js';
 import { checkOptions, creationErrors, forAnyRelease, type JudgeShootOptions } from '../verdict.js';
 import { choicesOf, type VersionChoice } from './choice-list.js';
 import { runnersOf, type Subject } from './choice-rules.js';
-import { openVersionsOf, problemOf, unreadableOffers, unreadableShoot, wrongKind } from './problems.js';
+import {
+  openVersionsOf,
+  problemOf,
+  unreadableOffers,
+  unreadableShoot,
+  wrongKind,
+} from './problems.js';
 import { reasonOf, type ChoiceReason } from './reasons.js';
 
 export type { VersionChoice };
@@ -39,13 +50,22 @@ export interface VersionChoices {
   /** Why choices are missing. With `VERSION_OPEN` and `PROFILE_UNREADABLE`, the lists keep what could be judged. Otherwise they are empty. */
   readonly problem:
     | {
-        readonly code: 'SHOOT_UNREADABLE' | 'NO_POOL' | 'NO_PROFILE' | 'WRONG_PROFILE' | 'PROFILE_UNREADABLE' | 'VERSION_OPEN';
+        readonly code:
+          | 'SHOOT_UNREADABLE'
+          | 'NO_POOL'
+          | 'NO_PROFILE'
+          | 'WRONG_PROFILE'
+          | 'PROFILE_UNREADABLE'
+          | 'VERSION_OPEN';
         readonly detail: string;
       }
     | undefined;
 }
 
-type Options = Pick<JudgeShootOptions<ShootRule>, 'now' | 'strict' | 'vocabulary' | 'rules' | 'featureGates'>;
+type Options = Pick<
+  JudgeShootOptions<ShootRule>,
+  'now' | 'strict' | 'vocabulary' | 'rules' | 'featureGates'
+>;
 
 /** Returns the reasons against changing `old` into `shoot`. */
 type Judge = (old: ShootView, shoot: ShootView) => readonly ChoiceReason[];
@@ -55,26 +75,41 @@ type Judges = (subject: Subject, versionIn: (shoot: ShootView) => string | undef
 
 /** The defaults of a new Shoot depend on its versions, so each choice gets a verdict of its own. */
 function creationJudges(cloudProfile: unknown, options: Options): Judges {
-  const judge: Judge = (_old, shoot) => creationErrors(shoot.object, cloudProfile, options).map(reasonOf);
+  const judge: Judge = (_old, shoot) =>
+    creationErrors(shoot.object, cloudProfile, options).map(reasonOf);
   return () => judge;
 }
 
 /** The steps of `judgeShoot` for an update to the draft with another version in one field. */
-function updateJudges(stored: ShootView, draft: ShootView, offers: Offers, options: Options): Judges {
+function updateJudges(
+  stored: ShootView,
+  draft: ShootView,
+  offers: Offers,
+  options: Options,
+): Judges {
   const settings = settingsOf(options);
   const drafted = updateOf(stored, draft, settings);
   const updateRunnerOf = runnersOf(shootUpdateRules, drafted, settings.strict);
-  const admissionRunnerOf = runnersOf(admissionRules, admissionOf(drafted, offers.cloudProfile, offers), settings.strict);
+  const admissionRunnerOf = runnersOf(
+    admissionRules,
+    admissionOf(drafted, offers.cloudProfile, offers),
+    settings.strict,
+  );
   const ofProvider = runRules(providerRules, drafted).map(reasonOf);
   const custom = untyped(options.rules ?? []);
   const accepted = new Map<ShootView, readonly FieldError[]>();
   // The runners would add what is wrong only in the draft.
-  if (draft !== stored) accepted.set(stored, runBlocks(shootUpdateRules, updateOf(stored, stored, settings), settings.strict));
+  if (draft !== stored)
+    accepted.set(
+      stored,
+      runBlocks(shootUpdateRules, updateOf(stored, stored, settings), settings.strict),
+    );
 
   return (subject, versionIn) => {
     const runUpdate = updateRunnerOf(subject);
     const runAdmission = admissionRunnerOf(subject);
-    const chosenIn = (shoot: ShootView): string | undefined => (shoot === draft ? undefined : versionIn(shoot));
+    const chosenIn = (shoot: ShootView): string | undefined =>
+      shoot === draft ? undefined : versionIn(shoot);
     const errorsOf = (old: ShootView): readonly FieldError[] => {
       const errors = accepted.get(old) ?? runUpdate(chosenIn(old), updateOf(old, old, settings));
       accepted.set(old, errors);
@@ -83,10 +118,19 @@ function updateJudges(stored: ShootView, draft: ShootView, offers: Offers, optio
     return (old, shoot) => {
       const update = updateOf(old, shoot, settings);
       const errors = forAnyRelease(runUpdate(chosenIn(shoot), update), () => errorsOf(old));
-      const refusals = runAdmission(chosenIn(shoot), admissionOf(update, offers.cloudProfile, offers));
+      const refusals = runAdmission(
+        chosenIn(shoot),
+        admissionOf(update, offers.cloudProfile, offers),
+      );
       // A choice can take back the only edit of a draft.
-      const isRefused = refusals.length > 0 && (draft === stored ? old !== shoot : isTouched(old.object, shoot.object));
-      return errors.concat(ofProvider, runRules(custom, update, settings.strict).map(reasonOf), isRefused ? refusals : []);
+      const isRefused =
+        refusals.length > 0 &&
+        (draft === stored ? old !== shoot : isTouched(old.object, shoot.object));
+      return errors.concat(
+        ofProvider,
+        runRules(custom, update, settings.strict).map(reasonOf),
+        isRefused ? refusals : [],
+      );
     };
   };
 }
@@ -100,30 +144,45 @@ interface Form {
   readonly cloudProfile: unknown;
 }
 
-function listChoices({ stored, draft, pool, cloudProfile }: Form, options: Options): VersionChoices {
+function listChoices(
+  { stored, draft, pool, cloudProfile }: Form,
+  options: Options,
+): VersionChoices {
   const settings = settingsOf(options);
   const catalog = readImageCatalog(cloudProfile, settings);
-  const offers = { ...offersIn(cloudProfile, regionOf(draft)), findImage: catalog.find, kubernetes: catalog.kubernetes };
-  const judgeOf = stored ? updateJudges(stored, draft, offers, options) : creationJudges(cloudProfile, options);
+  const offers = {
+    ...offersIn(cloudProfile, regionOf(draft)),
+    findImage: catalog.find,
+    kubernetes: catalog.kubernetes,
+  };
+  const judgeOf = stored
+    ? updateJudges(stored, draft, offers, options)
+    : creationJudges(cloudProfile, options);
   const classify = (offer: Expirable) => stageOf(offer, settings.now);
   const common = { stored: stored ?? draft, draft, classify, hasPaths: stored !== undefined };
   const open = stored && openVersionsOf(stored, pool && stored.poolsByName.get(pool.name));
 
   function listImages(chosenPool: Pool): readonly ImageVersionChoice[] {
-    const versions = catalog.versions.filter((offer) => offer.image && offer.version && catalog.find(offer.image, offer.version) === offer);
+    const versions = catalog.versions.filter(
+      (offer) => offer.image && offer.version && catalog.find(offer.image, offer.version) === offer,
+    );
     const choices = choicesOf<ImageVersion, ShootView>({
       ...common,
       offers: versions,
       judge: judgeOf('image', () => undefined),
       isNear: (from, to) => isReachableFrom(to, from),
       choose: ({ image: name, version }) =>
-        name === chosenPool.image?.name && version === chosenPool.image.version ? draft : withImage(draft, chosenPool, name, version),
+        name === chosenPool.image?.name && version === chosenPool.image.version
+          ? draft
+          : withImage(draft, chosenPool, name, version),
     });
     return choices.map((choice, index) => ({ name: versions[index]?.image ?? '', ...choice }));
   }
 
   const listed = new Set(['']);
-  const distinct = catalog.kubernetes.filter(({ version }) => listed.size < listed.add(version).size);
+  const distinct = catalog.kubernetes.filter(
+    ({ version }) => listed.size < listed.add(version).size,
+  );
   const listKubernetes = (
     versionIn: (shoot: ShootView) => string | undefined,
     choose: (version: string) => ShootView,
@@ -158,21 +217,36 @@ function listChoices({ stored, draft, pool, cloudProfile }: Form, options: Optio
 }
 
 /** Keys that are likely to be meant as one of the optional keys. */
-const lookalikes = { old: /^(old|stored|previous)(Shoot|Object)?$/, pool: /^(pool|worker|workerPool)(Name)?$/ };
+const lookalikes = {
+  old: /^(old|stored|previous)(Shoot|Object)?$/,
+  pool: /^(pool|worker|workerPool)(Name)?$/,
+};
 
 /** Throws for a mistake that would give a wrong answer. A component's other props may be among the keys, so only clear slips count. */
 function checkRequest(request: Parameters<typeof versionChoices>[0], options: Options): void {
   requireOptions('versionChoices', request, [], ['shoot', 'cloudProfile']);
   const { operation, old, pool } = request;
-  if (typeof (pool ?? '') !== 'string') throw new TypeError('versionChoices: "pool" must be the name of a pool');
+  if (typeof (pool ?? '') !== 'string')
+    throw new TypeError('versionChoices: "pool" must be the name of a pool');
   for (const [name, lookalike] of Object.entries(lookalikes)) {
-    const slip = name in request ? undefined : Object.keys(request).find((key) => lookalike.test(key));
-    if (slip !== undefined) throw new TypeError(`versionChoices: unknown key "${slip}": did you mean "${name}"?`);
+    const slip =
+      name in request ? undefined : Object.keys(request).find((key) => lookalike.test(key));
+    if (slip !== undefined)
+      throw new TypeError(`versionChoices: unknown key "${slip}": did you mean "${name}"?`);
   }
   if (operation === undefined && memberAt(options, 'operation') === 'CREATE')
-    throw new TypeError('versionChoices: "operation" is not an option: pass it in the first argument, beside "shoot"');
-  if (operation === 'CREATE' && old) throw new TypeError('versionChoices: a new Shoot has no "old": omit either "old" or "operation"');
-  if (typeof operation === 'string' && operation !== 'CREATE' && operation.toUpperCase() === 'CREATE')
+    throw new TypeError(
+      'versionChoices: "operation" is not an option: pass it in the first argument, beside "shoot"',
+    );
+  if (operation === 'CREATE' && old)
+    throw new TypeError(
+      'versionChoices: a new Shoot has no "old": omit either "old" or "operation"',
+    );
+  if (
+    typeof operation === 'string' &&
+    operation !== 'CREATE' &&
+    operation.toUpperCase() === 'CREATE'
+  )
     throw new TypeError(`versionChoices: unknown operation "${operation}": did you mean "CREATE"?`);
 }
 
@@ -203,7 +277,10 @@ export function versionChoices(
     /** The profile that the Shoot names. Undefined while it loads, which gives a `problem`. */
     readonly cloudProfile: unknown;
   },
-  options: Pick<JudgeShootOptions<ShootRule>, 'now' | 'strict' | 'vocabulary' | 'rules' | 'featureGates'>,
+  options: Pick<
+    JudgeShootOptions<ShootRule>,
+    'now' | 'strict' | 'vocabulary' | 'rules' | 'featureGates'
+  >,
 ): VersionChoices {
   checkRequest(request, options);
   const { vocabulary } = checkOptions(options);
@@ -212,11 +289,19 @@ export function versionChoices(
   const poolName = request.pool ?? undefined;
   const stored = readShoot(old ?? shoot, vocabulary);
   // A draft has no status, or that of the moment when the form was opened.
-  const draft = old === undefined ? stored : readShoot(withValueAt(shoot, ['status'], memberAt(old, 'status')), vocabulary);
+  const draft =
+    old === undefined
+      ? stored
+      : readShoot(withValueAt(shoot, ['status'], memberAt(old, 'status')), vocabulary);
   const { cloudProfile, errors } = readRequest(request);
   const problem =
-    wrongKind(errors, cloudProfile) ?? problemOf(draft, poolName, cloudProfile) ?? unreadableShoot(stored, 'the stored Shoot');
+    wrongKind(errors, cloudProfile) ??
+    problemOf(draft, poolName, cloudProfile) ??
+    unreadableShoot(stored, 'the stored Shoot');
   if (problem) return { images: [], kubernetes: [], controlPlane: [], problem };
   const pool = poolName === undefined ? undefined : draft.poolsByName.get(poolName);
-  return listChoices({ stored: request.operation === 'CREATE' ? undefined : stored, draft, pool, cloudProfile }, options);
+  return listChoices(
+    { stored: request.operation === 'CREATE' ? undefined : stored, draft, pool, cloudProfile },
+    options,
+  );
 }

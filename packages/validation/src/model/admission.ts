@@ -1,6 +1,11 @@
 import { comparisonResult } from '@gardener-inplace/api';
 import type { Params } from '../rule.js';
-import { isOfferedFor, isReachableFrom, isUsableInPlace, type ImageVersion } from './cloud-profile.js';
+import {
+  isOfferedFor,
+  isReachableFrom,
+  isUsableInPlace,
+  type ImageVersion,
+} from './cloud-profile.js';
 import {
   contradictionAt,
   entriesOf,
@@ -14,7 +19,14 @@ import {
 import type { MachineType } from './machine-types.js';
 import { offersIn, type Offers, type Zones } from './offers.js';
 import { semanticallyEqual } from './semantic-equality.js';
-import { isUnmanaged, readShoot, zonesOf, type Pool, type PoolImage, type ShootView } from './shoot.js';
+import {
+  isUnmanaged,
+  readShoot,
+  zonesOf,
+  type Pool,
+  type PoolImage,
+  type ShootView,
+} from './shoot.js';
 import { whyInactive } from './versions.js';
 
 /** A request to store a Shoot, with the profile it chooses from. */
@@ -57,28 +69,40 @@ export interface ProfileAdmission extends ShootAdmission, Omit<Offers, 'findImag
   readonly pools: readonly AdmittedPool[];
 }
 
-export const regionOf = (shoot: ShootView | undefined): string => textOf(memberAt(shoot?.spec, 'region')) ?? '';
+export const regionOf = (shoot: ShootView | undefined): string =>
+  textOf(memberAt(shoot?.spec, 'region')) ?? '';
 
 /** A pool that keeps its image and architecture is not checked again, even if the profile withdrew support. */
 const keepsImage = (pool: Pool, before: Pool | undefined): boolean =>
-  before !== undefined && before.architecture === pool.architecture && isSameImage(before.image, pool.image);
+  before !== undefined &&
+  before.architecture === pool.architecture &&
+  isSameImage(before.image, pool.image);
 
 export const isSameImage = (before: PoolImage | undefined, image: PoolImage | undefined): boolean =>
   before?.name === image?.name &&
   before?.version === image?.version &&
   (before?.providerConfig === image?.providerConfig ||
-    semanticallyEqual({ providerConfig: before?.providerConfig }, { providerConfig: image?.providerConfig }));
+    semanticallyEqual(
+      { providerConfig: before?.providerConfig },
+      { providerConfig: image?.providerConfig },
+    ));
 
 /** An update that changes neither spec nor metadata chooses nothing. */
 export const isTouched = (old: unknown, shoot: unknown): boolean =>
-  ['spec', 'metadata'].some((part) => !semanticallyEqual(memberAt(old, part), memberAt(shoot, part)));
+  ['spec', 'metadata'].some(
+    (part) => !semanticallyEqual(memberAt(old, part), memberAt(shoot, part)),
+  );
 
 /** Context for admission rules, from objects of any shape. */
-export function shootAdmission(request: Partial<AdmissionRequest>, options: ValidationOptions): ProfileAdmission {
+export function shootAdmission(
+  request: Partial<AdmissionRequest>,
+  options: ValidationOptions,
+): ProfileAdmission {
   const settings = settingsOf(options);
   const { operation } = request;
   // An unknown operation is checked as a creation, which is the stricter choice.
-  const isQuiet = operation === 'delete' || (operation === 'update' && !isTouched(request.old, request.shoot));
+  const isQuiet =
+    operation === 'delete' || (operation === 'update' && !isTouched(request.old, request.shoot));
   const shoot = readShoot(isQuiet ? { spec: {} } : request.shoot, settings.vocabulary);
   if (isQuiet) return admissionOf({ old: undefined, shoot, settings }, undefined);
   const old = operation === 'update' ? readShoot(request.old, settings.vocabulary) : undefined;
@@ -87,10 +111,15 @@ export function shootAdmission(request: Partial<AdmissionRequest>, options: Vali
 
 type Shoots = Pick<ProfileAdmission, 'old' | 'shoot' | 'settings'>;
 
-function admitPools({ old, shoot, settings }: Shoots, { machineTypes, zones, findImage }: Offers): readonly AdmittedPool[] {
+function admitPools(
+  { old, shoot, settings }: Shoots,
+  { machineTypes, zones, findImage }: Offers,
+): readonly AdmittedPool[] {
   const managesImages = !isUnmanaged(shoot);
   const completed = (pool: Pool): Pool =>
-    pool.architecture === undefined ? { ...pool, architecture: machineTypes.find(pool.machineType)?.architecture ?? 'amd64' } : pool;
+    pool.architecture === undefined
+      ? { ...pool, architecture: machineTypes.find(pool.machineType)?.architecture ?? 'amd64' }
+      : pool;
   return shoot.pools.map((given) => {
     const stored = old?.poolsByName.get(given.name);
     const choice = {
@@ -100,11 +129,17 @@ function admitPools({ old, shoot, settings }: Shoots, { machineTypes, zones, fin
     };
     const { pool, before, offer } = choice;
     const machineType = machineTypes.find(pool.machineType);
-    const typeRefusal = machineTypes.areListed ? machineTypeRefusal(choice, machineType, zones) : undefined;
+    const typeRefusal = machineTypes.areListed
+      ? machineTypeRefusal(choice, machineType, zones)
+      : undefined;
     const choosesImage = managesImages && !typeRefusal && !keepsImage(pool, before);
     let refused: AdmittedPool['refused'];
     if (typeRefusal) refused = 'type';
-    else if (choosesImage && (!offer || lacksSupport(choice) || unavailability(choice, settings.now))) refused = 'image';
+    else if (
+      choosesImage &&
+      (!offer || lacksSupport(choice) || unavailability(choice, settings.now))
+    )
+      refused = 'image';
     else if (offer && machineType?.canRun(offer) === false) refused = 'capabilities';
     return { pool, before, offer, machineType, typeRefusal, choosesImage, refused };
   });
@@ -133,11 +168,17 @@ export function admissionOf(
     choices,
     defects: shoot.defects,
     contradictions: [
-      ...shoot.conflicts.map((conflict) => contradictionAt(undefined, conflict, settings.vocabulary)),
+      ...shoot.conflicts.map((conflict) =>
+        contradictionAt(undefined, conflict, settings.vocabulary),
+      ),
       ...choices
         .filter(({ offer }) => offer?.conflicts.length)
         .flatMap(({ pool, offer }) =>
-          (offer?.conflicts ?? []).map(({ detail, help }) => ({ path: pool.path.child('machine', 'image'), detail, help })),
+          (offer?.conflicts ?? []).map(({ detail, help }) => ({
+            path: pool.path.child('machine', 'image'),
+            detail,
+            help,
+          })),
         ),
     ],
   };
@@ -155,7 +196,10 @@ const isStepBack = ({ pool, before }: ImageChoice): boolean => {
 };
 
 /** Why the image version is not offered to this pool. An existing pool may move up to an expired one, as forced updates do. */
-export function unavailability(choice: ImageChoice, now: number | undefined): 'architecture' | ReturnType<typeof whyInactive> {
+export function unavailability(
+  choice: ImageChoice,
+  now: number | undefined,
+): 'architecture' | ReturnType<typeof whyInactive> {
   const { pool, before, offer } = choice;
   if (!offer) return undefined;
   if (!isOfferedFor(offer, pool.architecture ?? 'amd64')) return 'architecture';
@@ -178,14 +222,26 @@ export function typeRefusal(
 ): TypeRefusal | undefined {
   if (entry === undefined) return { problem: 'unknown' };
   if (memberAt(entry, 'usable') === false) return { problem: 'unusable' };
-  const zone = zonesOf(pool).find((name) => entriesOf(memberAt(zones.get(name), list)).includes(memberAt(entry, 'name')));
+  const zone = zonesOf(pool).find((name) =>
+    entriesOf(memberAt(zones.get(name), list)).includes(memberAt(entry, 'name')),
+  );
   return zone === undefined ? undefined : { problem: 'zone', zone };
 }
 
-function machineTypeRefusal({ pool, before }: ImageChoice, type: MachineType | undefined, zones: Zones): TypeRefusal | undefined {
-  if (before?.machineType === pool.machineType && before.architecture === pool.architecture) return undefined;
-  if (type && type.architecture !== pool.architecture) return { problem: 'architecture', architecture: type.architecture };
+function machineTypeRefusal(
+  { pool, before }: ImageChoice,
+  type: MachineType | undefined,
+  zones: Zones,
+): TypeRefusal | undefined {
+  if (before?.machineType === pool.machineType && before.architecture === pool.architecture)
+    return undefined;
+  if (type && type.architecture !== pool.architecture)
+    return { problem: 'architecture', architecture: type.architecture };
   return typeRefusal(type?.entry, pool, zones, 'unavailableMachineTypes');
 }
 
-export const imageParams = ({ name, image }: Pool): Params => ({ pool: name, image: image?.name ?? '', version: image?.version ?? '' });
+export const imageParams = ({ name, image }: Pool): Params => ({
+  pool: name,
+  image: image?.name ?? '',
+  version: image?.version ?? '',
+});

@@ -1,4 +1,9 @@
-import { comparisonResult, inPlaceConfigOf, type MachineImageVersion, type VocabularyConflict } from '@gardener-inplace/api';
+import {
+  comparisonResult,
+  inPlaceConfigOf,
+  type MachineImageVersion,
+  type VocabularyConflict,
+} from '@gardener-inplace/api';
 import { fieldPath, type FieldPath } from '../rule.js';
 import {
   contradictionAt,
@@ -36,13 +41,21 @@ export interface ImageVersion {
   /** RFC 3339. */
   readonly expirationDate: string | undefined;
   readonly classification: string | undefined;
-  readonly lifecycle: readonly { readonly classification: string; readonly start: string | undefined }[];
+  readonly lifecycle: readonly {
+    readonly classification: string;
+    readonly start: string | undefined;
+  }[];
   readonly kubeletVersionConstraint: string | undefined;
   readonly conflicts: readonly VocabularyConflict[];
 }
 
 /** Only what has the right type: the reader of `api` trusts its input. */
-function section(entry: unknown, parent: FieldPath, name: string, read: Reader): object | undefined {
+function section(
+  entry: unknown,
+  parent: FieldPath,
+  name: string,
+  read: Reader,
+): object | undefined {
   const found = read.members(entry, parent, name);
   if (found === undefined) return undefined;
   const path = parent.child(name);
@@ -54,7 +67,13 @@ function section(entry: unknown, parent: FieldPath, name: string, read: Reader):
 }
 
 /** Reads one entry of an image's `versions`. */
-function readImageVersion(given: unknown, image: string, path: FieldPath, read: Reader, capabilities: Capabilities): ImageVersion {
+function readImageVersion(
+  given: unknown,
+  image: string,
+  path: FieldPath,
+  read: Reader,
+  capabilities: Capabilities,
+): ImageVersion {
   const entry = read.object(given, path);
   const version = read.text(entry, path, 'version') ?? '';
   const { expirationDate, classification, lifecycle } = lifeCycleOf(entry);
@@ -68,7 +87,10 @@ function readImageVersion(given: unknown, image: string, path: FieldPath, read: 
     image,
     version,
     entry: membersOf(entry),
-    inPlace: config.value && { supported: config.value.supported, minimum: config.value.minVersionForUpdate },
+    inPlace: config.value && {
+      supported: config.value.supported,
+      minimum: config.value.minVersionForUpdate,
+    },
     architectures: imageArchitectures(entry, capabilities),
     expirationDate,
     classification,
@@ -84,17 +106,26 @@ export const isOfferedFor = ({ architectures }: ImageVersion, architecture: stri
 const prerelease = /^[^+]*\d-\w/;
 
 /** As on the server, a pre-release meets only a constraint that names a pre-release itself. */
-export const runsKubelet = ({ kubeletVersionConstraint: constraint }: ImageVersion, version: string): boolean =>
-  !constraint || (meetsConstraint(version, constraint) && (!prerelease.test(version) || prerelease.test(constraint)));
+export const runsKubelet = (
+  { kubeletVersionConstraint: constraint }: ImageVersion,
+  version: string,
+): boolean =>
+  !constraint ||
+  (meetsConstraint(version, constraint) &&
+    (!prerelease.test(version) || prerelease.test(constraint)));
 
 /** The types in the `containerRuntimes` of a `cri` section. */
 export const runtimeTypesOf = (cri: unknown): readonly string[] =>
-  entriesOf(memberAt(cri, 'containerRuntimes')).map((runtime) => textOf(memberAt(runtime, 'type')) ?? '');
+  entriesOf(memberAt(cri, 'containerRuntimes')).map(
+    (runtime) => textOf(memberAt(runtime, 'type')) ?? '',
+  );
 
 /** The additional runtimes that a version has for a CRI; undefined if it lacks the CRI. A version that lists none has plain containerd. */
 export function runtimesOf({ entry }: ImageVersion, name: string): readonly string[] | undefined {
   const listed = entriesOf(memberAt(entry, 'cri'));
-  const cri = (listed.length === 0 ? [{ name: 'containerd' }] : listed).find((each) => memberAt(each, 'name') === name);
+  const cri = (listed.length === 0 ? [{ name: 'containerd' }] : listed).find(
+    (each) => memberAt(each, 'name') === name,
+  );
   return cri === undefined ? undefined : runtimeTypesOf(cri);
 }
 
@@ -114,7 +145,8 @@ export function isReachableFrom({ inPlace }: ImageVersion, current: string): boo
 /** What keeps an update in place from a version for which `isReachableFrom` is false. */
 export function whyUnreachable({ inPlace }: ImageVersion): string {
   if (!inPlace?.supported) return 'it does not support in-place updates';
-  if (inPlace.minimum === undefined) return 'no in-place update reaches it, because the CloudProfile gives it no minVersionForUpdate';
+  if (inPlace.minimum === undefined)
+    return 'no in-place update reaches it, because the CloudProfile gives it no minVersionForUpdate';
   return `it needs ${inPlace.minimum} or later`;
 }
 
@@ -146,12 +178,19 @@ export interface ImageCatalog extends InputProblems {
   find(image: string, version: string): ImageVersion | undefined;
 }
 
-const readImage = (given: unknown, path: FieldPath, read: Reader, capabilities: Capabilities): ImageEntry => {
+const readImage = (
+  given: unknown,
+  path: FieldPath,
+  read: Reader,
+  capabilities: Capabilities,
+): ImageEntry => {
   const entry = read.object(given, path);
   const name = read.text(entry, path, 'name') ?? '';
   const versions = read
     .list(entry, path, 'versions')
-    .map((version, index) => readImageVersion(version, name, path.child('versions').index(index), read, capabilities));
+    .map((version, index) =>
+      readImageVersion(version, name, path.child('versions').index(index), read, capabilities),
+    );
   return { name, versions, path, updateStrategy: textOf(memberAt(entry, 'updateStrategy')) };
 };
 
@@ -163,14 +202,19 @@ export const kubernetesOffersIn = (profile: unknown): readonly KubernetesOffer[]
   }));
 
 /** Reads a CloudProfile or NamespacedCloudProfile of any shape. */
-export function readImageCatalog(profile: unknown, { vocabulary }: Pick<Settings, 'vocabulary'>): ImageCatalog {
+export function readImageCatalog(
+  profile: unknown,
+  { vocabulary }: Pick<Settings, 'vocabulary'>,
+): ImageCatalog {
   const read = createReader();
   const path = fieldPath('spec');
   const spec = read.object(memberAt(withProviderFlavors(profile), 'spec'), path);
   const capabilities = capabilitiesIn(profile);
   const images = read
     .list(spec, path, 'machineImages')
-    .map((entry, index) => readImage(entry, path.child('machineImages').index(index), read, capabilities));
+    .map((entry, index) =>
+      readImage(entry, path.child('machineImages').index(index), read, capabilities),
+    );
   const versions: ImageVersion[] = [];
   const byImage = new Map<string, Map<string, ImageVersion>>();
   for (const image of images) {
@@ -183,17 +227,27 @@ export function readImageCatalog(profile: unknown, { vocabulary }: Pick<Settings
   }
   const kubernetes = read.list(spec, path, 'kubernetes', 'versions').map((entry, index) => {
     const at = path.child('kubernetes', 'versions').index(index);
-    return { entry, path: at, version: read.text(entry, at, 'version') ?? '', ...lifeCycleOf(entry) };
+    return {
+      entry,
+      path: at,
+      version: read.text(entry, at, 'version') ?? '',
+      ...lifeCycleOf(entry),
+    };
   });
   return {
     images,
     versions,
     kubernetes,
     find: (image, version) => byImage.get(image)?.get(version),
-    defects: [...read.defects(), ...[...versions, ...kubernetes].flatMap((each) => lifeCycleDefects(each.entry, each.path))],
+    defects: [
+      ...read.defects(),
+      ...[...versions, ...kubernetes].flatMap((each) => lifeCycleDefects(each.entry, each.path)),
+    ],
     contradictions: versions
       .filter(({ conflicts }) => conflicts.length > 0)
-      .flatMap(({ conflicts, path: at }) => conflicts.map((conflict) => contradictionAt(at, conflict, vocabulary))),
+      .flatMap(({ conflicts, path: at }) =>
+        conflicts.map((conflict) => contradictionAt(at, conflict, vocabulary)),
+      ),
   };
 }
 
@@ -221,10 +275,16 @@ export function findImageVersion(
     const versions = entriesOf(memberAt(each, 'versions'));
     // A load by a literal name rules out nearly all entries, and is much faster than one by a variable.
     const index = versions.findIndex(
-      (entry) => (version === '' || (entry as Members | null)?.['version'] === version) && says(entry, 'version', version),
+      (entry) =>
+        (version === '' || (entry as Members | null)?.['version'] === version) &&
+        says(entry, 'version', version),
     );
     if (index < 0) continue;
-    const path = fieldPath('spec').child('machineImages').index(imageIndex).child('versions').index(index);
+    const path = fieldPath('spec')
+      .child('machineImages')
+      .index(imageIndex)
+      .child('versions')
+      .index(index);
     return readImageVersion(versions[index], image, path, read, capabilities);
   }
   return undefined;

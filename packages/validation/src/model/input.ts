@@ -1,4 +1,9 @@
-import { requireTime, toPlain, type Vocabulary, type VocabularyConflict } from '@gardener-inplace/api';
+import {
+  requireTime,
+  toPlain,
+  type Vocabulary,
+  type VocabularyConflict,
+} from '@gardener-inplace/api';
 import { fieldPath, type FieldPath } from '../rule.js';
 
 /** The settings of the Gardener landscape that the rules are applied for, and the current time. */
@@ -43,7 +48,8 @@ const nothing: Members = Object.freeze(Object.create(null) as Members);
 /** A Date as the string that it stands for; any other value unchanged. */
 const withoutDate = (value: unknown): unknown => (isDate(value) ? toPlain(value) : value);
 
-const isDate = (value: unknown): boolean => typeof value === 'object' && typeof (value as Partial<Date> | null)?.getTime === 'function';
+const isDate = (value: unknown): boolean =>
+  typeof value === 'object' && typeof (value as Partial<Date> | null)?.getTime === 'function';
 
 export const isMembers = (value: unknown): value is Members =>
   typeof value === 'object' && value !== null && !Array.isArray(value) && !isDate(value);
@@ -55,14 +61,21 @@ export const membersOf = (value: unknown): Members => (isMembers(value) ? value 
 export function memberAt(value: unknown, ...names: readonly string[]): unknown {
   let current = value;
   for (const name of names) {
-    if (typeof current !== 'object' || current === null || Array.isArray(current) || !Object.hasOwn(current, name)) return undefined;
+    if (
+      typeof current !== 'object' ||
+      current === null ||
+      Array.isArray(current) ||
+      !Object.hasOwn(current, name)
+    )
+      return undefined;
     current = (current as Members)[name];
   }
   return current ?? undefined;
 }
 
 /** The entries of a list; empty for any other value. */
-export const entriesOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
+export const entriesOf = (value: unknown): readonly unknown[] =>
+  Array.isArray(value) ? value : [];
 
 /** The string, or a Date in RFC 3339; undefined for anything else. */
 export function textOf(value: unknown): string | undefined {
@@ -71,7 +84,8 @@ export function textOf(value: unknown): string | undefined {
 }
 
 /** The strings in a list. */
-export const textsOf = (value: unknown): readonly string[] => entriesOf(value).filter((entry) => typeof entry === 'string');
+export const textsOf = (value: unknown): readonly string[] =>
+  entriesOf(value).filter((entry) => typeof entry === 'string');
 
 /** A value of the wrong type at a place that rules look at. */
 export interface Defect {

@@ -15,7 +15,10 @@ export type Capabilities = ReadonlyMap<string, readonly string[]>;
 
 export const capabilitiesIn = (cloudProfile: unknown): Capabilities =>
   new Map(
-    [...byName(memberAt(cloudProfile, 'spec', 'machineCapabilities'))].map(([name, entry]) => [name, textsOf(memberAt(entry, 'values'))]),
+    [...byName(memberAt(cloudProfile, 'spec', 'machineCapabilities'))].map(([name, entry]) => [
+      name,
+      textsOf(memberAt(entry, 'values')),
+    ]),
   );
 
 const valuesOf = (holder: unknown, name: string, capabilities: Capabilities): readonly string[] =>
@@ -44,8 +47,11 @@ export interface MachineType {
 
 function readMachineType(entry: unknown, capabilities: Capabilities): MachineType {
   const own = memberAt(entry, 'capabilities');
-  const [only, ...more] = capabilities.has('architecture') ? valuesOf(own, 'architecture', capabilities) : [];
-  const architecture = (more.length === 0 ? only : undefined) ?? (textOf(memberAt(entry, 'architecture')) || 'amd64');
+  const [only, ...more] = capabilities.has('architecture')
+    ? valuesOf(own, 'architecture', capabilities)
+    : [];
+  const architecture =
+    (more.length === 0 ? only : undefined) ?? (textOf(memberAt(entry, 'architecture')) || 'amd64');
   const fits = (flavor: unknown): boolean =>
     [...capabilities.keys()].every((name) => {
       const offered = valuesOf(own ?? { architecture: [architecture] }, name, capabilities);
@@ -56,7 +62,9 @@ function readMachineType(entry: unknown, capabilities: Capabilities): MachineTyp
     architecture,
     canRun: (version) => {
       const flavors = entriesOf(memberAt(version.entry, 'capabilityFlavors'));
-      return flavors.length === 0 ? fits({ architecture: version.architectures }) : flavors.some(fits);
+      return flavors.length === 0
+        ? fits({ architecture: version.architectures })
+        : flavors.some(fits);
     },
   };
 }

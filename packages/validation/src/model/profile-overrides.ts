@@ -1,4 +1,9 @@
-import { toPlain, type CloudProfile, type Input, type NamespacedCloudProfile } from '@gardener-inplace/api';
+import {
+  toPlain,
+  type CloudProfile,
+  type Input,
+  type NamespacedCloudProfile,
+} from '@gardener-inplace/api';
 import { warnOfKind } from '@gardener-inplace/api/helpers';
 import { entriesOf, memberAt, membersOf, textOf, textsOf, type Members } from './input.js';
 import { withProviderFlavors } from './provider-flavors.js';
@@ -11,17 +16,25 @@ function mergeLists(
   key: string,
   merge?: (inherited: Members, own: Members) => Members,
 ): readonly unknown[] {
-  const merged = new Map(Array.from(entriesOf(inherited), (entry) => [memberAt(entry, key), entry]));
+  const merged = new Map(
+    Array.from(entriesOf(inherited), (entry) => [memberAt(entry, key), entry]),
+  );
   for (const entry of entriesOf(own)) {
     const name = memberAt(entry, key);
-    merged.set(name, merge && merged.has(name) ? merge(membersOf(merged.get(name)), membersOf(entry)) : entry);
+    merged.set(
+      name,
+      merge && merged.has(name) ? merge(membersOf(merged.get(name)), membersOf(entry)) : entry,
+    );
   }
   return [...merged.values()];
 }
 
 /** A life cycle replaces the parent's. An expiration date moves only its end. */
 function mergeLifeCycle(inherited: Members, own: Members): Members {
-  const [lifecycle, expirationDate] = [entriesOf(memberAt(own, 'lifecycle')), memberAt(own, 'expirationDate')];
+  const [lifecycle, expirationDate] = [
+    entriesOf(memberAt(own, 'lifecycle')),
+    memberAt(own, 'expirationDate'),
+  ];
   if (lifecycle.length > 0) {
     const { classification: _classification, expirationDate: _expirationDate, ...rest } = inherited;
     return { ...rest, lifecycle };
@@ -30,16 +43,26 @@ function mergeLifeCycle(inherited: Members, own: Members): Members {
   const stages = entriesOf(memberAt(inherited, 'lifecycle'));
   if (stages.length === 0) return { ...inherited, expirationDate };
   const isCutOff = (stage: unknown): boolean =>
-    memberAt(stage, 'classification') === 'expired' || instantOf(memberAt(stage, 'startTime')) >= instantOf(expirationDate);
+    memberAt(stage, 'classification') === 'expired' ||
+    instantOf(memberAt(stage, 'startTime')) >= instantOf(expirationDate);
   return {
     ...inherited,
-    lifecycle: [...stages.filter((stage) => !isCutOff(stage)), { classification: 'expired', startTime: expirationDate }],
+    lifecycle: [
+      ...stages.filter((stage) => !isCutOff(stage)),
+      { classification: 'expired', startTime: expirationDate },
+    ],
   };
 }
 
 /** The fields of an entry that define an image version, rather than override the life cycle of the parent's. */
 export const definingFieldsOf = (entry: unknown): readonly string[] =>
-  ['classification', 'cri', 'architectures', 'capabilityFlavors', 'kubeletVersionConstraint'].filter((field) => {
+  [
+    'classification',
+    'cri',
+    'architectures',
+    'capabilityFlavors',
+    'kubeletVersionConstraint',
+  ].filter((field) => {
     const value = memberAt(entry, field);
     return Array.isArray(value) ? value.length > 0 : value !== undefined && value !== '';
   });
@@ -51,14 +74,26 @@ const mergeImageVersion = (inherited: Members, own: Members): Members =>
 const mergeImage = (inherited: Members, own: Members): Members => ({
   ...inherited,
   ...(memberAt(own, 'updateStrategy') ? { updateStrategy: own['updateStrategy'] } : {}),
-  versions: mergeLists(memberAt(inherited, 'versions'), memberAt(own, 'versions'), 'version', mergeImageVersion),
+  versions: mergeLists(
+    memberAt(inherited, 'versions'),
+    memberAt(own, 'versions'),
+    'version',
+    mergeImageVersion,
+  ),
 });
 
 /** A project can't add Kubernetes versions. */
 function mergeKubernetes(inherited: unknown, own: unknown): Members {
-  const known = new Set(entriesOf(memberAt(inherited, 'versions')).map((entry) => memberAt(entry, 'version')));
-  const overrides = entriesOf(memberAt(own, 'versions')).filter((entry) => known.has(memberAt(entry, 'version')));
-  return { ...membersOf(inherited), versions: mergeLists(memberAt(inherited, 'versions'), overrides, 'version', mergeLifeCycle) };
+  const known = new Set(
+    entriesOf(memberAt(inherited, 'versions')).map((entry) => memberAt(entry, 'version')),
+  );
+  const overrides = entriesOf(memberAt(own, 'versions')).filter((entry) =>
+    known.has(memberAt(entry, 'version')),
+  );
+  return {
+    ...membersOf(inherited),
+    versions: mergeLists(memberAt(inherited, 'versions'), overrides, 'version', mergeLifeCycle),
+  };
 }
 
 /** A parent without capabilities reads only the `architecture` field. */
@@ -70,12 +105,16 @@ function withArchitecture(type: unknown): unknown {
 const mergers: Readonly<Record<string, (inherited: unknown, own: unknown) => unknown>> = {
   kubernetes: mergeKubernetes,
   machineImages: (inherited, own) => mergeLists(inherited, own, 'name', mergeImage),
-  machineTypes: (inherited, own) => mergeLists(inherited, entriesOf(own).map(withArchitecture), 'name'),
+  machineTypes: (inherited, own) =>
+    mergeLists(inherited, entriesOf(own).map(withArchitecture), 'name'),
   volumeTypes: (inherited, own) => mergeLists(inherited, own, 'name'),
   caBundle: (inherited, own) => `${textOf(inherited) ?? ''}${textOf(own) ?? ''}`,
   limits: (inherited, own) => {
     const maxNodesTotal = memberAt(own, 'maxNodesTotal');
-    return { ...membersOf(inherited), ...(typeof maxNodesTotal === 'number' && maxNodesTotal > 0 && { maxNodesTotal }) };
+    return {
+      ...membersOf(inherited),
+      ...(typeof maxNodesTotal === 'number' && maxNodesTotal > 0 && { maxNodesTotal }),
+    };
   },
 };
 
@@ -89,7 +128,10 @@ const mergers: Readonly<Record<string, (inherited: unknown, own: unknown) => unk
  * ```
  * @source gardener-controller-manager, `MergeCloudProfiles`
  */
-export function mergeCloudProfile(parent: Input<CloudProfile>, namespaced: Input<NamespacedCloudProfile>): CloudProfile {
+export function mergeCloudProfile(
+  parent: Input<CloudProfile>,
+  namespaced: Input<NamespacedCloudProfile>,
+): CloudProfile {
   warnOfKind(parent, 'CloudProfile');
   warnOfKind(namespaced, 'NamespacedCloudProfile');
   const inherited = membersOf(memberAt(parent, 'spec'));

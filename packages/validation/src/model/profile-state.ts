@@ -1,6 +1,17 @@
 import type { CloudProfile, NamespacedCloudProfile } from '@gardener-inplace/api';
-import { type ImageCatalog, type ImageVersion, type KubernetesEntry, readImageCatalog } from './cloud-profile.js';
-import { type InputProblems, memberAt, type Settings, settingsOf, type ValidationOptions } from './input.js';
+import {
+  type ImageCatalog,
+  type ImageVersion,
+  type KubernetesEntry,
+  readImageCatalog,
+} from './cloud-profile.js';
+import {
+  type InputProblems,
+  memberAt,
+  type Settings,
+  settingsOf,
+  type ValidationOptions,
+} from './input.js';
 import { type Capabilities, capabilitiesIn } from './machine-types.js';
 import { definingFieldsOf, mergeCloudProfile } from './profile-overrides.js';
 import { withProviderFlavors } from './provider-flavors.js';
@@ -60,28 +71,52 @@ export interface VersionLists {
 const isGiven = (object: unknown): boolean => object !== undefined && object !== null;
 
 /** Context for rules about a CloudProfile of any shape. */
-export function profileState(profile: unknown, options: ValidationOptions & { readonly old?: unknown }): ProfileState & VersionLists {
+export function profileState(
+  profile: unknown,
+  options: ValidationOptions & { readonly old?: unknown },
+): ProfileState & VersionLists {
   const settings = settingsOf(options);
   const [own, capabilities] = [readImageCatalog(profile, settings), capabilitiesIn(profile)];
   const old = isGiven(options?.old) ? readImageCatalog(options.old, settings) : undefined;
-  const isMigration = old !== undefined && capabilitiesIn(options.old).size > 0 !== capabilities.size > 0;
+  const isMigration =
+    old !== undefined && capabilitiesIn(options.old).size > 0 !== capabilities.size > 0;
   const isWhole = memberAt(profile, 'spec', 'type') !== undefined;
   const { versions, defects, contradictions } = own;
-  return { settings, versions, defects, contradictions, own, old, parent: undefined, offered: own, capabilities, isMigration, isWhole };
+  return {
+    settings,
+    versions,
+    defects,
+    contradictions,
+    own,
+    old,
+    parent: undefined,
+    offered: own,
+    capabilities,
+    isMigration,
+    isWhole,
+  };
 }
 
-export const withoutLifeCycle = ({ entry: { expirationDate: _date, lifecycle: _stages, ...entry } }: ImageVersion): object => entry;
+export const withoutLifeCycle = ({
+  entry: { expirationDate: _date, lifecycle: _stages, ...entry },
+}: ImageVersion): object => entry;
 
 /** An override has only a version and its life cycle. An entry with more defines a version of its own. */
 const saysMore = (version: ImageVersion): boolean =>
-  Object.entries(withoutLifeCycle(version)).some(([name, value]) => name !== 'version' && !semanticallyEqual(value, undefined));
+  Object.entries(withoutLifeCycle(version)).some(
+    ([name, value]) => name !== 'version' && !semanticallyEqual(value, undefined),
+  );
 
 /** Not an override of the parent's. A version stays the project's if the parent has got it since. */
-export const isDefinedHere = ({ image, version, entry }: ImageVersion, { parent, old }: Pick<VersionLists, 'parent' | 'old'>): boolean =>
+export const isDefinedHere = (
+  { image, version, entry }: ImageVersion,
+  { parent, old }: Pick<VersionLists, 'parent' | 'old'>,
+): boolean =>
   parent?.find(image, version) === undefined ||
   [entry, old?.find(image, version)?.entry].every((each) => definingFieldsOf(each).length > 0);
 
-const byVersion = (entries: readonly KubernetesEntry[]) => new Map(entries.map((entry) => [entry.version, entry]));
+const byVersion = (entries: readonly KubernetesEntry[]) =>
+  new Map(entries.map((entry) => [entry.version, entry]));
 
 /** Context for rules about a NamespacedCloudProfile of any shape. */
 export function namespacedProfileState(
@@ -92,11 +127,15 @@ export function namespacedProfileState(
   const isUpdate = isGiven(request.old);
   const own = readImageCatalog(withProviderFlavors(request.profile, request.parent), settings);
   const { versions, kubernetes, defects, contradictions } = own;
-  const merged = mergeCloudProfile(request.parent as CloudProfile, request.profile as NamespacedCloudProfile);
+  const merged = mergeCloudProfile(
+    request.parent as CloudProfile,
+    request.profile as NamespacedCloudProfile,
+  );
   const parent = readImageCatalog(request.parent, settings);
   const old = readImageCatalog(withProviderFlavors(request.old, request.parent), settings);
   const stored = readImageCatalog(
-    isUpdate && mergeCloudProfile(request.parent as CloudProfile, request.old as NamespacedCloudProfile),
+    isUpdate &&
+      mergeCloudProfile(request.parent as CloudProfile, request.old as NamespacedCloudProfile),
     settings,
   );
   const offered = byVersion(stored.kubernetes);
@@ -109,10 +148,18 @@ export function namespacedProfileState(
       before: isUpdate ? old.find(version.image, version.version) : undefined,
       offered: stored.find(version.image, version.version),
     }));
-  const isOvertaken = (each: OverriddenVersion): each is OverriddenVersion & { readonly before: ImageVersion } =>
+  const isOvertaken = (
+    each: OverriddenVersion,
+  ): each is OverriddenVersion & { readonly before: ImageVersion } =>
     each.before !== undefined && saysMore(each.before);
   return {
-    ...{ settings, own, parent, old: isUpdate ? old : undefined, offered: readImageCatalog(merged, settings) },
+    ...{
+      settings,
+      own,
+      parent,
+      old: isUpdate ? old : undefined,
+      offered: readImageCatalog(merged, settings),
+    },
     ...{ capabilities: capabilitiesIn(request.parent), isMigration: false, isWhole: false },
     versions: versions.filter((each) => isDefinedHere(each, { parent, old })),
     isUpdate,

@@ -12,18 +12,21 @@ function olderFlavors(entries: readonly unknown[], type: unknown): readonly unkn
   });
   const flavors = images.map((image) => ({
     architecture: [textOf(memberAt(image, 'architecture')) ?? 'amd64'],
-    ...(type === 'azure' && !memberAt(image, 'acceleratedNetworking') && { 'azure-networking': ['basic'] }),
+    ...(type === 'azure' &&
+      !memberAt(image, 'acceleratedNetworking') && { 'azure-networking': ['basic'] }),
   }));
   return [...new Map(flavors.map((flavor) => [JSON.stringify(flavor), flavor])).values()];
 }
 
-const flavorsOf = (version: unknown): readonly unknown[] => entriesOf(memberAt(version, 'capabilityFlavors'));
+const flavorsOf = (version: unknown): readonly unknown[] =>
+  entriesOf(memberAt(version, 'capabilityFlavors'));
 
 /** @param entries what providerConfig says about this version */
 function withFlavors(version: unknown, entries: readonly unknown[], type: unknown): unknown {
   const named = entries.flatMap(flavorsOf).map((flavor) => memberAt(flavor, 'capabilities') ?? {});
   // The older form says less than flavors that are there already.
-  const capabilityFlavors = named.length > 0 || flavorsOf(version).length > 0 ? named : olderFlavors(entries, type);
+  const capabilityFlavors =
+    named.length > 0 || flavorsOf(version).length > 0 ? named : olderFlavors(entries, type);
   return capabilityFlavors.length === 0 ? version : { ...membersOf(version), capabilityFlavors };
 }
 
@@ -36,15 +39,21 @@ export function withProviderFlavors(profile: unknown, parent: unknown = profile)
   const spec = membersOf(memberAt(profile, 'spec'));
   const provided = byName(memberAt(spec, 'providerConfig', 'machineImages'));
   const images = entriesOf(memberAt(spec, 'machineImages'));
-  if (provided.size === 0 || images.length === 0 || capabilitiesIn(parent).size === 0) return profile;
+  if (provided.size === 0 || images.length === 0 || capabilitiesIn(parent).size === 0)
+    return profile;
   const type = memberAt(parent, 'spec', 'type');
   // Gardener goes by the flavors that it has stored, whatever the extension did.
   const isStored = memberAt(profile, 'metadata', 'uid') !== undefined;
   const versionOf = (entry: unknown): string => textOf(memberAt(entry, 'version')) ?? '';
   const machineImages = images.map((image) => {
-    const entries = groupBy(entriesOf(memberAt(provided.get(textOf(memberAt(image, 'name')) ?? ''), 'versions')), versionOf);
+    const entries = groupBy(
+      entriesOf(memberAt(provided.get(textOf(memberAt(image, 'name')) ?? ''), 'versions')),
+      versionOf,
+    );
     const versions = entriesOf(memberAt(image, 'versions')).map((each) =>
-      isStored && flavorsOf(each).length > 0 ? each : withFlavors(each, entries.get(versionOf(each)) ?? [], type),
+      isStored && flavorsOf(each).length > 0
+        ? each
+        : withFlavors(each, entries.get(versionOf(each)) ?? [], type),
     );
     return versions.length === 0 ? image : { ...membersOf(image), versions };
   });

@@ -2,7 +2,13 @@ import { compareQuantities, parseDuration, timeOf } from '@gardener-inplace/api'
 import { isMembers } from './input.js';
 
 /** Members that hold quantities: equal by amount, so `1Gi` is `1024Mi`. */
-const quantityMaps = new Set(['kubeReserved', 'systemReserved', 'evictionMinimumReclaim', 'capacity', 'virtualCapacity']);
+const quantityMaps = new Set([
+  'kubeReserved',
+  'systemReserved',
+  'evictionMinimumReclaim',
+  'capacity',
+  'virtualCapacity',
+]);
 /** Durations: equal by length, so `1h` is `60m`. */
 const durations = new Set([
   'machineDrainTimeout',
@@ -21,7 +27,14 @@ const durations = new Set([
 ]);
 const durationMaps = new Set(['evictionSoftGracePeriod']);
 /** Maps, as opposed to sections: an empty map equals an absent one. */
-const maps = new Set(['labels', 'annotations', 'sysctls', 'featureGates', 'capacity', 'virtualCapacity']);
+const maps = new Set([
+  'labels',
+  'annotations',
+  'sysctls',
+  'featureGates',
+  'capacity',
+  'virtualCapacity',
+]);
 /** Fields that have a zero value instead of being unset, some only within one section. */
 const defaults: Readonly<Record<string, unknown>> = {
   minimum: 0,
@@ -36,7 +49,12 @@ const defaults: Readonly<Record<string, unknown>> = {
   'nodeLocalDNS.enabled': false,
 };
 /** The content of these fields belongs to extensions and is compared literally. */
-const opaque = new Set(['providerConfig', 'infrastructureConfig', 'controlPlaneConfig', 'infrastructureProviderStatus']);
+const opaque = new Set([
+  'providerConfig',
+  'infrastructureConfig',
+  'controlPlaneConfig',
+  'infrastructureProviderStatus',
+]);
 
 interface Pair {
   readonly left: unknown;
@@ -51,7 +69,9 @@ interface Pair {
 const isEmpty = (value: unknown, { name, isOpaque }: Pair): boolean =>
   value === undefined ||
   (value === null && (!isOpaque || opaque.has(name))) ||
-  (!isOpaque && ((Array.isArray(value) && value.length === 0) || (maps.has(name) && isMembers(value) && Object.keys(value).length === 0)));
+  (!isOpaque &&
+    ((Array.isArray(value) && value.length === 0) ||
+      (maps.has(name) && isMembers(value) && Object.keys(value).length === 0)));
 
 const sameQuantity = (left: unknown, right: unknown): boolean => {
   const order = compareQuantities(left as string, right as string);
@@ -65,13 +85,16 @@ const sameDuration = (left: unknown, right: unknown): boolean => {
 
 /** A Date has lost its spelling, so it equals every spelling of its time. Two strings do so only in a member that holds a time. */
 const sameTime = ({ left, right, name, parent, isOpaque }: Pair): boolean => {
-  const holdsTime = !isOpaque && !maps.has(parent) && /(Time|Timestamp|Date|^timeAdded)$/.test(name);
+  const holdsTime =
+    !isOpaque && !maps.has(parent) && /(Time|Timestamp|Date|^timeAdded)$/.test(name);
   if (typeof left === 'string' && typeof right === 'string' && !holdsTime) return false;
   return timeOf(left) !== undefined && timeOf(left) === timeOf(right);
 };
 
 const defaultOf = ({ name, parent }: Pair): unknown =>
-  [name, `${parent}.${name}`].filter((key) => Object.hasOwn(defaults, key)).map((key) => defaults[key])[0];
+  [name, `${parent}.${name}`]
+    .filter((key) => Object.hasOwn(defaults, key))
+    .map((key) => defaults[key])[0];
 
 const sameScalar = (pair: Pair): boolean => {
   const { left, right, name, parent, isOpaque } = pair;
@@ -80,7 +103,8 @@ const sameScalar = (pair: Pair): boolean => {
   const fallback = defaultOf(pair);
   const [one, other] = [left ?? fallback, right ?? fallback];
   if (Object.is(one, other)) return true;
-  if (quantityMaps.has(parent) || (name === 'containerLogMaxSize' && !maps.has(parent))) return sameQuantity(one, other);
+  if (quantityMaps.has(parent) || (name === 'containerLogMaxSize' && !maps.has(parent)))
+    return sameQuantity(one, other);
   return (durations.has(name) || durationMaps.has(parent)) && sameDuration(one, other);
 };
 
@@ -120,12 +144,16 @@ const most = 500;
 /** Whether two values are literally equal. Also false if they are too large to compare quickly. */
 const isSame = (left: unknown, right: unknown, looked: { count: number }): boolean => {
   if (Object.is(left, right)) return true;
-  if (!((isMembers(left) && isMembers(right)) || (Array.isArray(left) && Array.isArray(right)))) return false;
+  if (!((isMembers(left) && isMembers(right)) || (Array.isArray(left) && Array.isArray(right))))
+    return false;
   if ((looked.count += 1) > most) return false;
   const names = Object.keys(left);
   return (
     names.length === Object.keys(right).length &&
-    names.every((name) => Object.hasOwn(right, name) && isSame(memberOf(left, name), memberOf(right, name), looked))
+    names.every(
+      (name) =>
+        Object.hasOwn(right, name) && isSame(memberOf(left, name), memberOf(right, name), looked),
+    )
   );
 };
 

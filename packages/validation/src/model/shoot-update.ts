@@ -1,7 +1,13 @@
 import { comparisonResult, minorSkipResult } from '@gardener-inplace/api';
 import { warnOfKind } from '@gardener-inplace/api/helpers';
 import type { FieldPath } from '../rule.js';
-import { contradictionAt, settingsOf, type InputProblems, type Settings, type ValidationOptions } from './input.js';
+import {
+  contradictionAt,
+  settingsOf,
+  type InputProblems,
+  type Settings,
+  type ValidationOptions,
+} from './input.js';
 import { readShoot, type Pool, type ShootView } from './shoot.js';
 
 /** Context for rules about one Shoot. */
@@ -32,7 +38,9 @@ export const stateOf = (shoot: ShootView, settings: Settings): ShootState => ({
   shoot,
   settings,
   defects: shoot.defects,
-  contradictions: shoot.conflicts.map((conflict) => contradictionAt(undefined, conflict, settings.vocabulary)),
+  contradictions: shoot.conflicts.map((conflict) =>
+    contradictionAt(undefined, conflict, settings.vocabulary),
+  ),
 });
 
 /** Builds the context for rules about one Shoot. Accepts malformed input. */
@@ -46,7 +54,11 @@ export function shootState(shoot: unknown, options: ValidationOptions): ShootSta
 export function shootUpdate(old: unknown, shoot: unknown, options: ValidationOptions): ShootUpdate {
   for (const each of [old, shoot]) warnOfKind(each, 'Shoot');
   const settings = settingsOf(options);
-  return updateOf(readShoot(old, settings.vocabulary), readShoot(shoot, settings.vocabulary), settings);
+  return updateOf(
+    readShoot(old, settings.vocabulary),
+    readShoot(shoot, settings.vocabulary),
+    settings,
+  );
 }
 
 /** The same from Shoots that were read already. */
@@ -78,7 +90,10 @@ export interface VersionChange {
 }
 
 /** The change of the control plane's version. */
-export const controlPlaneChange = ({ old, shoot }: ShootUpdate, path: FieldPath): VersionChange => ({
+export const controlPlaneChange = (
+  { old, shoot }: ShootUpdate,
+  path: FieldPath,
+): VersionChange => ({
   path,
   from: old.version,
   to: shoot.version,
@@ -87,7 +102,8 @@ export const controlPlaneChange = ({ old, shoot }: ShootUpdate, path: FieldPath)
 });
 
 /** The change of each pool's version. A new pool is compared with itself or, if it inherits its version, with the old control plane. */
-export const poolChanges = (update: ShootUpdate): readonly VersionChange[] => update.pairs.map((pair) => poolChange(update, pair));
+export const poolChanges = (update: ShootUpdate): readonly VersionChange[] =>
+  update.pairs.map((pair) => poolChange(update, pair));
 
 /** The changes other than a step forward by at most one minor. Most pools take the same step, which is compared only once. */
 export function unusualPoolChanges(update: ShootUpdate): readonly VersionChange[] {
@@ -118,11 +134,18 @@ const poolChange = ({ old }: ShootUpdate, { pool, before }: PoolPair): VersionCh
 export const isComparable = ({ from, to, isStepwise }: VersionChange): boolean =>
   to !== '' && comparisonResult(to, '<', from).ok && (!isStepwise || minorSkipResult(from, to).ok);
 
-export const holds = (result: { readonly ok: boolean; readonly value?: boolean }): boolean => result.ok && result.value === true;
+export const holds = (result: { readonly ok: boolean; readonly value?: boolean }): boolean =>
+  result.ok && result.value === true;
 
-export const isDowngrade = ({ from, to }: VersionChange): boolean => to !== '' && holds(comparisonResult(to, '<', from));
+export const isDowngrade = ({ from, to }: VersionChange): boolean =>
+  to !== '' && holds(comparisonResult(to, '<', from));
 
-export const isMinorSkip = ({ from, to }: VersionChange): boolean => to !== '' && holds(minorSkipResult(from, to));
+export const isMinorSkip = ({ from, to }: VersionChange): boolean =>
+  to !== '' && holds(minorSkipResult(from, to));
 
 /** The parameters that describe a change in a finding. */
-export const paramsOf = ({ from, to, pool }: VersionChange) => ({ from, to, ...(pool === undefined ? {} : { pool }) });
+export const paramsOf = ({ from, to, pool }: VersionChange) => ({
+  from,
+  to,
+  ...(pool === undefined ? {} : { pool }),
+});

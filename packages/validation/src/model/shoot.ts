@@ -10,7 +10,17 @@ import {
   type VocabularyConflict,
 } from '@gardener-inplace/api';
 import { fieldPath, type FieldPath } from '../rule.js';
-import { createReader, isMembers, memberAt, membersOf, textOf, textsOf, type Defect, type Members, type Reader } from './input.js';
+import {
+  createReader,
+  isMembers,
+  memberAt,
+  membersOf,
+  textOf,
+  textsOf,
+  type Defect,
+  type Members,
+  type Reader,
+} from './input.js';
 
 export interface PoolImage {
   readonly name: string;
@@ -55,11 +65,27 @@ interface Inherited {
 
 // Reading pools is a large part of a verdict. Callers load `value` themselves, because a load by a literal name is much faster than
 // one by a variable, and the reader only sees values of the wrong type.
-const text = (value: unknown, parent: Members, name: string, path: FieldPath, read: Reader): string | undefined =>
-  value === undefined || (typeof value === 'string' && Object.hasOwn(parent, name)) ? value : read.text(parent, path, name);
+const text = (
+  value: unknown,
+  parent: Members,
+  name: string,
+  path: FieldPath,
+  read: Reader,
+): string | undefined =>
+  value === undefined || (typeof value === 'string' && Object.hasOwn(parent, name))
+    ? value
+    : read.text(parent, path, name);
 
-const section = (value: unknown, parent: Members, name: string, path: FieldPath, read: Reader): Members | undefined =>
-  value === undefined || (isMembers(value) && Object.hasOwn(parent, name)) ? value : read.members(parent, path, name);
+const section = (
+  value: unknown,
+  parent: Members,
+  name: string,
+  path: FieldPath,
+  read: Reader,
+): Members | undefined =>
+  value === undefined || (isMembers(value) && Object.hasOwn(parent, name))
+    ? value
+    : read.members(parent, path, name);
 
 const present = (value: unknown, parent: Members, name: string): unknown =>
   value !== undefined && value !== null && Object.hasOwn(parent, name) ? value : undefined;
@@ -76,11 +102,19 @@ const imageOf = (machine: Members, path: FieldPath, read: Reader): PoolImage | u
 };
 
 /** Reads one entry of `spec.provider.workers`. */
-function readPool(entry: unknown, index: number, path: FieldPath, inherited: Inherited, read: Reader): Pool {
+function readPool(
+  entry: unknown,
+  index: number,
+  path: FieldPath,
+  inherited: Inherited,
+  read: Reader,
+): Pool {
   const worker = membersOf(read.object(entry, path));
   const strategy = text(worker['updateStrategy'], worker, 'updateStrategy', path, read);
   const kubernetes = section(worker['kubernetes'], worker, 'kubernetes', path, read);
-  const pinnedVersion = kubernetes && text(kubernetes['version'], kubernetes, 'version', path.child('kubernetes'), read);
+  const pinnedVersion =
+    kubernetes &&
+    text(kubernetes['version'], kubernetes, 'version', path.child('kubernetes'), read);
   const machine = section(worker['machine'], worker, 'machine', path, read) ?? {};
   const machinePath = path.child('machine');
   const cri = section(worker['cri'], worker, 'cri', path, read);
@@ -100,10 +134,19 @@ function readPool(entry: unknown, index: number, path: FieldPath, inherited: Inh
     dataVolumes: worker['dataVolumes'] === undefined ? [] : read.list(worker, path, 'dataVolumes'),
     maxSurge: present(worker['maxSurge'], worker, 'maxSurge'),
     maxUnavailable: present(worker['maxUnavailable'], worker, 'maxUnavailable'),
-    machineControllerManager: section(worker['machineControllerManager'], worker, 'machineControllerManager', path, read),
+    machineControllerManager: section(
+      worker['machineControllerManager'],
+      worker,
+      'machineControllerManager',
+      path,
+      read,
+    ),
     pinnedVersion,
     version: pinnedVersion ?? inherited.version,
-    kubelet: (kubernetes && section(kubernetes['kubelet'], kubernetes, 'kubelet', path.child('kubernetes'), read)) ?? inherited.kubelet,
+    kubelet:
+      (kubernetes &&
+        section(kubernetes['kubelet'], kubernetes, 'kubelet', path.child('kubernetes'), read)) ??
+      inherited.kubelet,
   };
 }
 
@@ -113,7 +156,8 @@ export const allowsSystemComponents = ({ worker }: Pool): boolean =>
   memberAt(worker, 'systemComponents') === undefined ||
   memberAt(worker, 'systemComponents', 'allow') === true;
 
-export const zonesOf = (pool: Pool | undefined): readonly string[] => textsOf(memberAt(pool?.worker, 'zones'));
+export const zonesOf = (pool: Pool | undefined): readonly string[] =>
+  textsOf(memberAt(pool?.worker, 'zones'));
 
 /** Names of the pools whose in-place update is running. */
 interface PendingPools {
@@ -156,14 +200,19 @@ export const indexByName = (pools: readonly Pool[]): ReadonlyMap<string, Pool> =
 const pendingOf = (root: unknown, pools: readonly Pool[]): Reading<PendingPools | undefined> => {
   const workers = pools.map(({ name, strategy }) => ({ name, updateStrategy: strategy }));
   const status = memberAt(root, 'status');
-  return pendingWorkersOf({ spec: { provider: { workers } }, status: membersOf(status) } as unknown as Shoot);
+  return pendingWorkersOf({
+    spec: { provider: { workers } },
+    status: membersOf(status),
+  } as unknown as Shoot);
 };
 
 /** GEP-0031's annotation counts only for a server that speaks that vocabulary: no released Gardener reads it. */
 export const isForced = (root: unknown, vocabulary: Vocabulary): boolean => {
-  const annotation = (name: string): string | undefined => textOf(memberAt(root, 'metadata', 'annotations', name));
+  const annotation = (name: string): string | undefined =>
+    textOf(memberAt(root, 'metadata', 'annotations', name));
   return (
-    annotation(operations.annotation) === operations.force || (vocabulary === 'gep' && annotation(operations.gepForceAnnotation) === 'true')
+    annotation(operations.annotation) === operations.force ||
+    (vocabulary === 'gep' && annotation(operations.gepForceAnnotation) === 'true')
   );
 };
 

@@ -1,4 +1,11 @@
-import { comparisonResult, orderVersions, parseVersion, timeOf, type Version, type VersionOperator } from '@gardener-inplace/api';
+import {
+  comparisonResult,
+  orderVersions,
+  parseVersion,
+  timeOf,
+  type Version,
+  type VersionOperator,
+} from '@gardener-inplace/api';
 import type { FieldPath } from '../rule.js';
 import { entriesOf, memberAt, textOf, type Defect } from './input.js';
 
@@ -23,15 +30,22 @@ export function prefixOf(version: string): Prefix | 'complete' | 'not-a-number' 
   if (parts.length === 3) return 'complete';
   const wanted = parts.length === 2 ? parts : parts.slice(0, 1);
   const isReadable = wanted.every((part) => part === '' || digits.test(part));
-  return isReadable ? wanted.map((part) => (part === '' ? undefined : Number(part))) : 'not-a-number';
+  return isReadable
+    ? wanted.map((part) => (part === '' ? undefined : Number(part)))
+    : 'not-a-number';
 }
 
 /** Whether a version is left so open, like an empty one, that the rules can't compare it. */
-export const isTooOpen = (version: string): boolean => typeof prefixOf(version) !== 'string' && !parseVersion(version).ok;
+export const isTooOpen = (version: string): boolean =>
+  typeof prefixOf(version) !== 'string' && !parseVersion(version).ok;
 
 export function beginsWith(version: string, [major, minor]: Prefix): boolean {
   const parsed = parseVersion(version);
-  return parsed.ok && (major === undefined || parsed.value.major === major) && (minor === undefined || parsed.value.minor === minor);
+  return (
+    parsed.ok &&
+    (major === undefined || parsed.value.major === major) &&
+    (minor === undefined || parsed.value.minor === minor)
+  );
 }
 
 /** Sorts as semantic versioning orders pre-releases: numbers by value, then words, then the release itself. */
@@ -49,11 +63,14 @@ const isHigher = (a: Version, b: Version): boolean => {
 };
 
 /** The highest of the versions that can be read. */
-export function highestVersion(offers: readonly { readonly version: string }[]): string | undefined {
+export function highestVersion(
+  offers: readonly { readonly version: string }[],
+): string | undefined {
   let best: { readonly version: string; readonly parsed: Version } | undefined;
   for (const { version } of offers) {
     const parsed = parseVersion(version);
-    if (parsed.ok && (!best || isHigher(parsed.value, best.parsed))) best = { version, parsed: parsed.value };
+    if (parsed.ok && (!best || isHigher(parsed.value, best.parsed)))
+      best = { version, parsed: parsed.value };
   }
   return best?.version;
 }
@@ -73,13 +90,16 @@ function isMet(version: string, operator: string, numbers: readonly number[]): b
   if (operator === '!=') return !holds('=');
   if (operator === '~') return holds('>=') && holds('=', 2);
   // A caret fixes everything up to the first number that is not zero.
-  if (operator === '^') return holds('>=') && holds('=', numbers.findIndex((number) => number !== 0) + 1 || 3);
+  if (operator === '^')
+    return holds('>=') && holds('=', numbers.findIndex((number) => number !== 0) + 1 || 3);
   return holds(operator as VersionOperator);
 }
 
 const numbersOf = (parts: readonly (string | undefined)[]): readonly number[] => {
   const end = parts.findIndex((each) => each === undefined || !/^\d+$/.test(each));
-  return parts.slice(0, end === -1 ? parts.length : end).map((digits) => Math.min(Number(digits), Number.MAX_SAFE_INTEGER));
+  return parts
+    .slice(0, end === -1 ? parts.length : end)
+    .map((digits) => Math.min(Number(digits), Number.MAX_SAFE_INTEGER));
 };
 
 /** Every comparison in `>= 1.26, < 1.30`; undefined when there is something else in it. */
@@ -93,7 +113,11 @@ const allMet = (version: string, text: string): boolean | undefined => {
     const match = comparisonPattern.exec(rest);
     if (!match) return undefined;
     const operator = match[1] ?? '=';
-    met &&= isMet(version, spellings[operator] ?? operator, numbersOf([match[2], match[3], match[4]]));
+    met &&= isMet(
+      version,
+      spellings[operator] ?? operator,
+      numbersOf([match[2], match[3], match[4]]),
+    );
     rest = rest.slice(match[0].length);
   }
   return met;
@@ -126,13 +150,17 @@ export const isConstraint = (text: string): boolean =>
 export interface Expirable {
   readonly expirationDate: string | undefined;
   readonly classification: string | undefined;
-  readonly lifecycle: readonly { readonly classification: string; readonly start: string | undefined }[];
+  readonly lifecycle: readonly {
+    readonly classification: string;
+    readonly start: string | undefined;
+  }[];
 }
 
 /** Milliseconds since 1970, or NaN. */
 export const instantOf = (time: unknown): number => timeOf(time) ?? Number.NaN;
 
-const isUnreadable = (time: unknown): boolean => time !== undefined && timeOf(textOf(time)) === undefined;
+const isUnreadable = (time: unknown): boolean =>
+  time !== undefined && timeOf(textOf(time)) === undefined;
 
 /** A time as a string. A value that is not a time becomes an empty string, so that it is still there and still unreadable. */
 const timeAt = (parent: unknown, name: string): string | undefined => {
@@ -152,16 +180,27 @@ export const lifeCycleOf = (entry: unknown): Expirable => ({
 
 /** What is unreadable in the life cycle of one entry of a `versions` list. */
 export function lifeCycleDefects(entry: unknown, path: FieldPath): readonly Defect[] {
-  const [classification, stages] = [memberAt(entry, 'classification') ?? '', memberAt(entry, 'lifecycle') ?? []];
+  const [classification, stages] = [
+    memberAt(entry, 'classification') ?? '',
+    memberAt(entry, 'lifecycle') ?? [],
+  ];
   const time = (parent: unknown, at: FieldPath, name: string): readonly Defect[] => {
     const value = memberAt(parent, name);
-    return isUnreadable(value) ? [{ path: at.child(name), value, expected: 'a time such as 2027-03-31T23:59:59Z' }] : [];
+    return isUnreadable(value)
+      ? [{ path: at.child(name), value, expected: 'a time such as 2027-03-31T23:59:59Z' }]
+      : [];
   };
   return [
     ...time(entry, path, 'expirationDate'),
-    ...(typeof classification === 'string' ? [] : [{ path: path.child('classification'), value: classification, expected: 'a string' }]),
-    ...(Array.isArray(stages) ? [] : [{ path: path.child('lifecycle'), value: stages, expected: 'a list' }]),
-    ...entriesOf(stages).flatMap((stage, index) => time(stage, path.child('lifecycle').index(index), 'startTime')),
+    ...(typeof classification === 'string'
+      ? []
+      : [{ path: path.child('classification'), value: classification, expected: 'a string' }]),
+    ...(Array.isArray(stages)
+      ? []
+      : [{ path: path.child('lifecycle'), value: stages, expected: 'a list' }]),
+    ...entriesOf(stages).flatMap((stage, index) =>
+      time(stage, path.child('lifecycle').index(index), 'startTime'),
+    ),
   ];
 }
 
@@ -180,15 +219,22 @@ const hasUnreadableExpiry = (version: Expirable): boolean => isUnreadable(expiry
 export function stageOf(version: Expirable, now: number | undefined): string {
   if (hasUnreadableExpiry(version)) return 'expired';
   const { classification = 'supported', expirationDate, lifecycle } = version;
-  const isReached = (time: string | undefined): boolean => now !== undefined && instantOf(time) <= now;
+  const isReached = (time: string | undefined): boolean =>
+    now !== undefined && instantOf(time) <= now;
   if (isReached(expirationDate)) return 'expired';
   const begun = lifecycle.filter(({ start }) => start === undefined || isReached(start));
-  const stage = lifecycle.length === 0 ? classification : (begun.at(-1)?.classification ?? 'unavailable');
-  return now === undefined && (stage === 'expired' || stage === 'unavailable') ? 'supported' : stage;
+  const stage =
+    lifecycle.length === 0 ? classification : (begun.at(-1)?.classification ?? 'unavailable');
+  return now === undefined && (stage === 'expired' || stage === 'unavailable')
+    ? 'supported'
+    : stage;
 }
 
 /** Why new Shoots and pools can't choose a version; undefined if they can. */
-export function whyInactive(version: Expirable, now: number | undefined): 'expired' | 'unreadable-expiry' | 'unavailable' | undefined {
+export function whyInactive(
+  version: Expirable,
+  now: number | undefined,
+): 'expired' | 'unreadable-expiry' | 'unavailable' | undefined {
   if (hasUnreadableExpiry(version)) return 'unreadable-expiry';
   const stage = stageOf(version, now);
   return stage === 'expired' || stage === 'unavailable' ? stage : undefined;

@@ -26,20 +26,35 @@ const highestAvoiding = (stage: string, candidates: readonly Candidate[]): strin
   highestVersion(candidates.filter((each) => each.stage !== stage)) ?? highestVersion(candidates);
 
 /** Patches come first; then the update goes as far as the strategy allows. */
-function automatic(higher: readonly Candidate[], current: Version, strategy: string): string | undefined {
+function automatic(
+  higher: readonly Candidate[],
+  current: Version,
+  strategy: string,
+): string | undefined {
   const active = higher.filter(({ stage }) => stage !== 'expired');
   const sameMajor = active.filter(({ major }) => major === current.major);
   const patches = sameMajor.filter(({ minor }) => minor === current.minor);
-  if (patches.length > 0 || strategy === 'patch' || strategy === 'kubernetes') return highestAvoiding('deprecated', patches);
+  if (patches.length > 0 || strategy === 'patch' || strategy === 'kubernetes')
+    return highestAvoiding('deprecated', patches);
   return highestAvoiding('deprecated', strategy === 'minor' ? sameMajor : active);
 }
 
 /** An expired version with no automatic update moves to the nearest line of releases, even if that has expired too. */
-function forced(higher: readonly Candidate[], current: Version, strategy: string, listed: readonly Candidate[]): string | undefined {
+function forced(
+  higher: readonly Candidate[],
+  current: Version,
+  strategy: string,
+  listed: readonly Candidate[],
+): string | undefined {
   if (!['kubernetes', 'patch', 'minor'].includes(strategy)) return undefined;
   const part = strategy === 'minor' ? 'major' : 'minor';
-  const beyond = higher.filter((each) => each[part] > current[part] && (part === 'major' || each.major === current.major));
-  const line = strategy === 'kubernetes' ? current.minor + 1 : beyond.reduce((lowest, each) => Math.min(lowest, each[part]), Infinity);
+  const beyond = higher.filter(
+    (each) => each[part] > current[part] && (part === 'major' || each.major === current.major),
+  );
+  const line =
+    strategy === 'kubernetes'
+      ? current.minor + 1
+      : beyond.reduce((lowest, each) => Math.min(lowest, each[part]), Infinity);
   const nearest = beyond.filter((each) => each[part] === line);
   // After passing over a line, such as one of previews, Gardener no longer avoids expired versions: `getVersionForMachineImageForceUpdate`.
   const passesOver = listed.some((each) => each[part] > current[part] && each[part] < line);
@@ -54,7 +69,11 @@ function forced(higher: readonly Candidate[], current: Version, strategy: string
 export function chooseVersion(
   version: string,
   offers: readonly Offer[],
-  { strategy, autoUpdate, time }: { readonly strategy: string; readonly autoUpdate: boolean; readonly time: number },
+  {
+    strategy,
+    autoUpdate,
+    time,
+  }: { readonly strategy: string; readonly autoUpdate: boolean; readonly time: number },
 ): Choice | undefined {
   const own = offers.find((offer) => offer.version === version);
   const isForced = own === undefined || stageOf(own, time) === 'expired';
@@ -64,14 +83,19 @@ export function chooseVersion(
     const [parsed, stage] = [parseVersion(offer.version), stageOf(offer, time)];
     return parsed.ok ? [{ ...parsed.value, version: offer.version, stage }] : [];
   });
-  const higher = listed.filter((each) => each.stage !== 'preview' && isHigher(each.version, version));
-  const by = (way: typeof forced): string | undefined => (current.ok ? way(higher, current.value, strategy, listed) : undefined);
+  const higher = listed.filter(
+    (each) => each.stage !== 'preview' && isHigher(each.version, version),
+  );
+  const by = (way: typeof forced): string | undefined =>
+    current.ok ? way(higher, current.value, strategy, listed) : undefined;
   const to = by(automatic);
-  if (isForced) return { reason: own === undefined ? 'notOffered' : 'expired', to: to ?? by(forced) };
+  if (isForced)
+    return { reason: own === undefined ? 'notOffered' : 'expired', to: to ?? by(forced) };
   return to === undefined ? undefined : { reason: 'autoUpdate', to };
 }
 
-export const isHigher = (version: string, other: string): boolean => highestVersion([{ version: other }, { version }]) !== other;
+export const isHigher = (version: string, other: string): boolean =>
+  highestVersion([{ version: other }, { version }]) !== other;
 
 const day = 86_400_000;
 /** Gardener starts nothing in the last 15 minutes of a window: `EffectiveMaintenanceTimeWindow`. */
@@ -87,10 +111,13 @@ const withinDay = (time: number): number => ((time % day) + day) % day;
 
 /** Milliseconds after midnight UTC of a time such as `220000+0100`; NaN for anything else. */
 function timeOfDay(value: unknown): number {
-  const [, hours, minutes, seconds, zone] = /^(\d\d)(\d\d)(\d\d)([+-]\d{4})$/.exec(textOf(value) ?? '') ?? [];
+  const [, hours, minutes, seconds, zone] =
+    /^(\d\d)(\d\d)(\d\d)([+-]\d{4})$/.exec(textOf(value) ?? '') ?? [];
   return zone === undefined
     ? Number.NaN
-    : withinDay(Date.parse(`1970-01-02T${hours}:${minutes}:${seconds}${zone.slice(0, 3)}:${zone.slice(3)}`));
+    : withinDay(
+        Date.parse(`1970-01-02T${hours}:${minutes}:${seconds}${zone.slice(0, 3)}:${zone.slice(3)}`),
+      );
 }
 
 /** The first maintenance window from some time on. Without a readable `timeWindow` the server picks one, so it is any time within a day. */
@@ -99,5 +126,7 @@ export function windowFrom(timeWindow: unknown, time: number): Window {
   const length = withinDay(timeOfDay(memberAt(timeWindow, 'end')) - begin);
   if (Number.isNaN(length)) return { begin: time, end: time + day };
   const last = time - withinDay(time - begin);
-  return time < last + length - margin ? { begin: time, end: last + length } : { begin: last + day, end: last + day + length };
+  return time < last + length - margin
+    ? { begin: time, end: last + length }
+    : { begin: last + day, end: last + day + length };
 }

@@ -9,7 +9,8 @@ import type { FieldError } from '../rule.js';
 const immediatePath = ['metadata', 'annotations', operations.annotation];
 const scheduledPath = ['metadata', 'annotations', operations.maintenanceAnnotation];
 
-const hasStatus = ({ object }: ShootView): boolean => Object.keys(membersOf(memberAt(object, 'status'))).length > 0;
+const hasStatus = ({ object }: ShootView): boolean =>
+  Object.keys(membersOf(memberAt(object, 'status'))).length > 0;
 
 /** Maintenance starts no operation on a Shoot that has failed, or has no last operation yet. A manifest counts as a running Shoot. */
 function startsOperations(shoot: ShootView): boolean {
@@ -22,7 +23,11 @@ function startsOperations(shoot: ShootView): boolean {
  * The changed Shoot with the operations that the server validates. Maintenance replaces the immediate operations with the scheduled ones
  * and `reconcile`. They stay in the maintenance annotation here, so that an error names the annotation that the user has to edit.
  */
-export function withMaintenanceOperations(shoot: ShootView, changed: unknown, changesSpec: boolean): unknown {
+export function withMaintenanceOperations(
+  shoot: ShootView,
+  changed: unknown,
+  changesSpec: boolean,
+): unknown {
   if (!startsOperations(shoot)) {
     const isRequested = immediateOperations(shoot).some(({ name }) => name === 'maintain');
     return isRequested ? withValueAt(changed, immediatePath, undefined) : changed;
@@ -34,14 +39,23 @@ export function withMaintenanceOperations(shoot: ShootView, changed: unknown, ch
       .filter(isKnown),
   );
   // The server removes `reconcile` before it validates, unless the new spec starts a reconciliation anyway.
-  if (changesSpec && memberAt(shoot.spec, 'maintenance', 'confineSpecUpdateRollout') !== true) names.add('reconcile');
-  return withValueAt(withValueAt(changed, immediatePath, undefined), scheduledPath, [...names].join(';'));
+  if (changesSpec && memberAt(shoot.spec, 'maintenance', 'confineSpecUpdateRollout') !== true)
+    names.add('reconcile');
+  return withValueAt(
+    withValueAt(changed, immediatePath, undefined),
+    scheduledPath,
+    [...names].join(';'),
+  );
 }
 
 /** Whether an error is about an operation, and holds for this Shoot. A manifest has no status that could show an operation's conditions. */
 export function refusesOperation(shoot: ShootView, { field, rule, params }: FieldError): boolean {
-  const isAboutOperation = field === 'metadata.annotations' || field.endsWith(`${operations.annotation}]`);
-  const needsStatus = rule.startsWith('V-SHOOT-28') || params['problem'] === 'not-waiting' || params['problem'] === 'encryption';
+  const isAboutOperation =
+    field === 'metadata.annotations' || field.endsWith(`${operations.annotation}]`);
+  const needsStatus =
+    rule.startsWith('V-SHOOT-28') ||
+    params['problem'] === 'not-waiting' ||
+    params['problem'] === 'encryption';
   return isAboutOperation && (hasStatus(shoot) || !needsStatus);
 }
 
@@ -53,7 +67,12 @@ export function refusesOperation(shoot: ShootView, { field, rule, params }: Fiel
  */
 export function inLaterWindow(shoot: ShootView, maintained: unknown, isRefused: boolean): unknown {
   const withoutImmediate = withValueAt(maintained, immediatePath, undefined);
-  const stayScheduled = maintenanceOperations(shoot).length > 0 && (isRefused || !startsOperations(shoot));
+  const stayScheduled =
+    maintenanceOperations(shoot).length > 0 && (isRefused || !startsOperations(shoot));
   if (stayScheduled) return withValueAt(withoutImmediate, ['status', 'inPlaceUpdates'], undefined);
-  return withValueAt(withValueAt(withoutImmediate, scheduledPath, undefined), ['status'], undefined);
+  return withValueAt(
+    withValueAt(withoutImmediate, scheduledPath, undefined),
+    ['status'],
+    undefined,
+  );
 }

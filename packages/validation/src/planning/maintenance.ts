@@ -1,4 +1,11 @@
-import { comparisonResult, requireTime, toPlain, type CloudProfile, type Input, type Shoot } from '@gardener-inplace/api';
+import {
+  comparisonResult,
+  requireTime,
+  toPlain,
+  type CloudProfile,
+  type Input,
+  type Shoot,
+} from '@gardener-inplace/api';
 import { offeredProfile, warnOfKind } from '@gardener-inplace/api/helpers';
 import { completeStoredShoot } from '../defaulting/complete-shoot.js';
 import { withValueAt } from '../defaulting/edits.js';
@@ -22,8 +29,19 @@ import { isUnmanaged, readShoot, type Pool, type ShootView } from '../model/shoo
 import { instantOf, minorOf, order, stageOf } from '../model/versions.js';
 import type { FieldError } from '../rule.js';
 import { judgeShoot } from '../verdict.js';
-import { chooseVersion, isHigher, windowFrom, type Choice, type MaintenanceReason, type Window } from './maintenance-choice.js';
-import { inLaterWindow, refusesOperation, withMaintenanceOperations } from './maintenance-operations.js';
+import {
+  chooseVersion,
+  isHigher,
+  windowFrom,
+  type Choice,
+  type MaintenanceReason,
+  type Window,
+} from './maintenance-choice.js';
+import {
+  inLaterWindow,
+  refusesOperation,
+  withMaintenanceOperations,
+} from './maintenance-operations.js';
 
 /** What maintenance does to one version. */
 export interface MaintenanceUpdate {
@@ -82,41 +100,77 @@ export function nextMaintenance(request: {
   warnOfKind(request.shoot, 'Shoot');
   warnOfKind(cloudProfile, 'CloudProfile');
   const catalog = readImageCatalog(cloudProfile, { vocabulary: 'shipped' });
-  let shoot = readShoot(completeStoredShoot(toPlain<Shoot>(request.shoot), cloudProfile, { now: request.now }), 'shipped');
+  let shoot = readShoot(
+    completeStoredShoot(toPlain<Shoot>(request.shoot), cloudProfile, { now: request.now }),
+    'shipped',
+  );
   const versions = versionsOf(shoot);
   const stored = shoot;
   const courses = versions.map((): MaintenanceUpdate[] => []);
-  const isTold = (version: MaintainedVersion, index: number): boolean => isBeyondPatch(version, courses[index]!.at(-1)?.to);
+  const isTold = (version: MaintainedVersion, index: number): boolean =>
+    isBeyondPatch(version, courses[index]!.at(-1)?.to);
   const timeWindow = memberAt(shoot.spec, 'maintenance', 'timeWindow');
   const dates = datesIn(catalog);
   const isRequested = immediateOperations(shoot).some(({ name }) => name === 'maintain');
   let upcoming: Window = isRequested ? { begin: now, end: now } : windowFrom(timeWindow, now);
-  for (let count = 0; count < maxWindows && !versions.every(isTold) && !shoot.isInDeletion; count += 1) {
+  for (
+    let count = 0;
+    count < maxWindows && !versions.every(isTold) && !shoot.isInDeletion;
+    count += 1
+  ) {
     const { begin, end } = upcoming;
     const { choices, changed } = maintain(shoot, cloudProfile, catalog, begin);
     const moves = choices.some((choice) => choice?.to !== undefined);
     const hasWork = moves || maintenanceOperations(shoot).length > 0;
-    const errors = hasWork ? maintenanceRefusals(shoot, withMaintenanceOperations(shoot, changed, moves), cloudProfile, begin) : [];
+    const errors = hasWork
+      ? maintenanceRefusals(
+          shoot,
+          withMaintenanceOperations(shoot, changed, moves),
+          cloudProfile,
+          begin,
+        )
+      : [];
     const blockedBy = moves ? errors : [];
     for (const [index, choice] of choices.entries()) {
       const version = versions[index]!;
       const last = courses[index]!.at(-1);
-      if (choice === undefined || isTold(version, index) || (last && last.to === choice.to)) continue;
+      if (choice === undefined || isTold(version, index) || (last && last.to === choice.to))
+        continue;
       const drains = hasNodes(stored, version) && isBeyondPatch(version, choice.to);
-      courses[index]!.push({ ...choice, window: { begin: format(begin), end: format(end) }, blockedBy, ...(drains && { drains }) });
+      courses[index]!.push({
+        ...choice,
+        window: { begin: format(begin), end: format(end) },
+        blockedBy,
+        ...(drains && { drains }),
+      });
     }
     const hasMoved = moves && blockedBy.length === 0;
-    shoot = readShoot(inLaterWindow(shoot, hasMoved ? changed : shoot.object, errors.length > 0), 'shipped');
+    shoot = readShoot(
+      inLaterWindow(shoot, hasMoved ? changed : shoot.object, errors.length > 0),
+      'shipped',
+    );
     const later = hasMoved || (moves && count === 0) ? end : dates.find((date) => date > begin);
     if (later === undefined) break;
     upcoming = windowFrom(timeWindow, later);
   }
   return versions.map((version, index) => {
     const [next, ...following] = courses[index]!;
-    const later = following.slice(0, following.findLastIndex(({ to }) => to === undefined || isBeyondPatch(version, to)) + 1);
-    const pool = version.image === undefined || isTold(version, index) ? undefined : stored.poolsByName.get(version.pool!);
-    const unreachable = pool?.isInPlace && unreachableImage(stored, pool, cloudProfile, catalog, now);
-    return { ...version, ...(next && { next }), ...(later.length > 0 && { later }), ...(unreachable && { unreachable }) };
+    const later = following.slice(
+      0,
+      following.findLastIndex(({ to }) => to === undefined || isBeyondPatch(version, to)) + 1,
+    );
+    const pool =
+      version.image === undefined || isTold(version, index)
+        ? undefined
+        : stored.poolsByName.get(version.pool!);
+    const unreachable =
+      pool?.isInPlace && unreachableImage(stored, pool, cloudProfile, catalog, now);
+    return {
+      ...version,
+      ...(next && { next }),
+      ...(later.length > 0 && { later }),
+      ...(unreachable && { unreachable }),
+    };
   });
 }
 
@@ -129,7 +183,13 @@ const isBeyondPatch = ({ image, version }: MaintainedVersion, to: string | undef
   to !== undefined && (image !== undefined || minorOf(to) !== minorOf(version));
 
 /** Maintenance passes over versions that do not fit, so such a pool looks as if it were up to date. */
-function unreachableImage(shoot: ShootView, pool: Pool, cloudProfile: CloudProfile, catalog: ImageCatalog, time: number) {
+function unreachableImage(
+  shoot: ShootView,
+  pool: Pool,
+  cloudProfile: CloudProfile,
+  catalog: ImageCatalog,
+  time: number,
+) {
   const { name = '', version: current = '' } = pool.image ?? {};
   const types = machineTypesIn(cloudProfile);
   // A twin that differs only in its suffix is not newer.
@@ -137,11 +197,18 @@ function unreachableImage(shoot: ShootView, pool: Pool, cloudProfile: CloudProfi
     .filter((offer) => offer.image === name && holds(comparisonResult(offer.version, '>', current)))
     .filter((offer) => !['preview', 'unavailable'].includes(stageOf(offer, time)))
     .sort((a, b) => order(a.version, b.version));
-  const usable = newer.filter((offer) => isUsableInPlace(offer) && isOfferedFor(offer, pool.architecture ?? 'amd64'));
+  const usable = newer.filter(
+    (offer) => isUsableInPlace(offer) && isOfferedFor(offer, pool.architecture ?? 'amd64'),
+  );
   const nearest = usable.find((offer) => isReachableFrom(offer, current)) ?? usable[0] ?? newer[0];
   if (nearest === undefined || newer.some((offer) => fits(offer, pool, types))) return undefined;
   const { version } = nearest;
-  const reasons = refusals(shoot.object, withImage(shoot, pool, name, version).object, cloudProfile, time).filter(isAboutSpec);
+  const reasons = refusals(
+    shoot.object,
+    withImage(shoot, pool, name, version).object,
+    cloudProfile,
+    time,
+  ).filter(isAboutSpec);
   return reasons.length === 0 ? undefined : { version, reasons };
 }
 
@@ -158,20 +225,35 @@ const versionsOf = ({ version, pools }: ShootView): readonly MaintainedVersion[]
 /** Every time at which a version changes its stage, in order. */
 const datesIn = ({ kubernetes, versions }: ImageCatalog): readonly number[] =>
   [...kubernetes, ...versions]
-    .flatMap(({ expirationDate, lifecycle }) => [expirationDate, ...lifecycle.map(({ start }) => start)])
+    .flatMap(({ expirationDate, lifecycle }) => [
+      expirationDate,
+      ...lifecycle.map(({ start }) => start),
+    ])
     .map(instantOf)
     .filter(Number.isFinite)
     .sort((a, b) => a - b);
 
 /** One maintenance: its choices in the order of `versionsOf`, and the Shoot with them applied. */
-function maintain(shoot: ShootView, cloudProfile: CloudProfile, catalog: ImageCatalog, time: number) {
+function maintain(
+  shoot: ShootView,
+  cloudProfile: CloudProfile,
+  catalog: ImageCatalog,
+  time: number,
+) {
   // In an autoUpdate section that is given, an omitted kubernetesVersion is false and an omitted machineImageVersion is true.
   const automatic = membersOf(memberAt(shoot.spec, 'maintenance', 'autoUpdate'));
-  const [types, images] = [machineTypesIn(cloudProfile), byName(memberAt(cloudProfile, 'spec', 'machineImages'))];
+  const [types, images] = [
+    machineTypesIn(cloudProfile),
+    byName(memberAt(cloudProfile, 'spec', 'machineImages')),
+  ];
   const kubernetes = (version: string): Choice | undefined =>
     catalog.kubernetes.length === 0
       ? undefined
-      : chooseVersion(version, catalog.kubernetes, { strategy: 'kubernetes', autoUpdate: automatic['kubernetesVersion'] === true, time });
+      : chooseVersion(version, catalog.kubernetes, {
+          strategy: 'kubernetes',
+          autoUpdate: automatic['kubernetesVersion'] === true,
+          time,
+        });
   const controlPlane = kubernetes(shoot.version);
   const ceiling = controlPlane?.to ?? shoot.version;
   const pinned = (version: string): Choice | undefined => {
@@ -181,14 +263,27 @@ function maintain(shoot: ShootView, cloudProfile: CloudProfile, catalog: ImageCa
   };
   const image = (pool: Pool): Choice | undefined => {
     const { name = '', version = '' } = pool.image ?? {};
-    const offers = catalog.versions.filter((offer) => offer.image === name && fits(offer, pool, types));
+    const offers = catalog.versions.filter(
+      (offer) => offer.image === name && fits(offer, pool, types),
+    );
     const strategy = textOf(memberAt(images.get(name), 'updateStrategy')) ?? 'major';
-    return chooseVersion(version, offers, { strategy, autoUpdate: automatic['machineImageVersion'] !== false, time });
+    return chooseVersion(version, offers, {
+      strategy,
+      autoUpdate: automatic['machineImageVersion'] !== false,
+      time,
+    });
   };
   const hasImages = !isUnmanaged(shoot);
   const pools = shoot.pools.map((pool) => {
-    const [own, system] = [pool.pinnedVersion === undefined ? undefined : pinned(pool.version), hasImages ? image(pool) : undefined];
-    const worker = applied(applied(pool.worker, ['kubernetes', 'version'], own), ['machine', 'image', 'version'], system);
+    const [own, system] = [
+      pool.pinnedVersion === undefined ? undefined : pinned(pool.version),
+      hasImages ? image(pool) : undefined,
+    ];
+    const worker = applied(
+      applied(pool.worker, ['kubernetes', 'version'], own),
+      ['machine', 'image', 'version'],
+      system,
+    );
     return { worker, choices: [pool.pinnedVersion === undefined ? controlPlane : own, system] };
   });
   const withPools = withValueAt(
@@ -216,7 +311,8 @@ function fits(offer: ImageVersion, pool: Pool, types: MachineTypes): boolean {
     runtimes !== undefined &&
     wanted.every((runtime) => runtimes.includes(runtime)) &&
     runsKubelet(offer, pool.version) &&
-    (!pool.isInPlace || (offer.version === current ? isUsableInPlace(offer) : isReachableFrom(offer, current)))
+    (!pool.isInPlace ||
+      (offer.version === current ? isUsableInPlace(offer) : isReachableFrom(offer, current)))
   );
 }
 
@@ -226,10 +322,25 @@ const migrated =
 
 const isAboutSpec = ({ field }: FieldError): boolean => !field.startsWith('metadata');
 
-function refusals(old: unknown, shoot: unknown, cloudProfile: CloudProfile, time: number): readonly FieldError[] {
-  const { errors } = judgeShoot({ old, shoot, cloudProfile }, { now: new Date(time), unknownFields: 'ignore', defaults: false });
+function refusals(
+  old: unknown,
+  shoot: unknown,
+  cloudProfile: CloudProfile,
+  time: number,
+): readonly FieldError[] {
+  const { errors } = judgeShoot(
+    { old, shoot, cloudProfile },
+    { now: new Date(time), unknownFields: 'ignore', defaults: false },
+  );
   return errors.filter(({ field }) => !migrated.test(field));
 }
 
-const maintenanceRefusals = (shoot: ShootView, maintained: unknown, cloudProfile: CloudProfile, time: number): readonly FieldError[] =>
-  refusals(shoot.object, maintained, cloudProfile, time).filter((error) => isAboutSpec(error) || refusesOperation(shoot, error));
+const maintenanceRefusals = (
+  shoot: ShootView,
+  maintained: unknown,
+  cloudProfile: CloudProfile,
+  time: number,
+): readonly FieldError[] =>
+  refusals(shoot.object, maintained, cloudProfile, time).filter(
+    (error) => isAboutSpec(error) || refusesOperation(shoot, error),
+  );

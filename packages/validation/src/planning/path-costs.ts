@@ -4,7 +4,15 @@ import { comparisonResult, minorSkipResult } from '@gardener-inplace/api';
 import { isReachableFrom } from '../model/cloud-profile.js';
 import { holds } from '../model/shoot-update.js';
 import type { PathPools } from './path-pools.js';
-import { imageBroken, imageStage, kubernetesBroken, kubernetesStage, togetherBroken, type Image, type PathContext } from './path-rules.js';
+import {
+  imageBroken,
+  imageStage,
+  kubernetesBroken,
+  kubernetesStage,
+  togetherBroken,
+  type Image,
+  type PathContext,
+} from './path-rules.js';
 import { weights, type Costs } from './path-search.js';
 
 /** The versions that a path may use. A change on the open axis was not asked for, so it costs extra. */
@@ -21,10 +29,21 @@ const isBack = (from: string, to: string): boolean => {
 };
 
 const arrivalCost = (rules: number, stage: string | undefined, isOpen: boolean): number =>
-  rules * weights.rule + (stage === 'expired' ? weights.expired : 0) + (isOpen ? weights.update : 0);
+  rules * weights.rule +
+  (stage === 'expired' ? weights.expired : 0) +
+  (isOpen ? weights.update : 0);
 
-function kubernetesCosts(to: string, { kubernetes, open }: Axes, pools: PathPools, context: PathContext): Float64Array {
-  const arrival = arrivalCost(kubernetesBroken(to, context).length, kubernetesStage(to, context), open === 'kubernetes');
+function kubernetesCosts(
+  to: string,
+  { kubernetes, open }: Axes,
+  pools: PathPools,
+  context: PathContext,
+): Float64Array {
+  const arrival = arrivalCost(
+    kubernetesBroken(to, context).length,
+    kubernetesStage(to, context),
+    open === 'kubernetes',
+  );
   const stepwise = pools.isInPlace ? (version: string) => version : pools.controlPlaneAt;
   return Float64Array.from(kubernetes, (from) => {
     if (from === to) return 0;
@@ -33,16 +52,26 @@ function kubernetesCosts(to: string, { kubernetes, open }: Axes, pools: PathPool
   });
 }
 
-function imageCosts(to: Image, { images, open }: Axes, { isInPlace }: PathPools, context: PathContext): Float64Array {
+function imageCosts(
+  to: Image,
+  { images, open }: Axes,
+  { isInPlace }: PathPools,
+  context: PathContext,
+): Float64Array {
   const offer = context.catalog.find(to.name, to.version);
   const stage = imageStage(to, context);
   const arrival = arrivalCost(imageBroken(to, context).length, stage, open === 'image');
   return Float64Array.from(images, (from) => {
     if (from === to) return 0;
     const goesBack = isBack(from.version, to.version);
-    const isOutOfReach = offer === undefined || (isInPlace && !isReachableFrom(offer, from.version));
-    const isWithheld = stage === 'unavailable' || (stage === 'expired' && holds(comparisonResult(to.version, '<', from.version)));
-    const againstKeepingTheMachine = isInPlace ? Number(from.name !== to.name) + Number(goesBack) : 0;
+    const isOutOfReach =
+      offer === undefined || (isInPlace && !isReachableFrom(offer, from.version));
+    const isWithheld =
+      stage === 'unavailable' ||
+      (stage === 'expired' && holds(comparisonResult(to.version, '<', from.version)));
+    const againstKeepingTheMachine = isInPlace
+      ? Number(from.name !== to.name) + Number(goesBack)
+      : 0;
     return arrival + (againstKeepingTheMachine + Number(isOutOfReach || isWithheld)) * weights.rule;
   });
 }
@@ -57,7 +86,10 @@ export function costsOf(axes: Axes, pools: PathPools, context: PathContext): Cos
       const obstacle = pools.refusesKubernetes(kubernetes) ? weights.obstacle : 0;
       const rulesAgainst = (image: Image, index: number): number =>
         togetherBroken({ kubernetes, image }, context).length + Number(misfits[index]);
-      return Float64Array.from(axes.images, (image, index) => obstacle + rulesAgainst(image, index) * weights.rule);
+      return Float64Array.from(
+        axes.images,
+        (image, index) => obstacle + rulesAgainst(image, index) * weights.rule,
+      );
     }),
   };
 }

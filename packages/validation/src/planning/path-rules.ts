@@ -77,8 +77,10 @@ export const pathRules = [
   {
     id: 'PATH-01',
     sentence: 'Every Kubernetes version on the path is offered.',
-    condition: 'A step to a Kubernetes version that the CloudProfile does not have, or that is not available yet.',
-    exceptions: 'Expired versions are offered to pools that exist; a path without them is preferred.',
+    condition:
+      'A step to a Kubernetes version that the CloudProfile does not have, or that is not available yet.',
+    exceptions:
+      'Expired versions are offered to pools that exist; a path without them is preferred.',
     source: 'Gardener CloudProfile "kubernetes.versions"',
   },
   /** Preview versions are not yet recommended for production, so a path uses one only if it is the target. */
@@ -120,34 +122,53 @@ export type Broken = Omit<PathReason, 'step'>;
 
 export type Image = PoolVersions['image'];
 
-export const isSameImage = (a: Image, b: Image): boolean => a.name === b.name && a.version === b.version;
+export const isSameImage = (a: Image, b: Image): boolean =>
+  a.name === b.name && a.version === b.version;
 
 /** Undefined if the version is not offered. */
-export function kubernetesStage(version: string, { catalog, now }: PathContext): string | undefined {
+export function kubernetesStage(
+  version: string,
+  { catalog, now }: PathContext,
+): string | undefined {
   const offer = catalog.kubernetes.find((each) => each.version === version);
   return offer && stageOf(offer, now);
 }
 
-export function imageStage({ name, version }: Image, { catalog, now }: PathContext): string | undefined {
+export function imageStage(
+  { name, version }: Image,
+  { catalog, now }: PathContext,
+): string | undefined {
   const offer = catalog.find(name, version);
   return offer && stageOf(offer, now);
 }
 
-const preview = (what: string): Broken => ({ rule: 'PATH-02', detail: `${what} is a preview and cannot be an intermediate step` });
+const preview = (what: string): Broken => ({
+  rule: 'PATH-02',
+  detail: `${what} is a preview and cannot be an intermediate step`,
+});
 
 /** What is wrong with a step to a Kubernetes version, from whichever other. */
 export function kubernetesBroken(to: string, context: PathContext): readonly Broken[] {
   const stage = kubernetesStage(to, context);
-  if (stage === undefined) return [{ rule: 'PATH-01', detail: `the CloudProfile does not offer Kubernetes ${to}` }];
-  if (stage === 'unavailable') return [{ rule: 'PATH-01', detail: `Kubernetes ${to} is not available yet` }];
-  return stage === 'preview' && to !== context.target.kubernetes ? [preview(`Kubernetes ${to}`)] : [];
+  if (stage === undefined)
+    return [{ rule: 'PATH-01', detail: `the CloudProfile does not offer Kubernetes ${to}` }];
+  if (stage === 'unavailable')
+    return [{ rule: 'PATH-01', detail: `Kubernetes ${to} is not available yet` }];
+  return stage === 'preview' && to !== context.target.kubernetes
+    ? [preview(`Kubernetes ${to}`)]
+    : [];
 }
 
 export const imageBroken = (to: Image, context: PathContext): readonly Broken[] =>
-  imageStage(to, context) === 'preview' && to.version !== context.target.image.version ? [preview(`image version ${to.version}`)] : [];
+  imageStage(to, context) === 'preview' && to.version !== context.target.image.version
+    ? [preview(`image version ${to.version}`)]
+    : [];
 
 /** What is wrong with running two versions together. */
-export function togetherBroken({ kubernetes, image }: PoolVersions, { catalog, apiServers }: PathContext): readonly Broken[] {
+export function togetherBroken(
+  { kubernetes, image }: PoolVersions,
+  { catalog, apiServers }: PathContext,
+): readonly Broken[] {
   const offer = catalog.find(image.name, image.version);
   const older = apiServers.find((server) => !holds(comparisonResult(kubernetes, '<=', server)));
   const broken: Broken[] = [];
@@ -156,6 +177,10 @@ export function togetherBroken({ kubernetes, image }: PoolVersions, { catalog, a
       rule: 'PATH-03',
       detail: `image version ${image.version} runs kubelets ${offer.kubeletVersionConstraint}, not ${kubernetes}`,
     });
-  if (older !== undefined) broken.push({ rule: 'PATH-04', detail: `kubelet ${kubernetes} would be newer than an API server at ${older}` });
+  if (older !== undefined)
+    broken.push({
+      rule: 'PATH-04',
+      detail: `kubelet ${kubernetes} would be newer than an API server at ${older}`,
+    });
   return broken;
 }

@@ -22,11 +22,19 @@ export interface Costs {
   readonly together: readonly Float64Array[];
 }
 
-const table = (rows: readonly unknown[], columns: readonly unknown[], value: number): readonly Float64Array[] =>
-  rows.map(() => new Float64Array(columns.length).fill(value));
+const table = (
+  rows: readonly unknown[],
+  columns: readonly unknown[],
+  value: number,
+): readonly Float64Array[] => rows.map(() => new Float64Array(columns.length).fill(value));
 
 /** Lowers what is known from each position on, and tells where it did. Loops without callbacks: they run some million times. */
-function lower(known: Float64Array, steps: Float64Array | undefined, ahead: number, found: (position: number) => void): void {
+function lower(
+  known: Float64Array,
+  steps: Float64Array | undefined,
+  ahead: number,
+  found: (position: number) => void,
+): void {
   for (let from = 0; from < known.length; from++) {
     const cost = (steps?.[from] ?? 0) + ahead;
     if (cost >= (known[from] ?? 0)) continue;
@@ -40,7 +48,10 @@ function lower(known: Float64Array, steps: Float64Array | undefined, ahead: numb
  * each holds the stops that one update more has brought closer. A step changes Kubernetes first, then the image. Ways that cost
  * the limit or more are not followed.
  */
-function costsToTheEnd({ kubernetes, image, together, open }: Costs, limit: number): readonly Float64Array[] {
+function costsToTheEnd(
+  { kubernetes, image, together, open }: Costs,
+  limit: number,
+): readonly Float64Array[] {
   const rest = table(image, kubernetes, limit);
   const halfway = table(kubernetes, image, limit);
   let wave = new Set<number>();
@@ -55,13 +66,17 @@ function costsToTheEnd({ kubernetes, image, together, open }: Costs, limit: numb
     for (const stop of wave) {
       const [k, i] = [Math.floor(stop / image.length), stop % image.length];
       const ahead = (rest[i]?.[k] ?? 0) + (together[k]?.[i] ?? 0) + weights.update;
-      lower(halfway[k] ?? new Float64Array(), image[i], ahead, (from) => changed.add(k * image.length + from));
+      lower(halfway[k] ?? new Float64Array(), image[i], ahead, (from) =>
+        changed.add(k * image.length + from),
+      );
     }
     wave = new Set();
     for (const stop of changed) {
       const [k, i] = [Math.floor(stop / image.length), stop % image.length];
       const reached = wave;
-      lower(rest[i] ?? new Float64Array(), kubernetes[k], halfway[k]?.[i] ?? 0, (from) => reached.add(from * image.length + i));
+      lower(rest[i] ?? new Float64Array(), kubernetes[k], halfway[k]?.[i] ?? 0, (from) =>
+        reached.add(from * image.length + i),
+      );
     }
   }
   return rest;
@@ -71,7 +86,10 @@ function costsToTheEnd({ kubernetes, image, together, open }: Costs, limit: numb
  * The stops of the cheapest way from the first stop of both axes to the last; undefined when it costs the limit or more. Among
  * equals it is the one that is on later versions sooner.
  */
-export function cheapestWay(costs: Costs, limit = Number.POSITIVE_INFINITY): readonly Stop[] | undefined {
+export function cheapestWay(
+  costs: Costs,
+  limit = Number.POSITIVE_INFINITY,
+): readonly Stop[] | undefined {
   const rest = costsToTheEnd(costs, limit);
   if ((rest[0]?.[0] ?? limit) >= limit) return undefined;
   const way: Stop[] = [{ kubernetes: 0, image: 0 }];
@@ -88,7 +106,8 @@ function nextStop(at: Stop, rest: readonly Float64Array[], costs: Costs): Stop |
   for (let kubernetes = costs.kubernetes.length - 1; kubernetes >= 0; kubernetes--) {
     const afterKubernetes = left - (costs.kubernetes[kubernetes]?.[at.kubernetes] ?? 0);
     for (let image = costs.image.length - 1; image >= 0; image--) {
-      const step = (costs.image[image]?.[at.image] ?? 0) + (costs.together[kubernetes]?.[image] ?? 0);
+      const step =
+        (costs.image[image]?.[at.image] ?? 0) + (costs.together[kubernetes]?.[image] ?? 0);
       if (step + (rest[image]?.[kubernetes] ?? 0) === afterKubernetes) return { kubernetes, image };
     }
   }

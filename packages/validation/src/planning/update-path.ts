@@ -1,4 +1,10 @@
-import { requireTime, toPlain, type CloudProfile, type Input, type Shoot } from '@gardener-inplace/api';
+import {
+  requireTime,
+  toPlain,
+  type CloudProfile,
+  type Input,
+  type Shoot,
+} from '@gardener-inplace/api';
 import { completeVersion } from '../defaulting/kubernetes-versions.js';
 import { isUsableInPlace, readImageCatalog, type ImageCatalog } from '../model/cloud-profile.js';
 import { isMembers, membersOf, settingsOf, textsOf } from '../model/input.js';
@@ -27,7 +33,12 @@ const between = (offers: readonly string[], ...ends: readonly string[]): readonl
   [...new Set(offers)].filter((version) => !ends.includes(version)).sort(order);
 
 /** The Kubernetes versions that a path may use, from the current one to the target. Just one if they are equal, and the target is fixed. */
-function kubernetesStops(from: string, to: string, isOpen: boolean, { kubernetes }: ImageCatalog): readonly string[] {
+function kubernetesStops(
+  from: string,
+  to: string,
+  isOpen: boolean,
+  { kubernetes }: ImageCatalog,
+): readonly string[] {
   const others = between(
     kubernetes.map(({ version }) => version),
     from,
@@ -38,7 +49,12 @@ function kubernetesStops(from: string, to: string, isOpen: boolean, { kubernetes
 }
 
 /** The same for images. A third image is never used: changing the image twice breaks more rules than it can avoid. */
-function imageStops(from: Image, to: Image, isOpen: boolean, { versions }: ImageCatalog): readonly Image[] {
+function imageStops(
+  from: Image,
+  to: Image,
+  isOpen: boolean,
+  { versions }: ImageCatalog,
+): readonly Image[] {
   const offersOf = ({ name }: Image): readonly Image[] => {
     const offers = versions.filter(({ image }) => image === name).map(({ version }) => version);
     const ends = [from, to].filter((end) => end.name === name).map(({ version }) => version);
@@ -58,7 +74,10 @@ function judgeStep(from: PoolVersions, to: PoolVersions, pools: PathPools, conte
     ...(changes.includes('image') ? imageBroken(to.image, context) : []),
     ...togetherBroken(to, context),
   ];
-  const stages = { kubernetes: kubernetesStage(to.kubernetes, context), image: imageStage(to.image, context) };
+  const stages = {
+    kubernetes: kubernetesStage(to.kubernetes, context),
+    image: imageStage(to.image, context),
+  };
   const expired = changes.filter((change) => stages[change] === 'expired');
   const controlPlane = pools.controlPlaneAt(to.kubernetes);
   const step: UpdateStep = {
@@ -66,27 +85,45 @@ function judgeStep(from: PoolVersions, to: PoolVersions, pools: PathPools, conte
     changes,
     rulesBroken: broken.map(({ rule }) => rule),
     ...(expired.length > 0 && { expired }),
-    ...(pools.isPinned && controlPlane !== pools.controlPlaneAt(from.kubernetes) && { controlPlane }),
+    ...(pools.isPinned &&
+      controlPlane !== pools.controlPlaneAt(from.kubernetes) && { controlPlane }),
   };
   return { step, broken };
 }
 
 /** Only a path that can be taken, perhaps after another change of the Shoot, is worth changing a version that was not asked for. */
-function stopsOf(pools: PathPools, context: PathContext, open: Axes['open']): readonly PoolVersions[] {
+function stopsOf(
+  pools: PathPools,
+  context: PathContext,
+  open: Axes['open'],
+): readonly PoolVersions[] {
   const { current } = pools;
   const { target, catalog } = context;
   function searchWith(axis: Axes['open']) {
-    const kubernetes = kubernetesStops(current.kubernetes, target.kubernetes, axis === 'kubernetes', catalog);
+    const kubernetes = kubernetesStops(
+      current.kubernetes,
+      target.kubernetes,
+      axis === 'kubernetes',
+      catalog,
+    );
     const images = imageStops(current.image, target.image, axis === 'image', catalog);
     const costs = costsOf({ kubernetes, images, open: axis }, pools, context);
     return (limit?: number) =>
-      cheapestWay(costs, limit)?.map((stop) => ({ kubernetes: kubernetes[stop.kubernetes]!, image: images[stop.image]! }));
+      cheapestWay(costs, limit)?.map((stop) => ({
+        kubernetes: kubernetes[stop.kubernetes]!,
+        image: images[stop.image]!,
+      }));
   }
   const asAsked = searchWith(undefined);
   const allowed = asAsked(weights.obstacle);
   if (allowed !== undefined) return allowed;
   const wider = open && searchWith(open);
-  return wider?.(weights.obstacle) ?? asAsked(weights.rule) ?? wider?.(weights.rule) ?? asAsked() ?? [current, target];
+  return (
+    wider?.(weights.obstacle) ??
+    asAsked(weights.rule) ??
+    wider?.(weights.rule) ??
+    asAsked() ?? [current, target]
+  );
 }
 
 const missing = (name: string): TypeError =>
@@ -95,7 +132,11 @@ const missing = (name: string): TypeError =>
   );
 
 /** One end of the path. A leading `v` is dropped, unless the profile spells the version that way. */
-function versionsOf(given: unknown, end: 'current' | 'target', catalog: ImageCatalog): Partial<PoolVersions> {
+function versionsOf(
+  given: unknown,
+  end: 'current' | 'target',
+  catalog: ImageCatalog,
+): Partial<PoolVersions> {
   if (!isMembers(given)) throw missing(end);
   const stringAt = (...path: readonly string[]): string => {
     const value = path.reduce<unknown>((parent, name) => membersOf(parent)[name], given);
@@ -105,40 +146,70 @@ function versionsOf(given: unknown, end: 'current' | 'target', catalog: ImageCat
   const plain = (version: string): string => version.replace(/^v(?=\d)/i, '');
   const kubernetes = (version: string): string =>
     catalog.kubernetes.some((offer) => offer.version === version) ? version : plain(version);
-  const image = (name: string, version: string): Image => ({ name, version: catalog.find(name, version) ? version : plain(version) });
+  const image = (name: string, version: string): Image => ({
+    name,
+    version: catalog.find(name, version) ? version : plain(version),
+  });
   // Beside an unknown key, a missing one is probably misspelt.
   const isRead = (key: string): boolean =>
-    given[key] !== undefined || Object.keys(given).some((each) => each !== 'kubernetes' && each !== 'image');
+    given[key] !== undefined ||
+    Object.keys(given).some((each) => each !== 'kubernetes' && each !== 'image');
   return {
     ...(isRead('kubernetes') && { kubernetes: kubernetes(stringAt('kubernetes')) }),
-    ...(isRead('image') && { image: image(stringAt('image', 'name'), stringAt('image', 'version')) }),
+    ...(isRead('image') && {
+      image: image(stringAt('image', 'name'), stringAt('image', 'version')),
+    }),
   };
 }
 
 const isShort = (version: string): boolean => /^\d{1,15}(\.\d{1,15})?$/.test(version);
 
 /** The server's choice, unless that is of no use to the pool. Then the highest version with that beginning stands in. */
-function completedImage(image: Image, pools: PathPools, { versions }: ImageCatalog, now: number | undefined): Image {
+function completedImage(
+  image: Image,
+  pools: PathPools,
+  { versions }: ImageCatalog,
+  now: number | undefined,
+): Image {
   const prefix = prefixOf(image.version);
   const current = pools.current.image;
   const offers = versions.filter((offer) => offer.image === image.name);
-  const isComplete = isSameImage(image, current) || offers.some(({ version }) => version === image.version);
+  const isComplete =
+    isSameImage(image, current) || offers.some(({ version }) => version === image.version);
   if (typeof prefix === 'string' || !isShort(image.version) || isComplete) return image;
   const isUseful = ({ version }: Pick<Image, 'version'>): boolean =>
     order(version, current.version) > 0 && !pools.refusesImage({ ...image, version });
   const chosen = pools.complete(image);
   if (chosen.ok && isUseful(chosen)) return { ...image, version: chosen.version };
   const fitting = offers.filter(({ version }) => beginsWith(version, prefix));
-  const useful = fitting.filter((offer) => (!pools.isInPlace || isUsableInPlace(offer)) && isUseful(offer));
-  const released = useful.filter((offer) => !['preview', 'unavailable'].includes(stageOf(offer, now)));
-  const running = image.name === current.name && beginsWith(current.version, prefix) ? [current] : [];
-  const best = [released, running, useful, chosen.ok ? [chosen] : fitting].find(({ length }) => length > 0);
+  const useful = fitting.filter(
+    (offer) => (!pools.isInPlace || isUsableInPlace(offer)) && isUseful(offer),
+  );
+  const released = useful.filter(
+    (offer) => !['preview', 'unavailable'].includes(stageOf(offer, now)),
+  );
+  const running =
+    image.name === current.name && beginsWith(current.version, prefix) ? [current] : [];
+  const best = [released, running, useful, chosen.ok ? [chosen] : fitting].find(
+    ({ length }) => length > 0,
+  );
   return { ...image, version: highestVersion(best ?? []) ?? image.version };
 }
 
-function completedKubernetes(version: string, { current }: PathPools, { kubernetes }: ImageCatalog, now: number | undefined): string {
-  if (!isShort(version) || version === current.kubernetes || kubernetes.some((offer) => offer.version === version)) return version;
-  return completeVersion({ path: fieldPath('target'), version, stored: undefined }, kubernetes, now).value;
+function completedKubernetes(
+  version: string,
+  { current }: PathPools,
+  { kubernetes }: ImageCatalog,
+  now: number | undefined,
+): string {
+  if (
+    !isShort(version) ||
+    version === current.kubernetes ||
+    kubernetes.some((offer) => offer.version === version)
+  )
+    return version;
+  return completeVersion({ path: fieldPath('target'), version, stored: undefined }, kubernetes, now)
+    .value;
 }
 
 /**
@@ -161,9 +232,13 @@ function completedKubernetes(version: string, { current }: PathPools, { kubernet
 export function planUpdatePath(request: Input<PathRequest>): UpdatePath {
   const given: Partial<typeof request> = request ?? {};
   const settings = settingsOf(given.now === undefined ? {} : { now: given.now });
-  const { cloudProfile, errors } = readRequest({ shoot: given.shoot || undefined, cloudProfile: given.cloudProfile });
+  const { cloudProfile, errors } = readRequest({
+    shoot: given.shoot || undefined,
+    cloudProfile: given.cloudProfile,
+  });
   const catalog = readImageCatalog(cloudProfile, settings);
-  const current = given.shoot && given.current === undefined ? {} : versionsOf(given.current, 'current', catalog);
+  const current =
+    given.shoot && given.current === undefined ? {} : versionsOf(given.current, 'current', catalog);
   const asked = versionsOf(given.target, 'target', catalog);
   if (Object.keys(asked).length === 0) throw missing('target.kubernetes or target.image');
   if (cloudProfile === undefined) throw missing('cloudProfile');
@@ -171,14 +246,21 @@ export function planUpdatePath(request: Input<PathRequest>): UpdatePath {
     return {
       possible: false,
       steps: [],
-      reasons: errors.map(({ rule, field, detail }) => ({ step: 0, rule, detail: `${field} ${detail}` })),
+      reasons: errors.map(({ rule, field, detail }) => ({
+        step: 0,
+        rule,
+        detail: `${field} ${detail}`,
+      })),
     };
 
   function readPools(): PathPools {
     if (given.shoot) {
       if (asked.image?.version === '') throw missing('target.image.version');
       const now = new Date(requireTime(given.now, 'planUpdatePath: now'));
-      const objects = { shoot: toPlain<Shoot>(given.shoot), cloudProfile: toPlain<CloudProfile>(cloudProfile as CloudProfile) };
+      const objects = {
+        shoot: toPlain<Shoot>(given.shoot),
+        cloudProfile: toPlain<CloudProfile>(cloudProfile as CloudProfile),
+      };
       return shootPools({ ...objects, pool: given.pool, now, current }, catalog);
     }
     const { kubernetes, image } = current;
@@ -198,5 +280,10 @@ export function planUpdatePath(request: Input<PathRequest>): UpdatePath {
   const judged = stops.slice(1).map((to, index) => judgeStep(stops[index]!, to, pools, context));
   const reasons = judged.flatMap(({ broken }, step) => broken.map((each) => ({ step, ...each })));
   const { warnings } = pools;
-  return { possible: reasons.length === 0, steps: judged.map(({ step }) => step), reasons, ...(warnings.length > 0 && { warnings }) };
+  return {
+    possible: reasons.length === 0,
+    steps: judged.map(({ step }) => step),
+    reasons,
+    ...(warnings.length > 0 && { warnings }),
+  };
 }

@@ -35,18 +35,20 @@ const allRules = (): readonly Omit<Rule<never>, 'check'>[] =>
 
 const describeAll = (): readonly RuleDescription[] => {
   const byId = new Map<string, RuleDescription>(
-    [...allRules(), ...(pathRules as readonly RuleDescription[])].map(({ id, sentence, condition, exceptions, source, since, strict }) => [
-      id,
-      {
+    [...allRules(), ...(pathRules as readonly RuleDescription[])].map(
+      ({ id, sentence, condition, exceptions, source, since, strict }) => [
         id,
-        sentence,
-        condition,
-        source,
-        ...(exceptions === undefined ? {} : { exceptions }),
-        ...(since === undefined ? {} : { since }),
-        ...(strict === undefined ? {} : { strict }),
-      },
-    ]),
+        {
+          id,
+          sentence,
+          condition,
+          source,
+          ...(exceptions === undefined ? {} : { exceptions }),
+          ...(since === undefined ? {} : { since }),
+          ...(strict === undefined ? {} : { strict }),
+        },
+      ],
+    ),
   );
   return [...byId.values()].sort((a, b) => (a.id < b.id ? -1 : 1));
 };

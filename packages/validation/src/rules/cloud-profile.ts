@@ -11,7 +11,17 @@ import {
 } from '../model/profile-state.js';
 import { semanticallyEqual } from '../model/semantic-equality.js';
 import { expiryOf, instantOf, whyInactive, type Expirable } from '../model/versions.js';
-import { forbidden, invalid, notSupported, required, type Block, type FieldPath, type Finding, type Params, type Rule } from '../rule.js';
+import {
+  forbidden,
+  invalid,
+  notSupported,
+  required,
+  type Block,
+  type FieldPath,
+  type Finding,
+  type Params,
+  type Rule,
+} from '../rule.js';
 import { additionsComplete, knownFlavors, knownImageSettings } from './image-contents.js';
 import { oneVocabulary, readable } from './structure.js';
 import {
@@ -29,17 +39,28 @@ const sectionPath = (version: FieldPath, vocabulary: Vocabulary): FieldPath =>
 
 /** The minimum of an image version. Upstream's errors leave the section out and use a name of their own. */
 const minimumPath = (version: FieldPath, vocabulary: Vocabulary): FieldPath =>
-  vocabulary === 'gep' ? sectionPath(version, vocabulary).child('minVersionForUpdate') : version.child('minVersionForInPlaceUpdate');
+  vocabulary === 'gep'
+    ? sectionPath(version, vocabulary).child('minVersionForUpdate')
+    : version.child('minVersionForInPlaceUpdate');
 
-const invalidMinimum = ({ path, image, version, inPlace }: ImageVersion, { vocabulary }: Settings): Finding =>
-  invalid(minimumPath(path, vocabulary), inPlace?.minimum, { image, version, minimum: inPlace?.minimum });
+const invalidMinimum = (
+  { path, image, version, inPlace }: ImageVersion,
+  { vocabulary }: Settings,
+): Finding =>
+  invalid(minimumPath(path, vocabulary), inPlace?.minimum, {
+    image,
+    version,
+    minimum: inPlace?.minimum,
+  });
 
 /** No pool could ever meet a minimum that is not a version. */
 export const readableMinimum: Rule<ProfileState> = {
   id: 'V-CP-01',
   sentence: 'The minimum of an image version is a valid version number.',
-  condition: 'Invalid when minVersionForUpdate is present and cannot be parsed; an empty string counts as present.',
-  exceptions: 'Gardener accepts a minimum above the version, a minimum without support, and support without a minimum.',
+  condition:
+    'Invalid when minVersionForUpdate is present and cannot be parsed; an empty string counts as present.',
+  exceptions:
+    'Gardener accepts a minimum above the version, a minimum without support, and support without a minimum.',
   source: 'ValidateMachineImageVersion',
   since: '1.113',
   messages: { 'V-CP-01': '"{minimum}" is not a version' },
@@ -55,13 +76,18 @@ export const readableVersion: Rule<ProfileState> = {
   sentence: 'An image version is a valid version number.',
   condition: 'Required and Invalid when version is empty; Invalid when it cannot be parsed.',
   source: 'ValidateMachineImageVersion',
-  messages: { 'V-CP-02/empty': 'must be set', 'V-CP-02/unparsable': '"{version}" is not a version' },
+  messages: {
+    'V-CP-02/empty': 'must be set',
+    'V-CP-02/unparsable': '"{version}" is not a version',
+  },
   check: ({ versions }) =>
     versions.flatMap(({ path, image, version }) => {
       const field = path.child('version');
       return [
         ...(version === '' ? [required(field, undefined, { problem: 'empty', image })] : []),
-        ...(parseVersion(version).ok ? [] : [invalid(field, version, { problem: 'unparsable', image, version })]),
+        ...(parseVersion(version).ok
+          ? []
+          : [invalid(field, version, { problem: 'unparsable', image, version })]),
       ];
     }),
 };
@@ -73,7 +99,10 @@ export const minimumWithinReach: Rule<ProfileState> = {
   condition: 'Invalid at the minimum when it is higher than the version.',
   source: 'this project',
   strict: true,
-  messages: { 'STRICT-05': 'must not be above the version itself, {version}: it could only be reached by going back' },
+  messages: {
+    'STRICT-05':
+      'must not be above the version itself, {version}: it could only be reached by going back',
+  },
   check: ({ versions, settings }) =>
     versions
       .filter(({ version, inPlace }) => {
@@ -83,28 +112,44 @@ export const minimumWithinReach: Rule<ProfileState> = {
       .map((each) => invalidMinimum(each, settings)),
 };
 
-function forbiddenFields({ path, image, version, entry, inPlace }: ImageVersion, { vocabulary }: Settings): readonly Finding[] {
+function forbiddenFields(
+  { path, image, version, entry, inPlace }: ImageVersion,
+  { vocabulary }: Settings,
+): readonly Finding[] {
   const section = sectionPath(path, vocabulary);
   return [
-    ...definingFieldsOf(entry).map((field) => forbidden(path.child(field), memberAt(entry, field), { image, version, field })),
-    ...(inPlace ? [forbidden(section, undefined, { image, version, field: section.toString().split('.').at(-1) })] : []),
+    ...definingFieldsOf(entry).map((field) =>
+      forbidden(path.child(field), memberAt(entry, field), { image, version, field }),
+    ),
+    ...(inPlace
+      ? [
+          forbidden(section, undefined, {
+            image,
+            version,
+            field: section.toString().split('.').at(-1),
+          }),
+        ]
+      : []),
   ];
 }
 
 /** The landscape's operator defines what an image supports; a project only decides how long it is offered. */
 export const overrideOnlyExpiration: Rule<NamespacedProfileState> = {
   id: 'V-NCP-01',
-  sentence: 'A version of the parent is given another expiration date or life cycle and nothing else.',
+  sentence:
+    'A version of the parent is given another expiration date or life cycle and nothing else.',
   condition:
     'Forbidden for each of inPlaceUpdates (supported: false too), classification, cri, architectures, capabilityFlavors and kubeletVersionConstraint that the override carries.',
-  exceptions: 'Versions the parent does not have; V-NCP-04: versions made here before the parent got them.',
+  exceptions:
+    'Versions the parent does not have; V-NCP-04: versions made here before the parent got them.',
   source: 'validateNamespacedCloudProfileExtendedMachineImages',
   since: '1.124',
   messages: {
     'V-NCP-01':
       'cannot be set: version {version} of image {image} belongs to the parent, and only its expiration date or lifecycle may differ',
   },
-  check: ({ overrides, settings }) => overrides.flatMap(({ version }) => forbiddenFields(version, settings)),
+  check: ({ overrides, settings }) =>
+    overrides.flatMap(({ version }) => forbiddenFields(version, settings)),
 };
 
 interface Override {
@@ -119,64 +164,96 @@ function refusedExpiry(
   about: Params = {},
 ): readonly Finding[] {
   const hasStages = version.lifecycle.length > 0;
-  const [field, expirationDate] = [version.path.child(hasStages ? 'lifecycle' : 'expirationDate'), expiryOf(version)];
+  const [field, expirationDate] = [
+    version.path.child(hasStages ? 'lifecycle' : 'expirationDate'),
+    expiryOf(version),
+  ];
   const params = { ...about, version: version.version };
   const mayStayOpen = before !== undefined && 'image' in version;
-  if (!hasStages && expirationDate === undefined) return mayStayOpen ? [] : [invalid(field, null, { ...params, problem: 'missing' })];
+  if (!hasStages && expirationDate === undefined)
+    return mayStayOpen ? [] : [invalid(field, null, { ...params, problem: 'missing' })];
   if (!isUpdate || whyInactive(version, settings.now) !== 'expired') return [];
   const isUnchanged =
-    offered && whyInactive(offered, settings.now) === 'expired' && Object.is(instantOf(expiryOf(offered)), instantOf(expirationDate));
+    offered &&
+    whyInactive(offered, settings.now) === 'expired' &&
+    Object.is(instantOf(expiryOf(offered)), instantOf(expirationDate));
   return isUnchanged
     ? []
-    : [invalid(field, expirationDate, { ...params, problem: 'past', expirationDate: expirationDate ?? 'the expiry' })];
+    : [
+        invalid(field, expirationDate, {
+          ...params,
+          problem: 'past',
+          expirationDate: expirationDate ?? 'the expiry',
+        }),
+      ];
 }
 
 /** An expiry that is moved into the past would take the version away at once. */
 export const overrideExpiration: Rule<NamespacedProfileState> = {
   id: 'V-NCP-02',
-  sentence: 'An override of an image version has an expiration date or a life cycle, and an update does not move the expiry into the past.',
+  sentence:
+    'An override of an image version has an expiration date or a life cycle, and an update does not move the expiry into the past.',
   condition:
     'Invalid at expirationDate when both are missing from a new override; on update, at whichever is given when the expiry has passed and differs from before.',
   exceptions: 'Versions that the parent does not have.',
   source: 'validateMachineImageOverrides',
   since: '1.124',
   messages: {
-    'V-NCP-02/missing': 'must be set: an override of version {version} needs an expiration date or a lifecycle',
+    'V-NCP-02/missing':
+      'must be set: an override of version {version} needs an expiration date or a lifecycle',
     'V-NCP-02/past': '{expirationDate} is in the past; choose a later time',
   },
-  check: (state) => [...state.overrides, ...state.overtaken].flatMap((each) => refusedExpiry(each, state, { image: each.version.image })),
+  check: (state) =>
+    [...state.overrides, ...state.overtaken].flatMap((each) =>
+      refusedExpiry(each, state, { image: each.version.image }),
+    ),
 };
 
 /** A version that a project added before its parent did may stay unchanged, because pools already use it. */
 export const overtakenVersionUnchanged: Rule<NamespacedProfileState> = {
   id: 'V-NCP-04',
-  sentence: 'A version made here before the parent got it stays as it is, except for its expiration date and life cycle.',
-  condition: 'Forbidden at versions[j] on update when anything but expirationDate and lifecycle differs from the old profile.',
+  sentence:
+    'A version made here before the parent got it stays as it is, except for its expiration date and life cycle.',
+  condition:
+    'Forbidden at versions[j] on update when anything but expirationDate and lifecycle differs from the old profile.',
   source: 'validateMachineImageOverrides',
   since: '1.124',
-  messages: { 'V-NCP-04': 'the parent now has version {version} of image {image}: only its expiration date or lifecycle may change' },
+  messages: {
+    'V-NCP-04':
+      'the parent now has version {version} of image {image}: only its expiration date or lifecycle may change',
+  },
   check: ({ overtaken }) =>
     overtaken
-      .filter(({ version, before }) => !semanticallyEqual(withoutLifeCycle(before), withoutLifeCycle(version)))
-      .map(({ version: { path, image, version } }) => forbidden(path, undefined, { image, version })),
+      .filter(
+        ({ version, before }) =>
+          !semanticallyEqual(withoutLifeCycle(before), withoutLifeCycle(version)),
+      )
+      .map(({ version: { path, image, version } }) =>
+        forbidden(path, undefined, { image, version }),
+      ),
 };
 
 /** The operator decides which Kubernetes versions Gardener runs. A project only decides how long they are offered. */
 export const kubernetesOverrides: Rule<NamespacedProfileState & KubernetesOverrides> = {
   id: 'V-NCP-05',
-  sentence: "A Kubernetes version is one of the parent's, with another expiration date or life cycle.",
+  sentence:
+    "A Kubernetes version is one of the parent's, with another expiration date or life cycle.",
   condition: 'NotSupported at version when the parent does not have it; otherwise as V-NCP-02.',
   exceptions: 'A parent that lists no Kubernetes versions.',
   source: 'validateKubernetesVersionOverrides',
   messages: {
-    'V-NCP-05/unknown': 'the parent does not have Kubernetes {version}, and a NamespacedCloudProfile cannot add it; remove this entry',
-    'V-NCP-05/missing': 'must be set: an override of Kubernetes {version} needs an expiration date or a lifecycle',
+    'V-NCP-05/unknown':
+      'the parent does not have Kubernetes {version}, and a NamespacedCloudProfile cannot add it; remove this entry',
+    'V-NCP-05/missing':
+      'must be set: an override of Kubernetes {version} needs an expiration date or a lifecycle',
     'V-NCP-05/past': '{expirationDate} is in the past; choose a later time',
   },
   check: (state) =>
     state.kubernetes.flatMap((each) => {
       const { path, version } = each.version;
-      return each.isInParent ? refusedExpiry(each, state) : [notSupported(path.child('version'), version, { problem: 'unknown', version })];
+      return each.isInParent
+        ? refusedExpiry(each, state)
+        : [notSupported(path.child('version'), version, { problem: 'unknown', version })];
     }),
 };
 
@@ -198,7 +275,9 @@ export const cloudProfileRules: readonly Block<ProfileState & VersionLists>[] = 
 ];
 
 /** A NamespacedCloudProfile against its parent; versions of its own are judged as in a CloudProfile. */
-export const namespacedCloudProfileRules: readonly Block<NamespacedProfileState & KubernetesOverrides & VersionLists>[] = [
+export const namespacedCloudProfileRules: readonly Block<
+  NamespacedProfileState & KubernetesOverrides & VersionLists
+>[] = [
   [readable, oneVocabulary],
   [
     kubernetesOverrides,

@@ -11,7 +11,17 @@ import {
   type ValidationOptions,
 } from '../model/input.js';
 import { semanticallyEqual } from '../model/semantic-equality.js';
-import { fieldPath, forbidden, invalid, notSupported, required, type Block, type FieldPath, type Finding, type Rule } from '../rule.js';
+import {
+  fieldPath,
+  forbidden,
+  invalid,
+  notSupported,
+  required,
+  type Block,
+  type FieldPath,
+  type Finding,
+  type Rule,
+} from '../rule.js';
 import { readable } from './structure.js';
 
 /** An extension resource as the rules see it: a Worker or an OperatingSystemConfig. */
@@ -49,14 +59,24 @@ const wrongTypes = (object: unknown): readonly Defect[] => {
   read.list(spec, path, 'pools').forEach((given, index) => {
     const at = path.child('pools').index(index);
     const pool = read.object(given, at);
-    for (const names of [['name'], ['machineType'], ['architecture'], ['machineImage', 'name'], ['machineImage', 'version']])
+    for (const names of [
+      ['name'],
+      ['machineType'],
+      ['architecture'],
+      ['machineImage', 'name'],
+      ['machineImage', 'version'],
+    ])
       read.text(pool, at, ...names);
   });
   return read.defects();
 };
 
 /** Context for rules about an extension resource of any shape. Without an old one it is created. */
-export const extensionState = (old: unknown, current: unknown, options: ValidationOptions): ExtensionState => ({
+export const extensionState = (
+  old: unknown,
+  current: unknown,
+  options: ValidationOptions,
+): ExtensionState => ({
   settings: settingsOf(options),
   old: old === undefined || old === null ? undefined : viewOf(old),
   current: viewOf(current),
@@ -68,24 +88,32 @@ export const extensionState = (old: unknown, current: unknown, options: Validati
 export const unchangedInDeletion: Rule<ExtensionState> = {
   id: 'V-EXT-02b',
   sentence: 'The spec of an extension resource in deletion does not change.',
-  condition: 'Forbidden at spec when deletionTimestamp is set and the specs differ semantically; immutable fields are not checked then.',
+  condition:
+    'Forbidden at spec when deletionTimestamp is set and the specs differ semantically; immutable fields are not checked then.',
   source: 'ValidateWorkerUpdate, ValidateOperatingSystemConfigUpdate',
   decisive: true,
   messages: { 'V-EXT-02b': 'cannot change while the object is being deleted' },
   check: ({ old, current }) =>
-    old && current.isInDeletion && !semanticallyEqual(old.spec, current.spec) ? [forbidden(fieldPath('spec'))] : [],
+    old && current.isInDeletion && !semanticallyEqual(old.spec, current.spec)
+      ? [forbidden(fieldPath('spec'))]
+      : [],
 };
 
 /** After such a change, the extension that created the resources would no longer clean them up. */
 const immutable = (fields: readonly string[]): Rule<ExtensionState> => ({
   id: 'V-EXT-02c',
   sentence: 'The type, region and purpose of an extension resource are immutable.',
-  condition: 'Invalid when type or region of a Worker, or type or purpose of an OperatingSystemConfig, differs from before.',
+  condition:
+    'Invalid when type or region of a Worker, or type or purpose of an OperatingSystemConfig, differs from before.',
   source: 'ValidateWorkerUpdate, ValidateOperatingSystemConfigUpdate',
   messages: { 'V-EXT-02c': 'cannot change from {from} to {to}' },
   check: ({ old, current }) =>
     fields
-      .map((field) => ({ field, from: memberAt(old?.spec, field) ?? '', to: memberAt(current.spec, field) ?? '' }))
+      .map((field) => ({
+        field,
+        from: memberAt(old?.spec, field) ?? '',
+        to: memberAt(current.spec, field) ?? '',
+      }))
       .filter(({ from, to }) => old !== undefined && from !== to)
       .map(({ field, from, to }) => invalid(fieldPath('spec', field), to, { field, from, to })),
 });
@@ -94,13 +122,22 @@ const immutable = (fields: readonly string[]): Rule<ExtensionState> => ({
 export const immutableWorkerFields: Rule<ExtensionState> = immutable(['type', 'region']);
 
 /** Type and purpose determine which extension handles it, and how. */
-export const immutableOperatingSystemConfigFields: Rule<ExtensionState> = immutable(['type', 'purpose']);
+export const immutableOperatingSystemConfigFields: Rule<ExtensionState> = immutable([
+  'type',
+  'purpose',
+]);
 
 const architectures: readonly unknown[] = ['amd64', 'arm64'];
 
-const emptyString = (parent: unknown, path: FieldPath, ...names: readonly string[]): readonly Finding[] => {
+const emptyString = (
+  parent: unknown,
+  path: FieldPath,
+  ...names: readonly string[]
+): readonly Finding[] => {
   const value = memberAt(parent, ...names);
-  return typeof value === 'string' && value !== '' ? [] : [required(path.child(...names), undefined, { field: names.join('.') })];
+  return typeof value === 'string' && value !== ''
+    ? []
+    : [required(path.child(...names), undefined, { field: names.join('.') })];
 };
 
 const poolFindings = (pool: unknown, index: number): readonly Finding[] => {
@@ -113,15 +150,22 @@ const poolFindings = (pool: unknown, index: number): readonly Finding[] => {
     ...emptyString(pool, path, 'name'),
     ...(architecture === undefined || architectures.includes(architecture)
       ? []
-      : [notSupported(path.child('architecture'), architecture, { value: architecture, supported: architectures })]),
+      : [
+          notSupported(path.child('architecture'), architecture, {
+            value: architecture,
+            supported: architectures,
+          }),
+        ]),
   ];
 };
 
 /** A provider extension needs these fields to create machines. In-place restrictions are enforced on the Shoot, not here. */
 export const workerFields: Rule<ExtensionState> = {
   id: 'V-EXT-02',
-  sentence: 'A Worker has a type, region and secret, and each pool has a name, machine type and image.',
-  condition: 'Required for each that is missing or empty; NotSupported for an architecture other than amd64 and arm64.',
+  sentence:
+    'A Worker has a type, region and secret, and each pool has a name, machine type and image.',
+  condition:
+    'Required for each that is missing or empty; NotSupported for an architecture other than amd64 and arm64.',
   source: 'ValidateWorker of the extensions API',
   messages: { 'V-EXT-02': 'must be set to a supported value' },
   check: ({ current: { spec } }) => [
@@ -133,16 +177,24 @@ export const workerFields: Rule<ExtensionState> = {
 };
 
 const missing = (parent: unknown, path: FieldPath, names: readonly string[]): readonly Finding[] =>
-  names.filter((name) => memberAt(parent, name) === undefined).map((name) => required(path.child(name), undefined, { field: name }));
+  names
+    .filter((name) => memberAt(parent, name) === undefined)
+    .map((name) => required(path.child(name), undefined, { field: name }));
 
 const specPath = fieldPath('spec');
 const updatePath = fieldPath('status', 'inPlaceUpdates', 'osUpdate');
 
 const specFindings = ({ current: { spec }, settings }: ExtensionState): readonly Finding[] => {
   const section = memberAt(spec, 'inPlaceUpdates');
-  const shipped = section === undefined ? [] : missing(section, specPath.child('inPlaceUpdates'), ['kubelet', 'operatingSystemVersion']);
+  const shipped =
+    section === undefined
+      ? []
+      : missing(section, specPath.child('inPlaceUpdates'), ['kubelet', 'operatingSystemVersion']);
   const gepNames = ['osVersion', 'kubeletVersion'];
-  const isGep = settings.vocabulary === 'gep' && section === undefined && gepNames.some((name) => memberAt(spec, name) !== undefined);
+  const isGep =
+    settings.vocabulary === 'gep' &&
+    section === undefined &&
+    gepNames.some((name) => memberAt(spec, name) !== undefined);
   return [...shipped, ...(isGep ? missing(spec, specPath, gepNames) : [])];
 };
 
@@ -150,14 +202,16 @@ const statusFindings = ({ current: { object } }: ExtensionState): readonly Findi
   const given = memberAt(object, 'status', 'inPlaceUpdates', 'osUpdate');
   if (given === undefined) return [];
   // GEP-0031 shows a list.
-  if (Array.isArray(given)) return given.flatMap((each, index) => missing(each, updatePath.index(index), ['command']));
+  if (Array.isArray(given))
+    return given.flatMap((each, index) => missing(each, updatePath.index(index), ['command']));
   return missing(given, updatePath, ['command']);
 };
 
 /** A node that is given only one of its target versions would report success without reaching the other. */
 export const inPlaceSectionComplete: Rule<ExtensionState> = {
   id: 'V-EXT-01',
-  sentence: 'An OperatingSystemConfig that asks for an in-place update names both versions, and its status names a command.',
+  sentence:
+    'An OperatingSystemConfig that asks for an in-place update names both versions, and its status names a command.',
   condition:
     'Required for each of kubelet and operatingSystemVersion missing from spec.inPlaceUpdates (an empty string is accepted), and for command missing from status.inPlaceUpdates.osUpdate.',
   source: 'CustomResourceDefinition operatingsystemconfigs.extensions.gardener.cloud',
@@ -167,7 +221,11 @@ export const inPlaceSectionComplete: Rule<ExtensionState> = {
 };
 
 /** A Worker: no rule about strategies, versions or in-place sections. */
-export const workerRules: readonly Block<ExtensionState>[] = [[readable], [unchangedInDeletion, immutableWorkerFields], [workerFields]];
+export const workerRules: readonly Block<ExtensionState>[] = [
+  [readable],
+  [unchangedInDeletion, immutableWorkerFields],
+  [workerFields],
+];
 
 /** An OperatingSystemConfig. */
 export const operatingSystemConfigRules: readonly Block<ExtensionState>[] = [

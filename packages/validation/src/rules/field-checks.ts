@@ -6,7 +6,10 @@ import { fieldPath, invalid, notSupported, type FieldPath, type Finding } from '
 export type Findings = readonly Finding[];
 
 /** The findings of all items. Unlike `flatMap`, it costs almost nothing when there are none, which is the usual case. */
-export function collect<T>(items: readonly T[], check: (item: T, index: number) => Findings): Findings {
+export function collect<T>(
+  items: readonly T[],
+  check: (item: T, index: number) => Findings,
+): Findings {
   const found: Finding[] = [];
   for (let index = 0; index < items.length; index += 1) {
     const more = check(items[index] as T, index);
@@ -16,23 +19,35 @@ export function collect<T>(items: readonly T[], check: (item: T, index: number) 
 }
 
 /** Checks one field of every pool that sets it. */
-export function inPools({ pools }: ShootView, field: string, check: (value: unknown, path: FieldPath, pool: Pool) => Findings): Findings {
+export function inPools(
+  { pools }: ShootView,
+  field: string,
+  check: (value: unknown, path: FieldPath, pool: Pool) => Findings,
+): Findings {
   const found: Finding[] = [];
   for (const pool of pools) {
     const value = pool.worker[field] === undefined ? undefined : memberAt(pool.worker, field);
-    if (value !== undefined) for (const each of check(value, pool.path.child(field), pool)) found.push(each);
+    if (value !== undefined)
+      for (const each of check(value, pool.path.child(field), pool)) found.push(each);
   }
   return found;
 }
 
 /** Reports the problem `unknown` for a value that is set and is not one of `supported`. */
 export const oneOf = (value: unknown, path: FieldPath, supported: readonly unknown[]): Findings =>
-  value === undefined || supported.includes(value) ? [] : [notSupported(path, value, { problem: 'unknown', value, supported })];
+  value === undefined || supported.includes(value)
+    ? []
+    : [notSupported(path, value, { problem: 'unknown', value, supported })];
 
 /** Reports every key that occurred earlier in the list. */
-export function repeated(keys: readonly string[], report: (key: string, index: number) => Finding): Findings {
+export function repeated(
+  keys: readonly string[],
+  report: (key: string, index: number) => Finding,
+): Findings {
   const seen = new Set<string>();
-  return collect(keys, (key, index) => (seen.size === seen.add(key).size ? [report(key, index)] : []));
+  return collect(keys, (key, index) =>
+    seen.size === seen.add(key).size ? [report(key, index)] : [],
+  );
 }
 
 /** The string in a field. Empty when it is absent, as it is for the server. */
@@ -51,7 +66,10 @@ export function numberAt(parent: unknown, name: string): number {
  * Checks the kubelet settings of the Shoot and of each pool that has a `kubernetes` section. Such a pool may run an older version,
  * so the server checks the settings that it inherits again, at the pool.
  */
-export function inKubelets(shoot: ShootView, check: (kubelet: unknown, path: FieldPath, version: string) => Findings): Findings {
+export function inKubelets(
+  shoot: ShootView,
+  check: (kubelet: unknown, path: FieldPath, version: string) => Findings,
+): Findings {
   const ofPools = collect(shoot.pools, ({ kubelet, worker, path, version }) =>
     kubelet === undefined || memberAt(worker, 'kubernetes') === undefined
       ? []
@@ -63,7 +81,10 @@ export function inKubelets(shoot: ShootView, check: (kubelet: unknown, path: Fie
 }
 
 /** The range of a number, of a duration if its ends are strings, or of a quantity that must not be negative. */
-export type Limit = readonly [min: number, max?: number] | readonly [min: string, max?: string] | 'quantity';
+export type Limit =
+  | readonly [min: number, max?: number]
+  | readonly [min: string, max?: string]
+  | 'quantity';
 
 /** Limits by field name. */
 export type Limits = Readonly<Record<string, Limit>>;
@@ -76,27 +97,43 @@ export function secondsOf(value: unknown): number {
 
 /** Whether a value is a quantity of zero or more. The server reads one without digits, such as `Mi`, as zero. */
 export function isAmount(value: unknown): boolean {
-  if (typeof value === 'string' && /^(?=.)(?:\d{1,1000}|[+-]?\.?)(?:[numkMGTPE]|[KMGT]i)?$/.test(value)) return true;
+  if (
+    typeof value === 'string' &&
+    /^(?=.)(?:\d{1,1000}|[+-]?\.?)(?:[numkMGTPE]|[KMGT]i)?$/.test(value)
+  )
+    return true;
   const quantity = parseQuantity(value as string);
   return quantity.ok && quantity.value.nano >= 0n;
 }
 
 const problemOf = (value: unknown, limit: Limit): string | undefined => {
-  if (limit === 'quantity') return isAmount(typeof value === 'string' ? value.trim() : value) ? undefined : 'quantity';
+  if (limit === 'quantity')
+    return isAmount(typeof value === 'string' ? value.trim() : value) ? undefined : 'quantity';
   const [min, max] = limit;
   if (typeof min === 'number') {
     if (typeof value !== 'number') return undefined;
     return value < min ? 'low' : value > Number(max) ? 'high' : undefined;
   }
   // Nearly all durations are plain and only have to be positive, which needs no arithmetic.
-  if (min === '0s' && max === undefined && typeof value === 'string' && /^(?:\d{1,5}[hms]){1,3}$/.test(value)) return undefined;
+  if (
+    min === '0s' &&
+    max === undefined &&
+    typeof value === 'string' &&
+    /^(?:\d{1,5}[hms]){1,3}$/.test(value)
+  )
+    return undefined;
   const seconds = secondsOf(value);
   if (Number.isNaN(seconds)) return 'duration';
-  return seconds < secondsOf(min) ? 'low' : max !== undefined && seconds > secondsOf(max) ? 'high' : undefined;
+  return seconds < secondsOf(min)
+    ? 'low'
+    : max !== undefined && seconds > secondsOf(max)
+      ? 'high'
+      : undefined;
 };
 
 /** Gardener's errors spell some kubelet settings differently than its manifests do. Ours name the same paths as the server. */
-export const spelledInErrors = (field: string): string => field.replace('FS', 'fs').replace('Pids', 'PIDs');
+export const spelledInErrors = (field: string): string =>
+  field.replace('FS', 'fs').replace('Pids', 'PIDs');
 
 /** Checks those fields of a section that are set and have a limit. */
 export const withinLimits = (section: unknown, path: FieldPath, limits: Limits): Findings =>
@@ -105,8 +142,11 @@ export const withinLimits = (section: unknown, path: FieldPath, limits: Limits):
     const value = limit && memberAt(section, field);
     if (limit === undefined || value === undefined) return [];
     const problem = problemOf(value, limit);
-    const range = problem === 'low' ? { min: limit[0] } : problem === 'high' ? { max: limit[1] } : {};
-    return problem === undefined ? [] : [invalid(path.child(spelledInErrors(field)), value, { problem, ...range })];
+    const range =
+      problem === 'low' ? { min: limit[0] } : problem === 'high' ? { max: limit[1] } : {};
+    return problem === undefined
+      ? []
+      : [invalid(path.child(spelledInErrors(field)), value, { problem, ...range })];
   });
 
 /** How far a bound goes: a percentage, a number, or nothing that can be read. */
@@ -120,7 +160,9 @@ export type Bound =
 export function boundOf(given: unknown): Bound {
   if (given === undefined || given === null) return { kind: 'absent' };
   if (!isIntOrPercent(given)) return { kind: 'unreadable' };
-  return typeof given === 'number' ? { kind: 'number', value: given } : { kind: 'percent', value: Number(given.slice(0, -1)) };
+  return typeof given === 'number'
+    ? { kind: 'number', value: given }
+    : { kind: 'percent', value: Number(given.slice(0, -1)) };
 }
 
 const leadingNumber = /^[+-]?\d{1,15}$/;
@@ -131,25 +173,33 @@ const leadingNumber = /^[+-]?\d{1,15}$/;
  */
 export function isZero(given: unknown): boolean {
   const bound = boundOf(given);
-  if (bound.kind === 'unreadable') return !(typeof given === 'string' && leadingNumber.test(given) && Number(given) !== 0);
+  if (bound.kind === 'unreadable')
+    return !(typeof given === 'string' && leadingNumber.test(given) && Number(given) !== 0);
   return bound.kind === 'absent' || bound.value === 0;
 }
 
 // Formats of strings in the Kubernetes API. Lengths are tested first, so that no pattern runs over a huge string.
 
 /** A DNS label of RFC 1123: `cpu-worker`. */
-export const isDnsLabel = (text: string): boolean => text.length <= 63 && /^(?!-)[a-z\d-]*[a-z\d]$/.test(text);
+export const isDnsLabel = (text: string): boolean =>
+  text.length <= 63 && /^(?!-)[a-z\d-]*[a-z\d]$/.test(text);
 
 /** A DNS name of RFC 1123: `example.com`. */
-const isDnsName = (text: string): boolean => text.length <= 253 && /^[a-z\d]+(?:(?:\.|-+)[a-z\d]+)*$/.test(text);
+const isDnsName = (text: string): boolean =>
+  text.length <= 253 && /^[a-z\d]+(?:(?:\.|-+)[a-z\d]+)*$/.test(text);
 
 /** The value of a label or taint; it may be empty. */
-export const isLabelValue = (text: string): boolean => text === '' || (text.length <= 63 && /^(?![-_.])[\w.-]*[A-Za-z\d]$/.test(text));
+export const isLabelValue = (text: string): boolean =>
+  text === '' || (text.length <= 63 && /^(?![-_.])[\w.-]*[A-Za-z\d]$/.test(text));
 
 /** The key of a label or taint: `tier` or `example.com/tier`. */
 export function isLabelKey(text: string): boolean {
   const slash = text.indexOf('/');
-  return slash < text.length - 1 && isLabelValue(text.slice(slash + 1)) && (slash < 0 || isDnsName(text.slice(0, slash)));
+  return (
+    slash < text.length - 1 &&
+    isLabelValue(text.slice(slash + 1)) &&
+    (slash < 0 || isDnsName(text.slice(0, slash)))
+  );
 }
 
 /** The length in UTF-8, which is what the server's limits count. */
@@ -168,7 +218,9 @@ export const isSysctlKey = (text: string): boolean =>
   text
     .split('.')
     .every(
-      (part, index, { length }) => part.length <= 255 && (index < length - 1 ? /^(?:\*|(?![_/])[\w/-]+)$/ : /^[\w/-]*[a-z\d]$/i).test(part),
+      (part, index, { length }) =>
+        part.length <= 255 &&
+        (index < length - 1 ? /^(?:\*|(?![_/])[\w/-]+)$/ : /^[\w/-]*[a-z\d]$/i).test(part),
     );
 
 const registry = /^(?:[a-z\d]+(?:(?:\.|-+)[a-z\d]+)*|\[[a-f\d:]+\])(?::\d+)?\//i;
@@ -187,10 +239,16 @@ const base64 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/
 export function isPemCertificate(text: string): boolean {
   // The length of a certificate is read from two bytes, so a longer block can't match.
   const block = text.slice(text.search(/^-----BEGIN /m)).slice(0, 200_000);
-  const body = /^-----BEGIN CERTIFICATE-----[ \t\r]*\n([^-]*)\n-----END CERTIFICATE-----/.exec(block)?.[1]?.replace(/\s/g, '') ?? '';
+  const body =
+    /^-----BEGIN CERTIFICATE-----[ \t\r]*\n([^-]*)\n-----END CERTIFICATE-----/
+      .exec(block)?.[1]
+      ?.replace(/\s/g, '') ?? '';
   if (body.length % 4 !== 0 || !/^MI[A-Za-z\d+/]+={0,2}$/.test(body)) return false;
   // The first four bytes: 30 82 and a length of two bytes, or 30 81 and a length of one.
-  const head = Math.floor([0, 1, 2, 3, 4, 5].reduce((bits, index) => bits * 64 + base64.indexOf(body.charAt(index)), 0) / 16);
+  const head = Math.floor(
+    [0, 1, 2, 3, 4, 5].reduce((bits, index) => bits * 64 + base64.indexOf(body.charAt(index)), 0) /
+      16,
+  );
   const declared = head >> 16 === 0x3082 ? 4 + (head & 0xffff) : 3 + ((head >> 8) & 0xff);
   return declared === Math.floor((body.replaceAll('=', '').length * 3) / 4);
 }

@@ -9,16 +9,28 @@ import { type Findings, isLabelValue, repeated } from './field-checks.js';
 const strategies = ['patch', 'minor', 'major'];
 const knownArchitectures = ['amd64', 'arm64'];
 
-const outside = (values: readonly string[], supported: readonly string[], at: (index: number) => ImageVersion['path']): Findings =>
+const outside = (
+  values: readonly string[],
+  supported: readonly string[],
+  at: (index: number) => ImageVersion['path'],
+): Findings =>
   values.flatMap((value, index) =>
-    supported.includes(value) ? [] : notSupported(at(index), value, { problem: 'unknown', value, supported }),
+    supported.includes(value)
+      ? []
+      : notSupported(at(index), value, { problem: 'unknown', value, supported }),
   );
 
-function runtimeFindings({ path, entry, kubeletVersionConstraint: constraint }: ImageVersion): Findings {
+function runtimeFindings({
+  path,
+  entry,
+  kubeletVersionConstraint: constraint,
+}: ImageVersion): Findings {
   const [cris, at] = [entriesOf(memberAt(entry, 'cri')), path.child('cri')];
   const names = cris.map((cri) => textOf(memberAt(cri, 'name')) ?? '');
   return [
-    ...repeated(names, (value, index) => duplicate(at.index(index), value, { problem: 'twice', value })),
+    ...repeated(names, (value, index) =>
+      duplicate(at.index(index), value, { problem: 'twice', value }),
+    ),
     ...outside(names, ['containerd'], (index) => at.index(index).child('name')),
     ...cris.flatMap((cri, place) => {
       const [types, typeAt] = [
@@ -26,20 +38,32 @@ function runtimeFindings({ path, entry, kubeletVersionConstraint: constraint }: 
         (index: number) => at.index(place).child('containerRuntimes').index(index).child('type'),
       ];
       return [
-        ...types.flatMap((value, index) => (value !== '' && isLabelValue(value) ? [] : invalid(typeAt(index), value, { problem: 'name' }))),
-        ...repeated(types, (value, index) => duplicate(typeAt(index), value, { problem: 'twice', value })),
+        ...types.flatMap((value, index) =>
+          value !== '' && isLabelValue(value)
+            ? []
+            : invalid(typeAt(index), value, { problem: 'name' }),
+        ),
+        ...repeated(types, (value, index) =>
+          duplicate(typeAt(index), value, { problem: 'twice', value }),
+        ),
       ];
     }),
     ...(constraint === undefined || isConstraint(constraint)
       ? []
-      : [invalid(path.child('kubeletVersionConstraint'), constraint, { problem: 'constraint', value: constraint })]),
+      : [
+          invalid(path.child('kubeletVersionConstraint'), constraint, {
+            problem: 'constraint',
+            value: constraint,
+          }),
+        ]),
   ];
 }
 
 /** Maintenance and admission read these to choose a version for a pool. */
 export const knownImageSettings: Rule<VersionLists> = {
   id: 'V-CP-10',
-  sentence: 'An image has a known update strategy, and its versions have known runtimes and a readable kubelet constraint.',
+  sentence:
+    'An image has a known update strategy, and its versions have known runtimes and a readable kubelet constraint.',
   condition:
     'NotSupported for another strategy or CRI; Duplicate for a repeated CRI or runtime; Invalid for a malformed runtime or constraint.',
   source: 'ValidateMachineImage, validateContainerRuntimesInterfaces',
@@ -58,33 +82,64 @@ export const knownImageSettings: Rule<VersionLists> = {
 };
 
 const flavorArchitectures = (entry: unknown): readonly string[] =>
-  entriesOf(memberAt(entry, 'capabilityFlavors')).flatMap((each) => textsOf(memberAt(each, 'architecture')));
+  entriesOf(memberAt(entry, 'capabilityFlavors')).flatMap((each) =>
+    textsOf(memberAt(each, 'architecture')),
+  );
 
-function flavorFindings({ path, entry }: ImageVersion, { capabilities, parent, isMigration }: VersionLists): Findings {
-  const [listed, given] = [textsOf(memberAt(entry, 'architectures')), entriesOf(memberAt(entry, 'capabilityFlavors'))];
-  const [at, architectureAt] = [path.child('capabilityFlavors'), (index: number) => path.child('architectures').index(index)];
+function flavorFindings(
+  { path, entry }: ImageVersion,
+  { capabilities, parent, isMigration }: VersionLists,
+): Findings {
+  const [listed, given] = [
+    textsOf(memberAt(entry, 'architectures')),
+    entriesOf(memberAt(entry, 'capabilityFlavors')),
+  ];
+  const [at, architectureAt] = [
+    path.child('capabilityFlavors'),
+    (index: number) => path.child('architectures').index(index),
+  ];
   if (capabilities.size === 0) {
-    const refused = given.length > 0 && parent === undefined && !isMigration ? [forbidden(at, undefined, { problem: 'undefined' })] : [];
+    const refused =
+      given.length > 0 && parent === undefined && !isMigration
+        ? [forbidden(at, undefined, { problem: 'undefined' })]
+        : [];
     const derived = listed.length === 0 && parent !== undefined ? flavorArchitectures(entry) : [];
-    return [...refused, ...outside(listed, knownArchitectures, architectureAt), ...outside(derived, knownArchitectures, () => at)];
+    return [
+      ...refused,
+      ...outside(listed, knownArchitectures, architectureAt),
+      ...outside(derived, knownArchitectures, () => at),
+    ];
   }
   const offered = capabilities.get('architecture') ?? [];
-  const isDerived = given.length === 0 && (parent !== undefined || (isMigration && offered.length > 1));
-  const flavors = isDerived ? (listed.length > 0 || !isMigration ? listed : ['amd64']).map((each) => ({ architecture: [each] })) : given;
-  if (flavors.length === 0 && offered.length > 1) return [required(at, undefined, { problem: 'flavor' })];
+  const isDerived =
+    given.length === 0 && (parent !== undefined || (isMigration && offered.length > 1));
+  const flavors = isDerived
+    ? (listed.length > 0 || !isMigration ? listed : ['amd64']).map((each) => ({
+        architecture: [each],
+      }))
+    : given;
+  if (flavors.length === 0 && offered.length > 1)
+    return [required(at, undefined, { problem: 'flavor' })];
   const ofFlavors = flavors.map((each) => textsOf(memberAt(each, 'architecture')));
-  const covered = ofFlavors.flat().length === 0 && offered.length === 1 ? offered : ofFlavors.flat();
+  const covered =
+    ofFlavors.flat().length === 0 && offered.length === 1 ? offered : ofFlavors.flat();
   return [
     ...ofFlavors.flatMap(({ length }, index) =>
       length > 1 || (length === 0 && offered.length > 1)
-        ? (length > 1 ? invalid : required)(at.index(index).child('architecture'), undefined, { problem: 'flavor' })
+        ? (length > 1 ? invalid : required)(at.index(index).child('architecture'), undefined, {
+            problem: 'flavor',
+          })
         : [],
     ),
-    ...(listed.every((each) => covered.includes(each)) ? [] : [invalid(path.child('architectures'), listed, { problem: 'conflict' })]),
+    ...(listed.every((each) => covered.includes(each))
+      ? []
+      : [invalid(path.child('architectures'), listed, { problem: 'conflict' })]),
     ...flavors.flatMap((flavor, place) =>
       Object.entries(membersOf(flavor)).flatMap(([name, values]) =>
         capabilities.has(name)
-          ? outside(textsOf(values), capabilities.get(name)!, (index) => at.index(place).child(name).index(index))
+          ? outside(textsOf(values), capabilities.get(name)!, (index) =>
+              at.index(place).child(name).index(index),
+            )
           : outside([name], [...capabilities.keys()], () => at.index(place)),
       ),
     ),
@@ -94,7 +149,8 @@ function flavorFindings({ path, entry }: ImageVersion, { capabilities, parent, i
 /** A pool gets an image version only if one of its flavors fits the machine type. */
 export const knownFlavors: Rule<VersionLists> = {
   id: 'V-CP-11',
-  sentence: "The architectures and flavors of an image version agree with each other, and with the profile's capabilities.",
+  sentence:
+    "The architectures and flavors of an image version agree with each other, and with the profile's capabilities.",
   condition:
     'NotSupported for an unknown architecture, capability or value; Forbidden for flavors without machineCapabilities; Required or Invalid unless each flavor has one architecture.',
   exceptions: 'A NamespacedCloudProfile may use either form, whatever its parent uses.',
@@ -105,42 +161,69 @@ export const knownFlavors: Rule<VersionLists> = {
     'V-CP-11/flavor': 'each version needs flavors with exactly one architecture each',
     'V-CP-11/conflict': 'names an architecture that no flavor has',
   },
-  check: (state) => state.own.versions.filter((each) => isDefinedHere(each, state)).flatMap((each) => flavorFindings(each, state)),
+  check: (state) =>
+    state.own.versions
+      .filter((each) => isDefinedHere(each, state))
+      .flatMap((each) => flavorFindings(each, state)),
 };
 
 /** The server fills in no defaults in a NamespacedCloudProfile. */
 export const additionsComplete: Rule<VersionLists> = {
   id: 'V-NCP-06',
-  sentence: 'What a NamespacedCloudProfile adds is complete, and it leaves classifications of Kubernetes to its parent.',
+  sentence:
+    'What a NamespacedCloudProfile adds is complete, and it leaves classifications of Kubernetes to its parent.',
   condition:
     'Required at cri of a new version, and at updateStrategy and architectures of a new image; Forbidden at the classification of a Kubernetes version, and at a changed updateStrategy of an image that the parent has.',
   source: 'ValidateMachineImageAdditionalConfig, validateMachineImageOverrides',
   messages: {
-    'V-NCP-06/missing': 'must be set, for example to {example}: a NamespacedCloudProfile gets no defaults',
+    'V-NCP-06/missing':
+      'must be set, for example to {example}: a NamespacedCloudProfile gets no defaults',
     'V-NCP-06/classification': 'belongs to the parent; remove it',
     'V-NCP-06/strategy': 'cannot be changed, because the parent has image {image}',
   },
   check(state) {
     const { own, old, parent, capabilities } = state;
-    const missing = (path: ImageVersion['path'], example: string) => required(path, undefined, { problem: 'missing', example });
-    const lacks = ({ entry }: ImageVersion, field: string): boolean => entriesOf(memberAt(entry, field)).length === 0;
+    const missing = (path: ImageVersion['path'], example: string) =>
+      required(path, undefined, { problem: 'missing', example });
+    const lacks = ({ entry }: ImageVersion, field: string): boolean =>
+      entriesOf(memberAt(entry, field)).length === 0;
     const ofImages = own.images.flatMap(({ name, path, updateStrategy, versions }) => {
-      const [inherited, before] = [parent, old].map((catalog) => catalog?.images.find((each) => each.name === name));
+      const [inherited, before] = [parent, old].map((catalog) =>
+        catalog?.images.find((each) => each.name === name),
+      );
       const added = versions.filter((each) => isDefinedHere(each, state));
       const isBare = (each: ImageVersion): boolean =>
-        capabilities.size === 0 && lacks(each, 'architectures') && flavorArchitectures(each.entry).length === 0;
-      const isChanged = inherited && before && (before.updateStrategy ?? '') !== (updateStrategy ?? '');
+        capabilities.size === 0 &&
+        lacks(each, 'architectures') &&
+        flavorArchitectures(each.entry).length === 0;
+      const isChanged =
+        inherited && before && (before.updateStrategy ?? '') !== (updateStrategy ?? '');
       return [
-        ...(!inherited && updateStrategy === undefined ? [missing(path.child('updateStrategy'), 'major')] : []),
-        ...(isChanged ? [forbidden(path.child('updateStrategy'), updateStrategy, { problem: 'strategy', image: name })] : []),
-        ...added.filter((each) => lacks(each, 'cri')).map((each) => missing(each.path.child('cri'), '[{name: containerd}]')),
-        ...added.filter((each) => !inherited && isBare(each)).map((each) => missing(each.path.child('architectures'), '[amd64]')),
+        ...(!inherited && updateStrategy === undefined
+          ? [missing(path.child('updateStrategy'), 'major')]
+          : []),
+        ...(isChanged
+          ? [
+              forbidden(path.child('updateStrategy'), updateStrategy, {
+                problem: 'strategy',
+                image: name,
+              }),
+            ]
+          : []),
+        ...added
+          .filter((each) => lacks(each, 'cri'))
+          .map((each) => missing(each.path.child('cri'), '[{name: containerd}]')),
+        ...added
+          .filter((each) => !inherited && isBare(each))
+          .map((each) => missing(each.path.child('architectures'), '[amd64]')),
       ];
     });
     const classified = own.kubernetes.filter(({ classification }) => classification !== undefined);
     return [
       ...ofImages,
-      ...classified.map(({ path }) => forbidden(path.child('classification'), undefined, { problem: 'classification' })),
+      ...classified.map(({ path }) =>
+        forbidden(path.child('classification'), undefined, { problem: 'classification' }),
+      ),
     ];
   },
 };

@@ -8,7 +8,15 @@ import {
   type Settings,
   type ValidationOptions,
 } from '../model/input.js';
-import { fieldPath, invalid, required, type Block, type FieldPath, type Finding, type Rule } from '../rule.js';
+import {
+  fieldPath,
+  invalid,
+  required,
+  type Block,
+  type FieldPath,
+  type Finding,
+  type Rule,
+} from '../rule.js';
 import { readable } from './structure.js';
 
 /** A MachineDeployment as the rules see it. */
@@ -35,12 +43,21 @@ const strategyPath: FieldPath = spec.child('strategy', 'type');
 const inPlacePath: FieldPath = spec.child('strategy', 'inPlaceUpdate');
 
 /** Context for rules about a MachineDeployment of any shape. */
-export function machineDeploymentState(machineDeployment: unknown, options: ValidationOptions): MachineDeploymentState {
+export function machineDeploymentState(
+  machineDeployment: unknown,
+  options: ValidationOptions,
+): MachineDeploymentState {
   const read = createReader();
   const given = read.object(memberAt(membersOf(machineDeployment), 'spec'), spec);
   const strategy = read.text(given, spec, 'strategy', 'type') ?? '';
-  const section = read.members(given, spec, 'strategy', strategy === 'RollingUpdate' ? 'rollingUpdate' : 'inPlaceUpdate');
-  const text = (...names: readonly string[]): string => read.text(given, spec, 'template', 'spec', 'class', ...names) ?? '';
+  const section = read.members(
+    given,
+    spec,
+    'strategy',
+    strategy === 'RollingUpdate' ? 'rollingUpdate' : 'inPlaceUpdate',
+  );
+  const text = (...names: readonly string[]): string =>
+    read.text(given, spec, 'template', 'spec', 'class', ...names) ?? '';
   return {
     settings: settingsOf(options),
     replicas: memberAt(given, 'replicas'),
@@ -78,9 +95,13 @@ export const knownStrategy: Rule<MachineDeploymentState> = {
   sentence: 'A MachineDeployment names the strategy Recreate, RollingUpdate or InPlaceUpdate.',
   condition: 'Invalid at spec.strategy.type for anything else, empty included.',
   source: 'machine-controller-manager ValidateMachineDeployment',
-  messages: { 'V-MD-01': '"{strategy}" is not a strategy: use Recreate, RollingUpdate or InPlaceUpdate' },
+  messages: {
+    'V-MD-01': '"{strategy}" is not a strategy: use Recreate, RollingUpdate or InPlaceUpdate',
+  },
   check: ({ strategy }) =>
-    ['Recreate', 'RollingUpdate', 'InPlaceUpdate'].includes(strategy) ? [] : [invalid(strategyPath, strategy, { strategy })],
+    ['Recreate', 'RollingUpdate', 'InPlaceUpdate'].includes(strategy)
+      ? []
+      : [invalid(strategyPath, strategy, { strategy })],
 };
 
 /** The number of machines that a bound means; NaN if it is neither a number nor a percentage. */
@@ -90,22 +111,36 @@ const machinesOf = (given: unknown, total: unknown): number => {
   return Math.ceil((Number.parseFloat(given) * (typeof total === 'number' ? total : 0)) / 100);
 };
 
-const boundFindings = (path: FieldPath, bound: string, given: unknown, total: unknown): readonly Finding[] => {
+const boundFindings = (
+  path: FieldPath,
+  bound: string,
+  given: unknown,
+  total: unknown,
+): readonly Finding[] => {
   const machines = machinesOf(given, total);
   if (Number.isInteger(machines) && machines >= -(2 ** 31) && machines < 2 ** 31) return [];
-  return [required(path.child(bound), given, { problem: given === undefined ? 'missing' : 'form', bound })];
+  return [
+    required(path.child(bound), given, {
+      problem: given === undefined ? 'missing' : 'form',
+      bound,
+    }),
+  ];
 };
 
 /** The bounds have no default. They are required even for manual updates, which ignore them. */
 export const inPlaceBounds: Rule<MachineDeploymentState> = {
   id: 'V-MD-02',
-  sentence: 'A MachineDeployment of type InPlaceUpdate or RollingUpdate gives maxSurge and maxUnavailable.',
-  condition: 'Required for a missing section, and for each bound that is missing or does not resolve to a 32-bit integer.',
-  exceptions: 'Both bounds may be zero or above 100%. Upstream also accepts negative bounds; STRICT-06 does not.',
+  sentence:
+    'A MachineDeployment of type InPlaceUpdate or RollingUpdate gives maxSurge and maxUnavailable.',
+  condition:
+    'Required for a missing section, and for each bound that is missing or does not resolve to a 32-bit integer.',
+  exceptions:
+    'Both bounds may be zero or above 100%. Upstream also accepts negative bounds; STRICT-06 does not.',
   source: 'machine-controller-manager ValidateMachineDeployment',
   since: 'machine-controller-manager 0.58',
   messages: {
-    'V-MD-02/missing': 'must be set to an integer or a percentage, even when nodes are selected by hand',
+    'V-MD-02/missing':
+      'must be set to an integer or a percentage, even when nodes are selected by hand',
     'V-MD-02/form': 'must be an integer or a percentage such as 25%, and stay below 2^31 machines',
     'V-MD-02/section': 'must be set for the strategy {strategy}, with maxSurge and maxUnavailable',
   },
@@ -113,7 +148,10 @@ export const inPlaceBounds: Rule<MachineDeploymentState> = {
     if (!isInPlace && strategy !== 'RollingUpdate') return [];
     const path = isInPlace ? inPlacePath : fieldPath('spec', 'strategy', 'rollingUpdate');
     if (lacksSection) return [required(path, undefined, { problem: 'section', strategy })];
-    return [...boundFindings(path, 'maxUnavailable', maxUnavailable, total), ...boundFindings(path, 'maxSurge', maxSurge, total)];
+    return [
+      ...boundFindings(path, 'maxUnavailable', maxUnavailable, total),
+      ...boundFindings(path, 'maxSurge', maxSurge, total),
+    ];
   },
 };
 
@@ -121,19 +159,25 @@ export const inPlaceBounds: Rule<MachineDeploymentState> = {
 export const orchestrationType: Rule<MachineDeploymentState> = {
   id: 'V-MD-03',
   sentence: 'A MachineDeployment of type InPlaceUpdate says who selects nodes.',
-  condition: 'Invalid unless orchestrationType is exactly Auto or Manual; in the GEP-0031 vocabulary auto and manual will do as well.',
+  condition:
+    'Invalid unless orchestrationType is exactly Auto or Manual; in the GEP-0031 vocabulary auto and manual will do as well.',
   source: 'machine-controller-manager ValidateMachineDeployment',
   since: 'machine-controller-manager 0.58',
   messages: {
     'V-MD-03': 'must be Auto or Manual',
-    'V-MD-03/vocabulary': 'must be Auto or Manual: {value} is the spelling of GEP-0031, which counts only if the option vocabulary is gep',
+    'V-MD-03/vocabulary':
+      'must be Auto or Manual: {value} is the spelling of GEP-0031, which counts only if the option vocabulary is gep',
   },
   check: ({ isInPlace, lacksSection, orchestrationType: given, settings }) => {
     const isOfProposal = given === 'auto' || given === 'manual';
-    const isKnown = given === 'Auto' || given === 'Manual' || (isOfProposal && settings.vocabulary === 'gep');
+    const isKnown =
+      given === 'Auto' || given === 'Manual' || (isOfProposal && settings.vocabulary === 'gep');
     if (!isInPlace || lacksSection || isKnown) return [];
     return [
-      invalid(inPlacePath.child('orchestrationType'), given ?? '', { value: given ?? '', ...(isOfProposal && { problem: 'vocabulary' }) }),
+      invalid(inPlacePath.child('orchestrationType'), given ?? '', {
+        value: given ?? '',
+        ...(isOfProposal && { problem: 'vocabulary' }),
+      }),
     ];
   },
 };
@@ -142,12 +186,20 @@ export const orchestrationType: Rule<MachineDeploymentState> = {
 export const selectorMatchesTemplate: Rule<MachineDeploymentState> = {
   id: 'V-MD-04',
   sentence: 'The selector of a MachineDeployment selects the machines of its template.',
-  condition: 'Required at spec.selector.matchLabels when a label of it is missing in the template or has another value.',
+  condition:
+    'Required at spec.selector.matchLabels when a label of it is missing in the template or has another value.',
   source: 'machine-controller-manager ValidateMachineDeployment',
-  messages: { 'V-MD-04': 'label {label} is missing or different in spec.template.metadata.labels: make both agree' },
+  messages: {
+    'V-MD-04':
+      'label {label} is missing or different in spec.template.metadata.labels: make both agree',
+  },
   check: ({ matchLabels, templateLabels }) => {
-    const label = Object.keys(matchLabels).find((name) => (matchLabels[name] ?? '') !== (memberAt(templateLabels, name) ?? ''));
-    return label === undefined ? [] : [required(fieldPath('spec', 'selector', 'matchLabels'), undefined, { label })];
+    const label = Object.keys(matchLabels).find(
+      (name) => (matchLabels[name] ?? '') !== (memberAt(templateLabels, name) ?? ''),
+    );
+    return label === undefined
+      ? []
+      : [required(fieldPath('spec', 'selector', 'matchLabels'), undefined, { label })];
   },
 };
 
@@ -160,7 +212,10 @@ export const machineClass: Rule<MachineDeploymentState> = {
   messages: { 'V-MD-05': 'must be set' },
   check: ({ classKind, className }) => {
     const path = fieldPath('spec', 'template', 'spec', 'class');
-    return [...(classKind === '' ? [required(path.child('kind'))] : []), ...(className === '' ? [required(path.child('name'))] : [])];
+    return [
+      ...(classKind === '' ? [required(path.child('kind'))] : []),
+      ...(className === '' ? [required(path.child('name'))] : []),
+    ];
   },
 };
 
@@ -178,11 +233,21 @@ export const boundsMakeSense: Rule<MachineDeploymentState> = {
   check: ({ isInPlace, maxSurge, maxUnavailable }) =>
     Object.entries({ maxUnavailable, maxSurge })
       .filter(([, given]) => isInPlace && machinesOf(given, 100) < 0)
-      .map(([bound, given]) => invalid(inPlacePath.child(bound), given, { problem: 'negative', bound })),
+      .map(([bound, given]) =>
+        invalid(inPlacePath.child(bound), given, { problem: 'negative', bound }),
+      ),
 };
 
 /** A MachineDeployment by itself. */
 export const machineDeploymentRules: readonly Block<MachineDeploymentState>[] = [
   [readable],
-  [replicas, knownStrategy, inPlaceBounds, orchestrationType, selectorMatchesTemplate, machineClass, boundsMakeSense],
+  [
+    replicas,
+    knownStrategy,
+    inPlaceBounds,
+    orchestrationType,
+    selectorMatchesTemplate,
+    machineClass,
+    boundsMakeSense,
+  ],
 ];

@@ -32,9 +32,19 @@ import {
   imageVersionPresent,
   noImageDowngrade,
 } from './shoot/machine-stays.js';
-import { knownArchitecture, knownContainerRuntime, machineFields, volumes } from './shoot/machine.js';
+import {
+  knownArchitecture,
+  knownContainerRuntime,
+  machineFields,
+  volumes,
+} from './shoot/machine.js';
 import { nodeCABundle, nodeMetadata, nodeSysctls, nodeTaints } from './shoot/node-settings.js';
-import { imageFitsMachineType, machineTypeOffered, reservedBelowCapacity, volumeOffered } from './shoot/offered-hardware.js';
+import {
+  imageFitsMachineType,
+  machineTypeOffered,
+  reservedBelowCapacity,
+  volumeOffered,
+} from './shoot/offered-hardware.js';
 import {
   exactMinimum,
   imageAvailable,
@@ -52,8 +62,21 @@ import {
   rolloutWorkersOperation,
   rotateRolloutWorkersOperation,
 } from './shoot/operations.js';
-import { profileSwitch, regionOffered, sameProvider, unchangedInMigration, withinNodeLimit, zonesOffered } from './shoot/placement.js';
-import { controllerSettings, poolName, poolSize, roomForSystemComponents, uniquePoolNames } from './shoot/pool-size.js';
+import {
+  profileSwitch,
+  regionOffered,
+  sameProvider,
+  unchangedInMigration,
+  withinNodeLimit,
+  zonesOffered,
+} from './shoot/placement.js';
+import {
+  controllerSettings,
+  poolName,
+  poolSize,
+  roomForSystemComponents,
+  uniquePoolNames,
+} from './shoot/pool-size.js';
 import { controlPlaneStays, selfHostedLayout, unmanagedStrategy } from './shoot/self-hosted.js';
 import {
   boundsAllowProgress,
@@ -73,7 +96,12 @@ import {
   pendingLockControlPlaneVersion,
   pendingLockPoolVersion,
 } from './shoot/update-strategy.js';
-import { noChangeInDeletion, nodeLocalDNS, workerlessFields, workersOrWorkerless } from './shoot/whole-shoot.js';
+import {
+  noChangeInDeletion,
+  nodeLocalDNS,
+  workerlessFields,
+  workersOrWorkerless,
+} from './shoot/whole-shoot.js';
 import { oneVocabulary, readable } from './structure.js';
 
 /** Structural rules, which run first. */
@@ -157,7 +185,11 @@ const specUpdateRules: Block<ShootUpdate> = [
 ];
 
 /** The rules that reject changes to a pool while it is being updated in place. */
-export const pendingLockRules: Block<ShootUpdate> = [pendingLockControlPlaneVersion, pendingLockPoolVersion, pendingLock];
+export const pendingLockRules: Block<ShootUpdate> = [
+  pendingLockControlPlaneVersion,
+  pendingLockPoolVersion,
+  pendingLock,
+];
 
 /** The rules for a new Shoot, in Gardener's order. */
 export const shootCreateRules: readonly Block<ShootState>[] = [

@@ -2,7 +2,14 @@ import { nearestName, type schemas } from '@gardener-inplace/api';
 import { check, checkShoot, type StructureProblem } from '@gardener-inplace/api/check';
 import { kindProblem, own } from '@gardener-inplace/api/helpers';
 import type { Contradiction, Defect } from '../model/input.js';
-import { describe, invalid, type ErrorType, type FieldError, type Params, type Rule } from '../rule.js';
+import {
+  describe,
+  invalid,
+  type ErrorType,
+  type FieldError,
+  type Params,
+  type Rule,
+} from '../rule.js';
 
 /** The other rules treat a value of the wrong type as absent, so they would not report it. */
 export const readable: Rule<{ readonly defects: readonly Defect[] }> = {
@@ -11,7 +18,8 @@ export const readable: Rule<{ readonly defects: readonly Defect[] }> = {
   condition: 'Invalid for a field of the wrong type.',
   source: 'this project; an API server refuses such an object while decoding it',
   messages: { 'SHAPE-01': 'must be {expected}' },
-  check: ({ defects }) => defects.map(({ path, value, expected }) => invalid(path, value, { expected })),
+  check: ({ defects }) =>
+    defects.map(({ path, value, expected }) => invalid(path, value, { expected })),
 };
 
 /** GEP-0031 and Gardener's releases name some fields differently. If both names are set and disagree, the intent is unclear. */
@@ -21,7 +29,10 @@ export const oneVocabulary: Rule<{ readonly contradictions: readonly Contradicti
   condition: 'Invalid when GEP-0031 spelling and shipped spelling are both used and disagree.',
   source: 'this project; GEP-0031 against the shipped API',
   messages: { 'VOCABULARY-01': '{conflict}: {help}' },
-  check: ({ contradictions }) => contradictions.map(({ path, detail, help }) => invalid(path, undefined, { conflict: detail, help })),
+  check: ({ contradictions }) =>
+    contradictions.map(({ path, detail, help }) =>
+      invalid(path, undefined, { conflict: detail, help }),
+    ),
 };
 
 /** Kinds whose structure can be checked. */
@@ -41,7 +52,8 @@ export interface StructureOptions {
 export const knownStructure: Omit<Rule<never>, 'check'> = {
   id: 'STRUCTURE-01',
   sentence: 'An object has the fields and types of its kind.',
-  condition: 'Required, Invalid or NotSupported for what the JSON Schema of the kind rejects, and optionally for unknown fields.',
+  condition:
+    'Required, Invalid or NotSupported for what the JSON Schema of the kind rejects, and optionally for unknown fields.',
   source: 'JSON Schemas of @gardener-inplace/api',
   messages: {
     'STRUCTURE-01/missing': 'must be set',
@@ -49,7 +61,8 @@ export const knownStructure: Omit<Rule<never>, 'check'> = {
     'STRUCTURE-01/type': 'must be {expected}',
     'STRUCTURE-01/enum': 'must be one of {supported}',
     'STRUCTURE-01/range': 'must be {comparison} {limit}',
-    'STRUCTURE-01/size': 'has more than {limit} values: look for YAML aliases that repeat each other',
+    'STRUCTURE-01/size':
+      'has more than {limit} values: look for YAML aliases that repeat each other',
   },
 };
 
@@ -74,9 +87,12 @@ const spellings: Readonly<Record<string, string>> = {
 
 /** Advice for common YAML mistakes. */
 function typeHint(value: unknown, type: string): string | undefined {
-  if (type === 'string' && (typeof value === 'number' || typeof value === 'boolean')) return 'put it in quotes';
+  if (type === 'string' && (typeof value === 'number' || typeof value === 'boolean'))
+    return 'put it in quotes';
   if (type === 'array' && value !== null) return 'start each item with "- "';
-  const literal = { boolean: /^(true|false)$/i, integer: /^-?\d+$/, number: /^-?\d+(\.\d+)?$/ }[type];
+  const literal = { boolean: /^(true|false)$/i, integer: /^-?\d+$/, number: /^-?\d+(\.\d+)?$/ }[
+    type
+  ];
   return typeof value === 'string' && literal?.test(value) ? 'remove the quotes' : undefined;
 }
 
@@ -91,7 +107,13 @@ const fieldOf = ({ path }: Pick<StructureProblem, 'path'>): string =>
     })
     .join('');
 
-function explain({ problem, path, value, expected = [], limit = 0 }: StructureProblem): [ErrorType, Params, (string | undefined)?] {
+function explain({
+  problem,
+  path,
+  value,
+  expected = [],
+  limit = 0,
+}: StructureProblem): [ErrorType, Params, (string | undefined)?] {
   switch (problem) {
     case 'missing':
       return ['Required', {}];
@@ -120,7 +142,12 @@ function explain({ problem, path, value, expected = [], limit = 0 }: StructurePr
 function toError(kind: string, found: StructureProblem): FieldError {
   const [type, details, hint] = explain(found);
   const params = { problem: found.problem, ...details };
-  const message = describe(knownStructure.id, params, knownStructure.sentence, knownStructure.messages);
+  const message = describe(
+    knownStructure.id,
+    params,
+    knownStructure.sentence,
+    knownStructure.messages,
+  );
   return {
     rule: knownStructure.id,
     type,
@@ -141,10 +168,16 @@ export const kindError = (field: string, expected: string): FieldError => ({
 });
 
 /** A schema takes a promise for an empty object. Its own errors about the whole object or its `kind` say enough. */
-function toErrors(kind: string, object: unknown, found: readonly StructureProblem[]): readonly FieldError[] {
+function toErrors(
+  kind: string,
+  object: unknown,
+  found: readonly StructureProblem[],
+): readonly FieldError[] {
   const isReported = found.some(({ path }) => path.length === 0 || path[0] === 'kind');
   const problem = isReported ? undefined : kindProblem(object, kind);
-  return problem === undefined ? found.map((each) => toError(kind, each)) : [kindError(kind, problem)];
+  return problem === undefined
+    ? found.map((each) => toError(kind, each))
+    : [kindError(kind, problem)];
 }
 
 /**
@@ -166,6 +199,9 @@ export function checkStructure(
 }
 
 /** {@link checkStructure} for a Shoot, which keeps the code of the other kinds out of a bundle. */
-export function checkShootStructure(object: unknown, options: StructureOptions = {}): readonly FieldError[] {
+export function checkShootStructure(
+  object: unknown,
+  options: StructureOptions = {},
+): readonly FieldError[] {
   return toErrors('Shoot', object, checkShoot(object, options?.unknownFields ?? 'error'));
 }

@@ -4,35 +4,59 @@ import { groupBy } from '@gardener-inplace/api/helpers';
 import type { ImageCatalog, ImageVersion, KubernetesEntry } from '../model/cloud-profile.js';
 import type { VersionLists } from '../model/profile-state.js';
 import { highestVersion, instantOf, stageOf } from '../model/versions.js';
-import { duplicate, fieldPath, forbidden, invalid, notSupported, required, type Rule } from '../rule.js';
+import {
+  duplicate,
+  fieldPath,
+  forbidden,
+  invalid,
+  notSupported,
+  required,
+  type Rule,
+} from '../rule.js';
 import { type Findings, isLabelValue, repeated } from './field-checks.js';
 
 type Entry = KubernetesEntry | ImageVersion;
 
 /** Every list of versions, by the name of its image. Kubernetes has none. */
-const listsOf = ({ kubernetes, images }: ImageCatalog): readonly (readonly [string | undefined, readonly Entry[]])[] => [
+const listsOf = ({
+  kubernetes,
+  images,
+}: ImageCatalog): readonly (readonly [string | undefined, readonly Entry[]])[] => [
   [undefined, kubernetes],
   ...images.map(({ name, versions }) => [name, versions] as const),
 ];
 
-const keyOf = (entry: Entry): string => JSON.stringify(['image' in entry ? entry.image : null, entry.version]);
-const entriesIn = ({ kubernetes, versions }: ImageCatalog): readonly Entry[] => [...kubernetes, ...versions];
-const indexOf = (catalog: ImageCatalog): ReadonlyMap<string, Entry> => new Map(entriesIn(catalog).map((each) => [keyOf(each), each]));
+const keyOf = (entry: Entry): string =>
+  JSON.stringify(['image' in entry ? entry.image : null, entry.version]);
+const entriesIn = ({ kubernetes, versions }: ImageCatalog): readonly Entry[] => [
+  ...kubernetes,
+  ...versions,
+];
+const indexOf = (catalog: ImageCatalog): ReadonlyMap<string, Entry> =>
+  new Map(entriesIn(catalog).map((each) => [keyOf(each), each]));
 
 /** No Shoot could be created from a profile that offers nothing. */
 export const versionsOffered: Rule<VersionLists> = {
   id: 'V-CP-04',
-  sentence: 'A profile offers a Kubernetes version and a machine image, and each image has a version.',
+  sentence:
+    'A profile offers a Kubernetes version and a machine image, and each image has a version.',
   condition: 'Required at the list that is empty.',
   exceptions:
     'An excerpt without spec.type may leave out the first two. A NamespacedCloudProfile may list an image of its parent without versions.',
   source: 'ValidateCloudProfileSpec',
   messages: { 'V-CP-04': 'must list at least one {what}' },
   check: ({ own: { kubernetes, images }, parent, isWhole }) => [
-    ...(isWhole && kubernetes.length === 0 ? [required(fieldPath('spec', 'kubernetes', 'versions'), undefined, { what: 'version' })] : []),
-    ...(isWhole && images.length === 0 ? [required(fieldPath('spec', 'machineImages'), undefined, { what: 'image' })] : []),
+    ...(isWhole && kubernetes.length === 0
+      ? [required(fieldPath('spec', 'kubernetes', 'versions'), undefined, { what: 'version' })]
+      : []),
+    ...(isWhole && images.length === 0
+      ? [required(fieldPath('spec', 'machineImages'), undefined, { what: 'image' })]
+      : []),
     ...images
-      .filter(({ name, versions }) => versions.length === 0 && !parent?.images.some((each) => each.name === name))
+      .filter(
+        ({ name, versions }) =>
+          versions.length === 0 && !parent?.images.some((each) => each.name === name),
+      )
       .map(({ path }) => required(path.child('versions'), undefined, { what: 'version' })),
   ],
 };
@@ -53,9 +77,12 @@ export const distinctVersions: Rule<VersionLists> = {
   },
   check({ own: { kubernetes, images, versions } }) {
     const complete = kubernetes.filter(isComplete);
-    const twice = (name: string, path: Entry['path']) => duplicate(path, name, { problem: 'twice', name });
+    const twice = (name: string, path: Entry['path']) =>
+      duplicate(path, name, { problem: 'twice', name });
     return [
-      ...kubernetes.filter((each) => !isComplete(each)).map(({ path, version }) => invalid(path, version, { problem: 'form', version })),
+      ...kubernetes
+        .filter((each) => !isComplete(each))
+        .map(({ path, version }) => invalid(path, version, { problem: 'form', version })),
       ...repeated(
         complete.map(({ version }) => version),
         (name, index) => twice(name, complete[index]!.path.child('version')),
@@ -66,11 +93,17 @@ export const distinctVersions: Rule<VersionLists> = {
       ),
       ...repeated(
         versions.map(({ image, version }) => `${image}-${version}`),
-        (_, index) => twice(`version ${versions[index]!.version} of image ${versions[index]!.image}`, versions[index]!.path),
+        (_, index) =>
+          twice(
+            `version ${versions[index]!.version} of image ${versions[index]!.image}`,
+            versions[index]!.path,
+          ),
       ),
       ...images
         .filter(({ name }) => name === '' || !isLabelValue(name))
-        .map(({ name, path }) => (name === '' ? required : invalid)(path.child('name'), name, { problem: 'name' })),
+        .map(({ name, path }) =>
+          (name === '' ? required : invalid)(path.child('name'), name, { problem: 'name' }),
+        ),
     ];
   },
 };
@@ -81,10 +114,19 @@ export const latestVersionStays: Rule<VersionLists> = {
   sentence: 'The latest Kubernetes version does not expire.',
   condition: 'Invalid at its expirationDate, or at a lifecycle that ends with the stage expired.',
   source: 'validateCloudProfileKubernetesSettings',
-  messages: { 'V-CP-06': 'the latest Kubernetes version, {version}, must not expire; add a later version, or remove the expiry' },
+  messages: {
+    'V-CP-06':
+      'the latest Kubernetes version, {version}, must not expire; add a later version, or remove the expiry',
+  },
   check({ own: { kubernetes }, offered }) {
-    const version = offered.kubernetes.every(partsOf) ? highestVersion(offered.kubernetes) : undefined;
-    const { path, expirationDate, lifecycle = [] } = kubernetes.find((each) => each.version === version) ?? {};
+    const version = offered.kubernetes.every(partsOf)
+      ? highestVersion(offered.kubernetes)
+      : undefined;
+    const {
+      path,
+      expirationDate,
+      lifecycle = [],
+    } = kubernetes.find((each) => each.version === version) ?? {};
     const fields = [
       ...(expirationDate === undefined ? [] : ['expirationDate']),
       ...(lifecycle.at(-1)?.classification === 'expired' ? ['lifecycle'] : []),
@@ -97,7 +139,9 @@ const stages = ['preview', 'supported', 'deprecated', 'expired'];
 
 function lifeCycleFindings({ path, classification, expirationDate, lifecycle }: Entry): Findings {
   const unknown = (at: Entry['path'], stage: string | undefined): Findings =>
-    stage === undefined || stages.includes(stage) ? [] : [notSupported(at.child('classification'), stage, { problem: 'unknown', stage })];
+    stage === undefined || stages.includes(stage)
+      ? []
+      : [notSupported(at.child('classification'), stage, { problem: 'unknown', stage })];
   const isMixed = lifecycle.length > 0 && (classification ?? expirationDate) !== undefined;
   let latest = -Infinity;
   return [
@@ -108,16 +152,22 @@ function lifeCycleFindings({ path, classification, expirationDate, lifecycle }: 
     ...(isMixed ? [forbidden(path, undefined, { problem: 'mixed' })] : []),
     ...repeated(
       lifecycle.map((each) => each.classification),
-      (stage, index) => duplicate(path.child('lifecycle').index(index).child('classification'), stage, { problem: 'order' }),
+      (stage, index) =>
+        duplicate(path.child('lifecycle').index(index).child('classification'), stage, {
+          problem: 'order',
+        }),
     ),
     ...lifecycle.flatMap(({ classification: stage, start }, index) => {
       const [at, earlier] = [path.child('lifecycle').index(index), latest];
-      const isEarly = stages.indexOf(stage) < stages.indexOf(lifecycle[index - 1]?.classification ?? '');
+      const isEarly =
+        stages.indexOf(stage) < stages.indexOf(lifecycle[index - 1]?.classification ?? '');
       if (start !== undefined) latest = instantOf(start);
       return [
         ...unknown(at, stage),
         ...(isEarly ? [invalid(at.child('classification'), stage, { problem: 'order' })] : []),
-        ...(start === undefined && index > 0 ? [required(at, undefined, { problem: 'start' })] : []),
+        ...(start === undefined && index > 0
+          ? [required(at, undefined, { problem: 'start' })]
+          : []),
         ...(latest < earlier ? [invalid(at, start, { problem: 'start' })] : []),
       ];
     }),
@@ -127,7 +177,8 @@ function lifeCycleFindings({ path, classification, expirationDate, lifecycle }: 
 /** The stage of a version has to be clear at any time. */
 export const soundLifeCycle: Rule<VersionLists> = {
   id: 'V-CP-07',
-  sentence: 'A version has a classification and an expiration date, or a life cycle whose stages follow each other.',
+  sentence:
+    'A version has a classification and an expiration date, or a life cycle whose stages follow each other.',
   condition:
     'NotSupported for an unknown stage; Forbidden for the classification expired, and for both forms at once; Duplicate, Invalid or Required for stages out of order.',
   exceptions: 'The feature gate VersionClassificationLifecycle is taken to be on.',
@@ -136,7 +187,8 @@ export const soundLifeCycle: Rule<VersionLists> = {
     'V-CP-07/unknown': '"{stage}" is not a stage; use preview, supported, deprecated or expired',
     'V-CP-07/expired': 'cannot be expired; set expirationDate instead',
     'V-CP-07/mixed': 'has a lifecycle, so remove classification and expirationDate',
-    'V-CP-07/order': 'the stages must come once each, in the order preview, supported, deprecated, expired',
+    'V-CP-07/order':
+      'the stages must come once each, in the order preview, supported, deprecated, expired',
     'V-CP-07/start': 'every stage but the first needs a startTime that is not before the last one',
   },
   check: ({ own }) => entriesIn(own).flatMap(lifeCycleFindings),
@@ -144,23 +196,34 @@ export const soundLifeCycle: Rule<VersionLists> = {
 
 function partsOf({ version }: Entry): readonly [minor: string, rest: string] | undefined {
   const parsed = parseVersion(version);
-  return parsed.ok ? [`${parsed.value.major}.${parsed.value.minor}`, `${parsed.value.patch}-${parsed.value.prerelease}`] : undefined;
+  return parsed.ok
+    ? [
+        `${parsed.value.major}.${parsed.value.minor}`,
+        `${parsed.value.patch}-${parsed.value.prerelease}`,
+      ]
+    : undefined;
 }
 
 /** Automatic updates go to the supported version of a minor. */
 export const oneSupportedPerMinor: Rule<VersionLists> = {
   id: 'V-CP-08',
   sentence: 'A minor has at most one version with the classification supported.',
-  condition: 'Forbidden at such a version, unless it has expired, if another of its minor has that classification or stage.',
+  condition:
+    'Forbidden at such a version, unless it has expired, if another of its minor has that classification or stage.',
   exceptions:
     'Versions without a classification, and two that both have a life cycle. Without `now`, versions that have an expiration date.',
   source: 'validateSupportedVersionsConfiguration',
-  messages: { 'V-CP-08': '{version} and {other} are both supported; classify one of them as deprecated or preview' },
+  messages: {
+    'V-CP-08':
+      '{version} and {other} are both supported; classify one of them as deprecated or preview',
+  },
   check({ own, offered, parent, settings: { now } }) {
     const mine = indexOf(own);
-    const isEver = (each: Entry): boolean => [each, ...each.lifecycle].some(({ classification }) => classification === 'supported');
+    const isEver = (each: Entry): boolean =>
+      [each, ...each.lifecycle].some(({ classification }) => classification === 'supported');
     const isNow = (each: Entry): boolean =>
-      each.classification === 'supported' && (now === undefined ? each.expirationDate === undefined : stageOf(each, now) === 'supported');
+      each.classification === 'supported' &&
+      (now === undefined ? each.expirationDate === undefined : stageOf(each, now) === 'supported');
     const lists = listsOf(offered)
       .map(([, list]) => list.filter(isEver))
       .filter((list) => list.every(partsOf));
@@ -170,8 +233,15 @@ export const oneSupportedPerMinor: Rule<VersionLists> = {
         const patches = [...groupBy(minor, (each) => partsOf(each)![1]).values()];
         return minor.filter(isNow).flatMap((each) => {
           const other = patches.find(([first]) => partsOf(first!)![1] !== partsOf(each)![1])?.[0];
-          const { path } = other === undefined ? {} : parent === undefined ? each : (mine.get(keyOf(each)) ?? mine.get(keyOf(other)) ?? {});
-          return path === undefined ? [] : forbidden(path, undefined, { version: each.version, other: other?.version });
+          const { path } =
+            other === undefined
+              ? {}
+              : parent === undefined
+                ? each
+                : (mine.get(keyOf(each)) ?? mine.get(keyOf(other)) ?? {});
+          return path === undefined
+            ? []
+            : forbidden(path, undefined, { version: each.version, other: other?.version });
         });
       });
   },
@@ -181,18 +251,24 @@ export const oneSupportedPerMinor: Rule<VersionLists> = {
 export const staysAvailable: Rule<VersionLists> = {
   id: 'V-CP-09',
   sentence: 'A version that has become available stays so.',
-  condition: 'Forbidden on update at a version whose life cycle had begun, and now begins in the future.',
+  condition:
+    'Forbidden on update at a version whose life cycle had begun, and now begins in the future.',
   exceptions: 'NamespacedCloudProfiles, where Gardener looks at the Shoots instead.',
   source: 'ValidateCloudProfileExpirableVersionsUpdate',
-  messages: { 'V-CP-09': '{version} is available already, so its first stage cannot move into the future' },
+  messages: {
+    'V-CP-09': '{version} is available already, so its first stage cannot move into the future',
+  },
   check({ own, old, settings: { now } }) {
     const before = old && indexOf(old);
-    const isAvailable = (each: Entry | undefined): boolean => each !== undefined && stageOf(each, now) !== 'unavailable';
+    const isAvailable = (each: Entry | undefined): boolean =>
+      each !== undefined && stageOf(each, now) !== 'unavailable';
     const withdrawn = new Set(
       entriesIn(own)
         .filter((each) => isAvailable(before?.get(keyOf(each))) && !isAvailable(each))
         .map(keyOf),
     );
-    return entriesIn(own).flatMap((each) => (withdrawn.has(keyOf(each)) ? forbidden(each.path, undefined, { version: each.version }) : []));
+    return entriesIn(own).flatMap((each) =>
+      withdrawn.has(keyOf(each)) ? forbidden(each.path, undefined, { version: each.version }) : [],
+    );
   },
 };

@@ -14,16 +14,28 @@ describe('what a pool without values gets', () => {
       { updateStrategy: 'AutoRollingUpdate', maxSurge: 0 },
       { updateStrategy: 'AutoRollingUpdate', maxSurge: 0, maxUnavailable: 0 },
     ],
-    ['a strategy nobody knows', { updateStrategy: 'x' }, { updateStrategy: 'x', maxSurge: 1, maxUnavailable: 0 }],
+    [
+      'a strategy nobody knows',
+      { updateStrategy: 'x' },
+      { updateStrategy: 'x', maxSurge: 1, maxUnavailable: 0 },
+    ],
     [
       'automatic',
       { updateStrategy: 'AutoInPlaceUpdate' },
-      { updateStrategy: 'AutoInPlaceUpdate', maxSurge: 0, maxUnavailable: 1, machineControllerManager: { disableHealthTimeout: true } },
+      {
+        updateStrategy: 'AutoInPlaceUpdate',
+        maxSurge: 0,
+        maxUnavailable: 1,
+        machineControllerManager: { disableHealthTimeout: true },
+      },
     ],
     [
       'manual',
       { updateStrategy: 'ManualInPlaceUpdate' },
-      { updateStrategy: 'ManualInPlaceUpdate', machineControllerManager: { disableHealthTimeout: true } },
+      {
+        updateStrategy: 'ManualInPlaceUpdate',
+        machineControllerManager: { disableHealthTimeout: true },
+      },
     ],
     [
       'set values stay, false and 0 too',
@@ -44,7 +56,11 @@ describe('what a pool without values gets', () => {
     ],
     [
       'other settings stay',
-      { updateStrategy: 'ManualInPlaceUpdate', maxSurge: 1, machineControllerManager: { inPlaceUpdateTimeout: '1h' } },
+      {
+        updateStrategy: 'ManualInPlaceUpdate',
+        maxSurge: 1,
+        machineControllerManager: { inPlaceUpdateTimeout: '1h' },
+      },
       {
         updateStrategy: 'ManualInPlaceUpdate',
         maxSurge: 1,
@@ -67,24 +83,31 @@ describe('defaultShoot', () => {
       }),
     );
     expect(spec.provider.workers).toMatchObject([
-      { cri: { name: 'containerd' }, kubernetes: { version: '1.33.0', kubelet: { maxPods: 5, failSwapOn: true } } },
+      {
+        cri: { name: 'containerd' },
+        kubernetes: { version: '1.33.0', kubelet: { maxPods: 5, failSwapOn: true } },
+      },
       { cri: { name: 'x' } },
     ]);
   });
 
   it('makes a Shoot that says no more than it must pass', () => {
-    const pools = ['AutoInPlaceUpdate', 'ManualInPlaceUpdate', 'AutoRollingUpdate', undefined].map((updateStrategy, index) => ({
-      name: `pool-${index}`,
-      machine: { type: 'm', image: { name: 'gardenlinux', version: '1.0.0' } },
-      ...(updateStrategy === undefined ? {} : { updateStrategy }),
-    }));
+    const pools = ['AutoInPlaceUpdate', 'ManualInPlaceUpdate', 'AutoRollingUpdate', undefined].map(
+      (updateStrategy, index) => ({
+        name: `pool-${index}`,
+        machine: { type: 'm', image: { name: 'gardenlinux', version: '1.0.0' } },
+        ...(updateStrategy === undefined ? {} : { updateStrategy }),
+      }),
+    );
     const options = { featureGates: { InPlaceNodeUpdates: true } };
     expect(validateShootCreate(shoot({ pools }), options)).not.toEqual([]);
     expect(validateShootCreate(defaultShoot(shoot({ pools })), options)).toEqual([]);
   });
 
   it('changes nothing the second time', () => {
-    const once = defaultShoot(shoot({ pools: [{ name: 'a', updateStrategy: 'AutoInPlaceUpdate' }] }));
+    const once = defaultShoot(
+      shoot({ pools: [{ name: 'a', updateStrategy: 'AutoInPlaceUpdate' }] }),
+    );
     expect(defaultShoot(once)).toEqual(once);
   });
 

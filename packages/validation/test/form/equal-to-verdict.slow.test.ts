@@ -22,7 +22,11 @@ const inPool = (shoot: unknown, path: readonly string[], value: unknown): unknow
   mapPools(shoot, (pool) => (pool['name'] === 'a' ? withValueAt(pool, path, value) : pool));
 
 /** A choice, the choices for the same field and image, and the edit that a form makes for one of their versions. */
-type Field = readonly [VersionChoice, readonly VersionChoice[], (shoot: unknown, version: string) => unknown];
+type Field = readonly [
+  VersionChoice,
+  readonly VersionChoice[],
+  (shoot: unknown, version: string) => unknown,
+];
 
 const fieldsOf = ({ images, kubernetes, controlPlane }: VersionChoices): readonly Field[] => [
   ...images.map((choice): Field => [
@@ -30,7 +34,11 @@ const fieldsOf = ({ images, kubernetes, controlPlane }: VersionChoices): readonl
     images.filter(({ name }) => name === choice.name),
     (shoot, version) => inPool(shoot, ['machine', 'image'], { name: choice.name, version }),
   ]),
-  ...kubernetes.map((choice): Field => [choice, kubernetes, (shoot, version) => inPool(shoot, ['kubernetes', 'version'], version)]),
+  ...kubernetes.map((choice): Field => [
+    choice,
+    kubernetes,
+    (shoot, version) => inPool(shoot, ['kubernetes', 'version'], version),
+  ]),
   ...controlPlane.map((choice): Field => [
     choice,
     controlPlane,
@@ -44,13 +52,20 @@ const fieldsIn = ({ shoot, cloudProfile, options }: Case): readonly Field[] =>
 const verdict = ({ cloudProfile, options }: Case, old: unknown, shoot: unknown, defaults = false) =>
   judgeShoot({ old, shoot, cloudProfile }, { ...options, unknownFields: 'ignore', defaults });
 
-const canBeStop = ({ classification, current }: VersionChoice): boolean => !current && !['preview', 'unavailable'].includes(classification);
+const canBeStop = ({ classification, current }: VersionChoice): boolean =>
+  !current && !['preview', 'unavailable'].includes(classification);
 
 /** From two Shoots: the stored one or the draft, where that is not the first. */
-const drafts: readonly ((one: Case['shoot'], other: Case['shoot']) => { old?: unknown; shoot?: unknown })[] = [
+const drafts: readonly ((
+  one: Case['shoot'],
+  other: Case['shoot'],
+) => { old?: unknown; shoot?: unknown })[] = [
   () => ({}),
   (one) => ({ old: inPool(one, ['name'], 'former') }),
-  (one) => ({ old: inPool(one, ['name'], 'former'), shoot: inPool(one, ['machine', 'image'], undefined) }),
+  (one) => ({
+    old: inPool(one, ['name'], 'former'),
+    shoot: inPool(one, ['machine', 'image'], undefined),
+  }),
   (one) => ({ shoot: inPool(one, ['machine', 'image', 'version'], '2.0') }),
   (one) => ({ shoot: inPool(one, ['machine', 'architecture'], 'arm64') }),
   (one) => ({ shoot: inPool(one, ['minimum'], 9) }),
@@ -65,9 +80,17 @@ describe('the choices of a form', () => {
     const property = fc.property(storedCases, (given) => {
       const fields = fieldsIn(given);
       expect(fields.length).toBeGreaterThan(15);
-      const ours = fields.map(([{ version, allowed, reasons }]) => [version, allowed, reasons.map(({ code: _code, ...error }) => error)]);
+      const ours = fields.map(([{ version, allowed, reasons }]) => [
+        version,
+        allowed,
+        reasons.map(({ code: _code, ...error }) => error),
+      ]);
       const theirs = fields.map(([{ version, current }, , edit]) => {
-        const { allowed, errors } = verdict(given, given.shoot, current ? given.shoot : edit(given.shoot, version));
+        const { allowed, errors } = verdict(
+          given,
+          given.shoot,
+          current ? given.shoot : edit(given.shoot, version),
+        );
         return [version, allowed, errors];
       });
       if (JSON.stringify(ours) !== JSON.stringify(theirs)) expect(ours).toEqual(theirs);
@@ -89,14 +112,22 @@ describe('the choices of a form', () => {
         const given = { ...one, options: { ...one.options, featureGates: { InPlaceNodeUpdates } } };
         const { old = one.shoot, shoot = one.shoot } = drafted(one.shoot, other.shoot);
         const withoutStatus = withValueAt(shoot, ['status'], undefined);
-        const fields = fieldsOf(versionChoices({ old, shoot: withoutStatus, pool: 'a', cloudProfile: given.cloudProfile }, given.options));
+        const fields = fieldsOf(
+          versionChoices(
+            { old, shoot: withoutStatus, pool: 'a', cloudProfile: given.cloudProfile },
+            given.options,
+          ),
+        );
         expect(fields.length).toBeGreaterThan(15);
         for (const [{ version, current, reasons, path }, , edit] of fields) {
           const ours = reasons.map(({ code: _code, ...error }) => error);
           const { errors } = verdict(given, old, current ? shoot : edit(shoot, version));
-          if (JSON.stringify(ours) !== JSON.stringify(errors)) expect([version, ours]).toEqual([version, errors]);
+          if (JSON.stringify(ours) !== JSON.stringify(errors))
+            expect([version, ours]).toEqual([version, errors]);
           const shoots = [old, ...path.map((step) => edit(shoot, step))];
-          expect(path.flatMap((_, step) => verdict(given, shoots[step], shoots[step + 1]).errors)).toEqual([]);
+          expect(
+            path.flatMap((_, step) => verdict(given, shoots[step], shoots[step + 1]).errors),
+          ).toEqual([]);
           allowedChoices += Number(errors.length === 0);
         }
       },
@@ -114,12 +145,24 @@ describe('the choices of a form', () => {
     const property = fc.property(storedCases, (given) => {
       const seen: ShootUpdate[] = [];
       const check = (update: ShootUpdate) => (seen.push(update), []);
-      const rules = [{ id: 'OURS-02', sentence: 'Anything goes.', condition: 'Never.', source: 'this test', check }];
-      const edited = fieldsIn({ ...given, options: { ...given.options, rules } }).map(([{ version, current }, , edit]) =>
-        JSON.stringify(current ? given.shoot : edit(given.shoot, version)),
+      const rules = [
+        {
+          id: 'OURS-02',
+          sentence: 'Anything goes.',
+          condition: 'Never.',
+          source: 'this test',
+          check,
+        },
+      ];
+      const edited = fieldsIn({ ...given, options: { ...given.options, rules } }).map(
+        ([{ version, current }, , edit]) =>
+          JSON.stringify(current ? given.shoot : edit(given.shoot, version)),
       );
-      expect(new Set(seen.map(({ shoot }) => JSON.stringify(shoot.object)))).toEqual(new Set(edited));
-      for (const update of seen) deepStrictEqual(update, shootUpdate(update.old.object, update.shoot.object, given.options));
+      expect(new Set(seen.map(({ shoot }) => JSON.stringify(shoot.object)))).toEqual(
+        new Set(edited),
+      );
+      for (const update of seen)
+        deepStrictEqual(update, shootUpdate(update.old.object, update.shoot.object, given.options));
     });
     fc.assert(property, { numRuns: 50 });
   });
@@ -130,18 +173,28 @@ describe('the choices of a form', () => {
       fc.pre(refusedBy !== 'defaults');
       const given = { ...manifest, shoot: shoot as Case['shoot'] };
       for (const [{ version, current, allowed }, , edit] of fieldsIn(given))
-        if (!current) expect([version, allowed]).toEqual([version, verdict(given, given.shoot, edit(given.shoot, version), true).allowed]);
+        if (!current)
+          expect([version, allowed]).toEqual([
+            version,
+            verdict(given, given.shoot, edit(given.shoot, version), true).allowed,
+          ]);
     });
     fc.assert(property, { numRuns: 100 });
   });
 
   it('have paths whose steps judgeShoot allows in turn', () => {
     const property = fc.property(storedCases, (given) => {
-      for (const [{ version, allowed, path }, others, edit] of fieldsIn(given).filter(([choice]) => choice.path.length > 0)) {
+      for (const [{ version, allowed, path }, others, edit] of fieldsIn(given).filter(
+        ([choice]) => choice.path.length > 0,
+      )) {
         expect([allowed, path.length > 1, path.at(-1)]).toEqual([false, true, version]);
-        expect(others.filter((other) => path.slice(0, -1).includes(other.version) && !canBeStop(other))).toEqual([]);
+        expect(
+          others.filter((other) => path.slice(0, -1).includes(other.version) && !canBeStop(other)),
+        ).toEqual([]);
         const shoots = [given.shoot, ...path.map((step) => edit(given.shoot, step))];
-        expect(path.flatMap((_, step) => verdict(given, shoots[step], shoots[step + 1]).errors)).toEqual([]);
+        expect(
+          path.flatMap((_, step) => verdict(given, shoots[step], shoots[step + 1]).errors),
+        ).toEqual([]);
       }
     });
     fc.assert(property, { numRuns: 500 });
@@ -151,9 +204,15 @@ describe('the choices of a form', () => {
     const property = fc.property(storedCases, (given) => {
       for (const [{ version, allowed, current, path, reasons }, others, edit] of fieldsIn(given)) {
         // A rolled pool could reach an expired image by going further back first. Paths take no such detour.
-        if (allowed || current || path.length > 0 || reasons.some(({ code }) => code === 'EXPIRED')) continue;
-        const stops = others.filter((other) => canBeStop(other) && (other.allowed || other.path.length > 0));
-        const missed = stops.filter((stop) => verdict(given, edit(given.shoot, stop.version), edit(given.shoot, version)).allowed);
+        if (allowed || current || path.length > 0 || reasons.some(({ code }) => code === 'EXPIRED'))
+          continue;
+        const stops = others.filter(
+          (other) => canBeStop(other) && (other.allowed || other.path.length > 0),
+        );
+        const missed = stops.filter(
+          (stop) =>
+            verdict(given, edit(given.shoot, stop.version), edit(given.shoot, version)).allowed,
+        );
         expect([version, missed]).toEqual([version, []]);
       }
     });
@@ -171,7 +230,11 @@ const independent = `
 
 describe('the rules of the choices', () => {
   it('run for each choice, unless they are known not to depend on it', () => {
-    const ids = new Set([...shootUpdateRules, providerRules, ...admissionRules].flat().map(({ id }) => id));
-    expect(new Set([...Object.values(dependentRules).flat(), ...independent.trim().split(/\s+/)])).toEqual(ids);
+    const ids = new Set(
+      [...shootUpdateRules, providerRules, ...admissionRules].flat().map(({ id }) => id),
+    );
+    expect(
+      new Set([...Object.values(dependentRules).flat(), ...independent.trim().split(/\s+/)]),
+    ).toEqual(ids);
   });
 });

@@ -4,7 +4,10 @@ import { lifeCycleOf, stageOf } from '../../src/model/versions.js';
 const now = Date.parse('2026-01-01T00:00:00Z');
 const [past, future] = ['2020-01-01T00:00:00Z', '2099-01-01T00:00:00Z'];
 const stages = (starts: object) => ({
-  lifecycle: Object.entries(starts).map(([classification, startTime]) => ({ classification, startTime })),
+  lifecycle: Object.entries(starts).map(([classification, startTime]) => ({
+    classification,
+    startTime,
+  })),
 });
 
 describe('the stage of a version, with and without the time', () => {
@@ -15,20 +18,29 @@ describe('the stage of a version, with and without the time', () => {
     [{ classification: 'preview', expirationDate: past }, 'expired', 'preview'],
     [{ expirationDate: new Date(past) }, 'expired', 'supported'],
     [{ expirationDate: new Date(future) }, 'supported', 'supported'],
-    [stages({ preview: undefined, supported: new Date(past), expired: new Date(future) }), 'supported', 'preview'],
+    [
+      stages({ preview: undefined, supported: new Date(past), expired: new Date(future) }),
+      'supported',
+      'preview',
+    ],
     [{ lifecycle: Object.assign([], { 1: { classification: 'preview' } }) }, 'preview', 'preview'],
     [stages({ preview: future }), 'unavailable', 'supported'],
     [stages({ unavailable: undefined, supported: future }), 'unavailable', 'supported'],
     [stages({ supported: 'soon' }), 'unavailable', 'supported'],
   ])('%j', (entry, withTime, withoutTime) => {
-    expect([stageOf(lifeCycleOf(entry), now), stageOf(lifeCycleOf(entry), undefined)]).toEqual([withTime, withoutTime]);
+    expect([stageOf(lifeCycleOf(entry), now), stageOf(lifeCycleOf(entry), undefined)]).toEqual([
+      withTime,
+      withoutTime,
+    ]);
   });
 
   it.each([['31.03.2099'], [''], ['46112'], [46112], [{}], [false], [new Date(Number.NaN)]])(
     'is expired when the expiry is %p',
     (expiry) => {
       expect(stageOf(lifeCycleOf({ expirationDate: expiry }), now)).toBe('expired');
-      expect(stageOf(lifeCycleOf(stages({ supported: past, expired: expiry })), undefined)).toBe('expired');
+      expect(stageOf(lifeCycleOf(stages({ supported: past, expired: expiry })), undefined)).toBe(
+        'expired',
+      );
     },
   );
 });

@@ -1,14 +1,22 @@
 import { describe, expect, it } from '@jest/globals';
 import { mergeCloudProfile } from '../../src/index.js';
 
-const merged = (parent: object, own: object) => mergeCloudProfile({ spec: parent }, { spec: own }).spec;
+const merged = (parent: object, own: object) =>
+  mergeCloudProfile({ spec: parent }, { spec: own }).spec;
 const [march, june] = ['2027-03-01T00:00:00Z', '2027-06-01T00:00:00Z'];
 const supported = { classification: 'supported' };
-const images = (...versions: readonly object[]) => ({ machineImages: [{ name: 'gardenlinux', versions }] });
+const images = (...versions: readonly object[]) => ({
+  machineImages: [{ name: 'gardenlinux', versions }],
+});
 
 describe('a version in both profiles', () => {
   it.each([
-    ['gets the new date', { ...supported, expirationDate: march }, { expirationDate: june }, { ...supported, expirationDate: june }],
+    [
+      'gets the new date',
+      { ...supported, expirationDate: march },
+      { expirationDate: june },
+      { ...supported, expirationDate: june },
+    ],
     ['gets a Date as a string', {}, { expirationDate: new Date(june) }, { expirationDate: june }],
     ['stays without an override', { expirationDate: march }, {}, { expirationDate: march }],
     [
@@ -23,20 +31,36 @@ describe('a version in both profiles', () => {
       { expirationDate: march },
       { lifecycle: [supported, { classification: 'expired', startTime: march }] },
     ],
-    ["is the project's if the project defines it", { expirationDate: march }, { architectures: ['arm64'] }, { architectures: ['arm64'] }],
+    [
+      "is the project's if the project defines it",
+      { expirationDate: march },
+      { architectures: ['arm64'] },
+      { architectures: ['arm64'] },
+    ],
   ])('%s', (_, inherited, own, expected) => {
     const version = '1.0.0';
-    expect(merged(images({ version, ...inherited }), images({ version, ...own }))).toEqual(images({ version, ...expected }));
+    expect(merged(images({ version, ...inherited }), images({ version, ...own }))).toEqual(
+      images({ version, ...expected }),
+    );
   });
 });
 
 describe('a NamespacedCloudProfile', () => {
   it.each([
-    ['adds image versions', images({ version: '1.0.0' }), images({ version: '2.0.0' }), images({ version: '1.0.0' }, { version: '2.0.0' })],
+    [
+      'adds image versions',
+      images({ version: '1.0.0' }),
+      images({ version: '2.0.0' }),
+      images({ version: '1.0.0' }, { version: '2.0.0' }),
+    ],
     [
       'extends Kubernetes versions but adds none',
       { kubernetes: { versions: [{ version: '1.33.2' }] } },
-      { kubernetes: { versions: [{ version: '1.33.2', expirationDate: june }, { version: '1.40.0' }] } },
+      {
+        kubernetes: {
+          versions: [{ version: '1.33.2', expirationDate: june }, { version: '1.40.0' }],
+        },
+      },
       { kubernetes: { versions: [{ version: '1.33.2', expirationDate: june }] } },
     ],
     [

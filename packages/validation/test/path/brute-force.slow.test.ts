@@ -7,7 +7,11 @@ import { planUpdatePath } from '../../src/index.js';
  * read them. Small enough to try everything, and written apart from the planner.
  */
 interface Model {
-  readonly kubernetes: readonly { readonly version: string; readonly expired?: boolean; readonly preview?: boolean }[];
+  readonly kubernetes: readonly {
+    readonly version: string;
+    readonly expired?: boolean;
+    readonly preview?: boolean;
+  }[];
   readonly images: readonly {
     readonly version: string;
     readonly supported: boolean;
@@ -22,7 +26,9 @@ interface Stop {
 }
 
 /** The same few versions are compared again and again. */
-const remember = <Key extends readonly string[]>(ask: (...key: Key) => boolean): ((...key: Key) => boolean) => {
+const remember = <Key extends readonly string[]>(
+  ask: (...key: Key) => boolean,
+): ((...key: Key) => boolean) => {
   const known = new Map<string, boolean>();
   return (...key) => {
     const name = key.join(' ');
@@ -58,7 +64,8 @@ const broken = (model: Model, a: Stop, b: Stop, target: Stop): number => {
     if (!image) count += 1;
     else {
       if (is(b.i, '<', a.i)) count += 1;
-      if (!image.supported || image.minimum === undefined || !is(image.minimum, '<=', a.i)) count += 1;
+      if (!image.supported || image.minimum === undefined || !is(image.minimum, '<=', a.i))
+        count += 1;
       if (image.preview && b.i !== target.i) count += 1;
     }
   }
@@ -72,14 +79,23 @@ const best = (model: Model, start: Stop, target: Stop): readonly [rules: number,
   const versions = new Set([start.k, target.k, ...model.kubernetes.map(({ version }) => version)]);
   const images = new Set([start.i, target.i, ...model.images.map(({ version }) => version)]);
   const stops = [...versions].flatMap((k) => [...images].map((i) => ({ k, i })));
-  const cost = stops.map((to) => stops.map((from) => (from === to ? Number.POSITIVE_INFINITY : broken(model, from, to, target))));
+  const cost = stops.map((to) =>
+    stops.map((from) => (from === to ? Number.POSITIVE_INFINITY : broken(model, from, to, target))),
+  );
   const isTarget = stops.findIndex(({ k, i }) => k === target.k && i === target.i);
 
-  let reached = stops.map(({ k, i }) => (k === start.k && i === start.i ? 0 : Number.POSITIVE_INFINITY));
+  let reached = stops.map(({ k, i }) =>
+    k === start.k && i === start.i ? 0 : Number.POSITIVE_INFINITY,
+  );
   let answer: readonly [number, number] = [Number.POSITIVE_INFINITY, 0];
   for (let steps = 1; steps <= 4; steps += 1) {
     const before = reached;
-    reached = cost.map((into) => into.reduce((least, rules, from) => Math.min(least, before[from]! + rules), Number.POSITIVE_INFINITY));
+    reached = cost.map((into) =>
+      into.reduce(
+        (least, rules, from) => Math.min(least, before[from]! + rules),
+        Number.POSITIVE_INFINITY,
+      ),
+    );
     if (reached[isTarget]! < answer[0]) answer = [reached[isTarget]!, steps];
   }
   return answer;
@@ -100,7 +116,10 @@ const profileOf = ({ kubernetes, images }: Model): CloudProfile =>
           name: 'i',
           versions: images.map(({ version, supported, minimum, kubelets, preview }) => ({
             version,
-            inPlaceUpdates: { supported, ...(minimum === undefined ? {} : { minVersionForUpdate: minimum }) },
+            inPlaceUpdates: {
+              supported,
+              ...(minimum === undefined ? {} : { minVersionForUpdate: minimum }),
+            },
             ...(kubelets === undefined ? {} : { kubeletVersionConstraint: `>= ${kubelets}` }),
             ...(preview ? { classification: 'preview' } : {}),
           })),
@@ -112,7 +131,12 @@ const profileOf = ({ kubernetes, images }: Model): CloudProfile =>
 const kubernetesChoices = [
   [{ version: '1.30.0' }, { version: '1.31.0' }, { version: '1.31.2' }, { version: '1.32.0' }],
   [{ version: '1.30.0' }, { version: '1.31.0', expired: true }, { version: '1.32.0' }],
-  [{ version: '1.30.0' }, { version: '1.31.0', preview: true }, { version: '1.31.2', expired: true }, { version: '1.32.0' }],
+  [
+    { version: '1.30.0' },
+    { version: '1.31.0', preview: true },
+    { version: '1.31.2', expired: true },
+    { version: '1.32.0' },
+  ],
 ];
 const minima = [undefined, '1.0.0', '1.1.0', '1.2.0'];
 
@@ -126,7 +150,12 @@ const models = (): readonly Model[] =>
               kubernetes,
               images: [
                 { version: '1.0.0', supported: true, minimum: '1.0.0' },
-                { version: '1.1.0', supported, preview, ...(second === undefined ? {} : { minimum: second }) },
+                {
+                  version: '1.1.0',
+                  supported,
+                  preview,
+                  ...(second === undefined ? {} : { minimum: second }),
+                },
                 {
                   version: '1.2.0',
                   supported: true,
@@ -145,7 +174,9 @@ const starts: readonly Stop[] = [
   { k: '1.30.0', i: '1.0.0' },
   { k: '1.31.0', i: '1.1.0' },
 ];
-const targets: readonly Stop[] = ['1.30.0', '1.31.2', '1.32.0'].flatMap((k) => ['1.0.0', '1.1.0', '1.2.0', '9.9.9'].map((i) => ({ k, i })));
+const targets: readonly Stop[] = ['1.30.0', '1.31.2', '1.32.0'].flatMap((k) =>
+  ['1.0.0', '1.1.0', '1.2.0', '9.9.9'].map((i) => ({ k, i })),
+);
 
 describe('planUpdatePath against trying everything', () => {
   it('finds a chain with as few broken rules and as few steps, in every small model', () => {
@@ -155,7 +186,10 @@ describe('planUpdatePath against trying everything', () => {
       const cloudProfile = profileOf(model);
       for (const start of starts) {
         for (const target of targets) {
-          const toVersions = ({ k, i }: Stop) => ({ kubernetes: k, image: { name: 'i', version: i } });
+          const toVersions = ({ k, i }: Stop) => ({
+            kubernetes: k,
+            image: { name: 'i', version: i },
+          });
           const path = planUpdatePath({
             current: toVersions(start),
             target: toVersions(target),

@@ -12,38 +12,80 @@ const chain = profileOf(
 const os = (version: string) => ({ image: { name: 'os', version } });
 const plan = (shoot: Shoot, target: Partial<PoolVersions>, cloudProfile: CloudProfile = chain) =>
   planUpdatePath({ shoot, target, cloudProfile, now });
-const told = ({ steps }: UpdatePath) => steps.map(({ kubernetes, image }) => `${kubernetes} ${image.version}`);
+const told = ({ steps }: UpdatePath) =>
+  steps.map(({ kubernetes, image }) => `${kubernetes} ${image.version}`);
 const old = poolOf('a', '1.0.0');
 const newer = poolOf('a', '2.0.0');
 
 describe('a path for a Shoot', () => {
   it.each([
-    ['keeps the image if it can', shootOf('1.34.2', [newer]), { kubernetes: '1.35' }, ['1.35.2 2.0.0']],
-    ['changes the image once if it must', shootOf('1.34.2', [old]), { kubernetes: '1.36' }, ['1.35.2 2.1.0', '1.36.1 2.1.0']],
+    [
+      'keeps the image if it can',
+      shootOf('1.34.2', [newer]),
+      { kubernetes: '1.35' },
+      ['1.35.2 2.0.0'],
+    ],
+    [
+      'changes the image once if it must',
+      shootOf('1.34.2', [old]),
+      { kubernetes: '1.36' },
+      ['1.35.2 2.1.0', '1.36.1 2.1.0'],
+    ],
     ['changes Kubernetes if it must', shootOf('1.33.4', [newer]), os('3'), ['1.34.2 3.0.0']],
-    ['suits all in-place pools', shootOf('1.34.2', [old, poolOf('b', '1.0.0', {}, 'arm64')]), os('3'), ['1.34.2 2.0.0', '1.34.2 3.0.0']],
-    ['passes over the fields of a newer Gardener', shootOf('1.34.2', [{ ...newer, invented: 1 }]), os('3'), ['1.34.2 3.0.0']],
+    [
+      'suits all in-place pools',
+      shootOf('1.34.2', [old, poolOf('b', '1.0.0', {}, 'arm64')]),
+      os('3'),
+      ['1.34.2 2.0.0', '1.34.2 3.0.0'],
+    ],
+    [
+      'passes over the fields of a newer Gardener',
+      shootOf('1.34.2', [{ ...newer, invented: 1 }]),
+      os('3'),
+      ['1.34.2 3.0.0'],
+    ],
   ])('%s', (_, shoot, target, expected) => {
     const path = plan(shoot, target);
     expect([told(path), path.reasons, path.warnings]).toEqual([expected, [], undefined]);
   });
 
   it.each([
-    ['spec.addons', shootOf('1.34.2', [newer], { addons: { kubernetesDashboard: { enabled: false } } })],
-    ['spec.provider.workers[1].machine.image', shootOf('1.34.2', [newer, poolOf('b', '1.0.0', { updateStrategy: 'AutoRollingUpdate' })])],
+    [
+      'spec.addons',
+      shootOf('1.34.2', [newer], { addons: { kubernetesDashboard: { enabled: false } } }),
+    ],
+    [
+      'spec.provider.workers[1].machine.image',
+      shootOf('1.34.2', [newer, poolOf('b', '1.0.0', { updateStrategy: 'AutoRollingUpdate' })]),
+    ],
     ['spec.provider.workers[0]', shootOf('1.34.2', [newer], {}, updating('a'))],
-  ])('names %s if that must change first, beside the steps that are allowed then', (field, shoot) => {
-    const path = plan(shoot, { kubernetes: '1.36' });
-    expect([path.possible, told(path), path.reasons[0]?.field]).toEqual([false, ['1.35.2 2.0.0', '1.36.1 2.0.0'], field]);
-  });
+  ])(
+    'names %s if that must change first, beside the steps that are allowed then',
+    (field, shoot) => {
+      const path = plan(shoot, { kubernetes: '1.36' });
+      expect([path.possible, told(path), path.reasons[0]?.field]).toEqual([
+        false,
+        ['1.35.2 2.0.0', '1.36.1 2.0.0'],
+        field,
+      ]);
+    },
+  );
 
   it('names the control plane where a pool with a version of its own would pass it', () => {
-    const { possible, steps } = plan(shootOf('1.34.2', [{ ...newer, kubernetes: { version: '1.33.4' } }]), { kubernetes: '1.35' });
-    expect([possible, steps.map(({ controlPlane }) => controlPlane)]).toEqual([true, [undefined, '1.35.2']]);
+    const { possible, steps } = plan(
+      shootOf('1.34.2', [{ ...newer, kubernetes: { version: '1.33.4' } }]),
+      { kubernetes: '1.35' },
+    );
+    expect([possible, steps.map(({ controlPlane }) => controlPlane)]).toEqual([
+      true,
+      [undefined, '1.35.2'],
+    ]);
   });
 
   it('says which version it assumes for a manifest', () => {
-    expect(plan(shootOf('1.34', [newer]), os('3')).warnings).toEqual([expect.stringContaining('assumed to run 1.34.2')]);
+    expect(plan(shootOf('1.34', [newer]), os('3')).warnings).toEqual([
+      expect.stringContaining('assumed to run 1.34.2'),
+    ]);
   });
 
   it.each([
@@ -52,19 +94,37 @@ describe('a path for a Shoot', () => {
     [{ pool: 'a' }, 'now'],
   ])('is a TypeError with %j', (rest, message) => {
     const shoot = shootOf('1.34.2', [old, poolOf('b', '2.0.0')]);
-    expect(() => planUpdatePath({ shoot, target: os('3'), cloudProfile: chain, ...rest })).toThrow(message);
+    expect(() => planUpdatePath({ shoot, target: os('3'), cloudProfile: chain, ...rest })).toThrow(
+      message,
+    );
   });
 });
 
 describe('a short image version', () => {
   const twins = (more: object) =>
-    profileOf(imageOf('2.1.0', undefined, { classification: 'supported' }), imageOf('2.1.0-inplace', '1.0.0', more));
+    profileOf(
+      imageOf('2.1.0', undefined, { classification: 'supported' }),
+      imageOf('2.1.0-inplace', '1.0.0', more),
+    );
 
-  it.each([{}, { classification: 'preview' }])('means the twin that can be updated in place, with or without a Shoot: %j', (more) => {
-    const bare = planUpdatePath({ current: { kubernetes: '1.34.2', ...os('1.0.0') }, target: os('2.1'), cloudProfile: twins(more), now });
-    expect([told(bare), bare.warnings]).toEqual([['1.34.2 2.1.0-inplace'], [expect.stringContaining('not checked: architecture')]]);
-    expect(told(plan(shootOf('1.34.2', [old]), os('2.1'), twins(more)))).toEqual(['1.34.2 2.1.0-inplace']);
-  });
+  it.each([{}, { classification: 'preview' }])(
+    'means the twin that can be updated in place, with or without a Shoot: %j',
+    (more) => {
+      const bare = planUpdatePath({
+        current: { kubernetes: '1.34.2', ...os('1.0.0') },
+        target: os('2.1'),
+        cloudProfile: twins(more),
+        now,
+      });
+      expect([told(bare), bare.warnings]).toEqual([
+        ['1.34.2 2.1.0-inplace'],
+        [expect.stringContaining('not checked: architecture')],
+      ]);
+      expect(told(plan(shootOf('1.34.2', [old]), os('2.1'), twins(more)))).toEqual([
+        '1.34.2 2.1.0-inplace',
+      ]);
+    },
+  );
 });
 
 describe('the beginning of the version that a pool runs', () => {
@@ -79,6 +139,8 @@ describe('the beginning of the version that a pool runs', () => {
     ['does not lead to its twin', [imageOf('2.1.0', '1.0.0')], []],
     ['does not lead to a preview', [imageOf('2.2.0', '1.0.0', { classification: 'preview' })], []],
   ])('%s', (_, images, expected) => {
-    expect(told(plan(shootOf('1.34.2', [poolOf('a', '2.1.0-inplace')]), os('2'), profileOf(...images)))).toEqual(expected);
+    expect(
+      told(plan(shootOf('1.34.2', [poolOf('a', '2.1.0-inplace')]), os('2'), profileOf(...images))),
+    ).toEqual(expected);
   });
 });

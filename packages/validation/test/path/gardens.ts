@@ -22,7 +22,13 @@ export const profileOf = (...versions: readonly object[]): CloudProfile =>
       type: 'metal',
       kubernetes: { versions: kubernetesVersions.map((version) => ({ version })) },
       machineImages: [{ name: 'os', versions }],
-      machineTypes: ['amd64', 'arm64'].map((name) => ({ name, architecture: name, cpu: '32', gpu: '0', memory: '256Gi' })),
+      machineTypes: ['amd64', 'arm64'].map((name) => ({
+        name,
+        architecture: name,
+        cpu: '32',
+        gpu: '0',
+        memory: '256Gi',
+      })),
     },
   }) as CloudProfile;
 
@@ -35,20 +41,33 @@ export const poolOf = (name: string, version: string, more: object = {}, type = 
   ...more,
 });
 
-export const shootOf = (version: string, workers: readonly object[], spec: object = {}, status: object = {}): Shoot =>
+export const shootOf = (
+  version: string,
+  workers: readonly object[],
+  spec: object = {},
+  status: object = {},
+): Shoot =>
   ({
     metadata: { name: 'shop', uid: '1' },
     spec: { kubernetes: { version }, provider: { type: 'metal', workers }, ...spec },
     status,
   }) as Shoot;
 
-export const updating = (pool: string) => ({ inPlaceUpdates: { pendingWorkerUpdates: { autoInPlaceUpdate: [pool] } } });
+export const updating = (pool: string) => ({
+  inPlaceUpdates: { pendingWorkerUpdates: { autoInPlaceUpdate: [pool] } },
+});
 
 /** The Shoot with pool `a` at these versions. The control plane follows as far as it must. */
 export function withVersions(shoot: Shoot, { kubernetes, image }: PoolVersions): unknown {
   const isPinned = shoot.spec.provider.workers?.[0]?.kubernetes?.version !== undefined;
   const edited = mapPools(shoot, (pool, index) =>
-    index > 0 ? pool : withValueAt({ ...pool, ...(isPinned && { kubernetes: { version: kubernetes } }) }, ['machine', 'image'], image),
+    index > 0
+      ? pool
+      : withValueAt(
+          { ...pool, ...(isPinned && { kubernetes: { version: kubernetes } }) },
+          ['machine', 'image'],
+          image,
+        ),
   );
   return isPinned && kubernetes < shoot.spec.kubernetes.version!
     ? edited
@@ -62,12 +81,24 @@ const release = (major: number) =>
   fc
     .tuple(
       fc.integer({ min: 1, max: 2 }),
-      rarely(3, { architectures: ['amd64'] }, { architectures: ['arm64'] }, { cri: [{ name: 'containerd' }] }),
-      rarely(2, { kubeletVersionConstraint: major < 3 ? '< 1.35' : '>= 1.34' }, { expirationDate: '2026-12-01T00:00:00Z' }),
+      rarely(
+        3,
+        { architectures: ['amd64'] },
+        { architectures: ['arm64'] },
+        { cri: [{ name: 'containerd' }] },
+      ),
+      rarely(
+        2,
+        { kubeletVersionConstraint: major < 3 ? '< 1.35' : '>= 1.34' },
+        { expirationDate: '2026-12-01T00:00:00Z' },
+      ),
     )
     .map(([reach, hardware, more]) => [
       imageOf(`${major}.0.0`),
-      imageOf(`${major}.0.0-inplace`, `${Math.max(0, major - reach)}.0.0-inplace`, { ...hardware, ...more }),
+      imageOf(`${major}.0.0-inplace`, `${Math.max(0, major - reach)}.0.0-inplace`, {
+        ...hardware,
+        ...more,
+      }),
     ]);
 
 const pool = (name: string) =>
@@ -82,7 +113,9 @@ const pool = (name: string) =>
 
 export const gardens = fc
   .record({
-    cloudProfile: fc.tuple(...[1, 2, 3, 4].map(release)).map((releases) => profileOf(...releases.flat())),
+    cloudProfile: fc
+      .tuple(...[1, 2, 3, 4].map(release))
+      .map((releases) => profileOf(...releases.flat())),
     shoot: fc
       .tuple(
         fc.constantFrom('1.33.4', '1.34.2'),
@@ -92,4 +125,10 @@ export const gardens = fc
       )
       .map((parts) => shootOf(...parts)),
   })
-  .filter((garden) => judgeShoot(garden, { now: '2026-01-01T00:00:00Z', featureGates: { InPlaceNodeUpdates: true } }).allowed);
+  .filter(
+    (garden) =>
+      judgeShoot(garden, {
+        now: '2026-01-01T00:00:00Z',
+        featureGates: { InPlaceNodeUpdates: true },
+      }).allowed,
+  );

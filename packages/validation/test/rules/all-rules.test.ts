@@ -12,9 +12,14 @@ describe('every rule', () => {
     },
   );
 
-  it.each(ruleDescriptions.filter(({ id }) => !id.startsWith('PATH')).map(({ id }) => [id]))('%s has words', (id) => {
-    expect(Object.keys(messages).filter((key) => key === id || key.startsWith(`${id}/`))).not.toEqual([]);
-  });
+  it.each(ruleDescriptions.filter(({ id }) => !id.startsWith('PATH')).map(({ id }) => [id]))(
+    '%s has words',
+    (id) => {
+      expect(
+        Object.keys(messages).filter((key) => key === id || key.startsWith(`${id}/`)),
+      ).not.toEqual([]);
+    },
+  );
 
   it('has no words for rules that do not exist', () => {
     const ids = new Set(ruleDescriptions.map(({ id }) => id));
@@ -29,9 +34,20 @@ describe('every rule', () => {
 
   it('can be imported by its name', () => {
     const named = new Set<unknown>(Object.values(rules));
-    expect([...shootCreateRules, ...shootUpdateRules].flat().filter((rule) => !named.has(rule))).toEqual([]);
+    expect(
+      [...shootCreateRules, ...shootUpdateRules].flat().filter((rule) => !named.has(rule)),
+    ).toEqual([]);
     const ids = new Set(Object.values(rules).map(({ id }) => id));
-    const notRules = ['M-01', 'M-03', 'M-04', 'PATH-01', 'PATH-02', 'PATH-03', 'PATH-04', 'STRUCTURE-01'];
+    const notRules = [
+      'M-01',
+      'M-03',
+      'M-04',
+      'PATH-01',
+      'PATH-02',
+      'PATH-03',
+      'PATH-04',
+      'STRUCTURE-01',
+    ];
     expect(ruleDescriptions.map(({ id }) => id).filter((id) => !ids.has(id))).toEqual(notRules);
   });
 });

@@ -17,7 +17,9 @@ describe('checkStructure', () => {
     expect(told('OperatingSystemConfig', osc('/opt/update'))).toEqual([
       'Invalid status.inPlaceUpdates.osUpdate: must be an object or a list',
     ]);
-    expect(told('OperatingSystemConfig', osc([{ comand: '/opt/update' }])).length).toBeGreaterThan(0);
+    expect(told('OperatingSystemConfig', osc([{ comand: '/opt/update' }])).length).toBeGreaterThan(
+      0,
+    );
   });
 
   it.each<[string, unknown, string[]]>([
@@ -25,18 +27,34 @@ describe('checkStructure', () => {
     ['null is absent', worker({ maxSurge: null, kubernetes: null }), []],
     ['no object', 5, ['Invalid Shoot: must be an object']],
     ['a field missing', {}, ['Required spec: must be set']],
-    ['a field missing in a list', shoot({ pools: [{ name: 'a' }] }), [`Required ${at}.machine: must be set`]],
-    ['another type', worker({ minimum: '1' }), [`Invalid ${at}.minimum: must be an integer: remove the quotes`]],
-    ['none of several types', worker({ maxSurge: true }), [`Invalid ${at}.maxSurge: must be an integer or a string`]],
+    [
+      'a field missing in a list',
+      shoot({ pools: [{ name: 'a' }] }),
+      [`Required ${at}.machine: must be set`],
+    ],
+    [
+      'another type',
+      worker({ minimum: '1' }),
+      [`Invalid ${at}.minimum: must be an integer: remove the quotes`],
+    ],
+    [
+      'none of several types',
+      worker({ maxSurge: true }),
+      [`Invalid ${at}.maxSurge: must be an integer or a string`],
+    ],
     [
       'a value that is none of those that exist',
       worker({ updateStrategy: 'x' }),
-      [`NotSupported ${at}.updateStrategy: must be one of AutoRollingUpdate, AutoInPlaceUpdate, ManualInPlaceUpdate`],
+      [
+        `NotSupported ${at}.updateStrategy: must be one of AutoRollingUpdate, AutoInPlaceUpdate, ManualInPlaceUpdate`,
+      ],
     ],
     [
       'no duration',
       worker({ machineControllerManager: { machineDrainTimeout: 'x' } }),
-      [`Invalid ${at}.machineControllerManager.machineDrainTimeout: must be a duration such as 1h20m`],
+      [
+        `Invalid ${at}.machineControllerManager.machineDrainTimeout: must be a duration such as 1h20m`,
+      ],
     ],
     [
       'no time',
@@ -46,7 +64,9 @@ describe('checkStructure', () => {
     [
       'a field nobody knows',
       worker({ updatestrategy: 'x' }),
-      [`Invalid ${at}.updatestrategy: there is no field updatestrategy here: did you mean updateStrategy?`],
+      [
+        `Invalid ${at}.updatestrategy: there is no field updatestrategy here: did you mean updateStrategy?`,
+      ],
     ],
     [
       'a label that is no text',
@@ -59,16 +79,22 @@ describe('checkStructure', () => {
 
   it('lets unknown fields pass when asked, as a server prunes them', () => {
     const given = worker({ updatestrategy: 'x', minimum: 'y' });
-    expect(checkStructure('Shoot', given, { unknownFields: 'ignore' }).map(({ field }) => field)).toEqual([`${at}.minimum`]);
+    expect(
+      checkStructure('Shoot', given, { unknownFields: 'ignore' }).map(({ field }) => field),
+    ).toEqual([`${at}.minimum`]);
   });
 
   it('says so when it does not know the kind', () => {
-    expect(checkStructure('Secrets' as StructureKind, {})).toMatchObject([{ type: 'NotSupported', field: 'kind', value: 'Secrets' }]);
+    expect(checkStructure('Secrets' as StructureKind, {})).toMatchObject([
+      { type: 'NotSupported', field: 'kind', value: 'Secrets' },
+    ]);
   });
 });
 
 // Upstream's manifests are not ours to publish: these run where a copy lies beside the repository.
-const upstream = process.env['GARDENER_INPLACE_UPSTREAM'] ?? join(import.meta.dirname, '../../../../../shared/data/upstream');
+const upstream =
+  process.env['GARDENER_INPLACE_UPSTREAM'] ??
+  join(import.meta.dirname, '../../../../../shared/data/upstream');
 const examples = [
   ['Shoot', 'shoot.yaml'],
   ['CloudProfile', 'cloudprofile.yaml'],

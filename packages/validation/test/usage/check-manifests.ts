@@ -1,6 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { parseAllDocuments } from 'yaml';
-import { checkStructure, judgeShoot, validateCloudProfile, type FieldError } from '@gardener-inplace/validation';
+import {
+  checkStructure,
+  judgeShoot,
+  validateCloudProfile,
+  type FieldError,
+} from '@gardener-inplace/validation';
 import type { CloudProfile } from '@gardener-inplace/api';
 
 const options = { now: new Date(), featureGates: { InPlaceNodeUpdates: true }, strict: true };
@@ -8,7 +13,10 @@ const options = { now: new Date(), featureGates: { InPlaceNodeUpdates: true }, s
 const problemsOf = (object: { readonly kind?: unknown }): readonly FieldError[] => {
   if (object?.kind === 'Shoot') return judgeShoot({ shoot: object }, options).errors;
   if (object?.kind === 'CloudProfile')
-    return [...checkStructure('CloudProfile', object), ...validateCloudProfile(object as CloudProfile, options)];
+    return [
+      ...checkStructure('CloudProfile', object),
+      ...validateCloudProfile(object as CloudProfile, options),
+    ];
   return [];
 };
 
@@ -16,7 +24,10 @@ const problemsOf = (object: { readonly kind?: unknown }): readonly FieldError[] 
 export const checkManifests = (files: readonly string[]): readonly string[] =>
   files.flatMap((file) =>
     parseAllDocuments(readFileSync(file, 'utf8')).flatMap((document) => {
-      if (document.errors.length > 0) return document.errors.map(({ message }) => `${file}: ${message}`);
-      return problemsOf(document.toJS()).map(({ rule, field, detail }) => `${file}: ${field}: ${detail} (${rule})`);
+      if (document.errors.length > 0)
+        return document.errors.map(({ message }) => `${file}: ${message}`);
+      return problemsOf(document.toJS()).map(
+        ({ rule, field, detail }) => `${file}: ${field}: ${detail} (${rule})`,
+      );
     }),
   );

@@ -1,4 +1,11 @@
-import { forbidden, runRules, shootUpdate, type FieldError, type Rule, type ShootUpdate } from '@gardener-inplace/validation';
+import {
+  forbidden,
+  runRules,
+  shootUpdate,
+  type FieldError,
+  type Rule,
+  type ShootUpdate,
+} from '@gardener-inplace/validation';
 import type { Shoot } from '@gardener-inplace/api';
 
 /** A rule of one's own looks like a built-in one. `pairs` are the pools of the new Shoot, each with the old one of its name. */
@@ -11,7 +18,10 @@ const onePoolAtATime: Rule<ShootUpdate> = {
     pairs
       .filter(({ pool, before }) => before && before.image?.version !== pool.image?.version)
       .slice(1)
-      .map(({ pool }) => forbidden(pool.path.child('machine', 'image', 'version'), pool.image?.version)),
+      .map(({ pool }) =>
+        forbidden(pool.path.child('machine', 'image', 'version'), pool.image?.version),
+      ),
 };
 
-export const ourErrors = (old: Shoot, shoot: Shoot): readonly FieldError[] => runRules([onePoolAtATime], shootUpdate(old, shoot, {}));
+export const ourErrors = (old: Shoot, shoot: Shoot): readonly FieldError[] =>
+  runRules([onePoolAtATime], shootUpdate(old, shoot, {}));

@@ -2,20 +2,39 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from '@jest/globals';
-import { cloudProfile, imageVersion, inPlacePool, machine, pinned, shoot, type PoolPart } from '../builders.js';
+import {
+  cloudProfile,
+  imageVersion,
+  inPlacePool,
+  machine,
+  pinned,
+  shoot,
+  type PoolPart,
+} from '../builders.js';
 import { checkManifests } from './check-manifests.js';
 import { skippedMinors } from './one-rule.js';
 import { ourErrors } from './own-rule.js';
 import { imageChoices } from './target-versions.js';
 import { review } from './webhook.js';
 
-const from = (version: string, minVersionForUpdate: string) => ({ version, inPlaceUpdates: { supported: true, minVersionForUpdate } });
-const profile = cloudProfile([from('1.0.0', '1.0.0'), from('1.1.0', '1.0.0'), from('1.2.0', '1.1.0'), { version: '1.3.0' }]);
+const from = (version: string, minVersionForUpdate: string) => ({
+  version,
+  inPlaceUpdates: { supported: true, minVersionForUpdate },
+});
+const profile = cloudProfile([
+  from('1.0.0', '1.0.0'),
+  from('1.1.0', '1.0.0'),
+  from('1.2.0', '1.1.0'),
+  { version: '1.3.0' },
+]);
 const one = (part: PoolPart) => shoot({ pools: [inPlacePool(part)] });
 
 describe('the webhook', () => {
   const ask = (part: PoolPart) =>
-    review({ uid: 'u', name: 'crazy-botany', oldObject: one(imageVersion('1.0.0')), object: one(part) }, profile);
+    review(
+      { uid: 'u', name: 'crazy-botany', oldObject: one(imageVersion('1.0.0')), object: one(part) },
+      profile,
+    );
 
   it.each([
     ['allowed', imageVersion('1.1.0'), undefined],
@@ -92,13 +111,17 @@ spec:
 
 describe('rules by themselves', () => {
   it('asks one rule', () => {
-    expect(skippedMinors(one(pinned('1.31.0')), one({ ...pinned('1.33.0'), ...machine({ type: 'x' }) })).map(({ rule }) => rule)).toEqual([
-      'V-SHOOT-11',
-    ]);
+    expect(
+      skippedMinors(
+        one(pinned('1.31.0')),
+        one({ ...pinned('1.33.0'), ...machine({ type: 'x' }) }),
+      ).map(({ rule }) => rule),
+    ).toEqual(['V-SHOOT-11']);
   });
 
   it('asks a rule of one’s own, in its own words', () => {
-    const both = (version: string) => shoot({ pools: ['a', 'b'].map((name) => inPlacePool({ name, ...imageVersion(version) })) });
+    const both = (version: string) =>
+      shoot({ pools: ['a', 'b'].map((name) => inPlacePool({ name, ...imageVersion(version) })) });
     expect(ourErrors(both('1.0.0'), both('1.1.0'))).toEqual([
       {
         rule: 'OURS-01',

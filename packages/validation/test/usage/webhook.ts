@@ -15,7 +15,19 @@ export function review(
 ): { uid: string; allowed: boolean; status?: Status } {
   const { allowed, errors } = judgeShoot(
     { old: oldObject, shoot: object, cloudProfile },
-    { now: new Date(), featureGates: { InPlaceNodeUpdates: true }, causes: 'first', unknownFields: 'ignore', defaults: false },
+    {
+      now: new Date(),
+      featureGates: { InPlaceNodeUpdates: true },
+      causes: 'first',
+      unknownFields: 'ignore',
+      defaults: false,
+    },
   );
-  return allowed ? { uid, allowed } : { uid, allowed, status: toStatus({ kind: 'Shoot', group: 'core.gardener.cloud' }, name, errors) };
+  return allowed
+    ? { uid, allowed }
+    : {
+        uid,
+        allowed,
+        status: toStatus({ kind: 'Shoot', group: 'core.gardener.cloud' }, name, errors),
+      };
 }

@@ -1,4 +1,9 @@
-import { toPlain, type Input, type OperatingSystemConfig, type Result } from '@gardener-inplace/api';
+import {
+  toPlain,
+  type Input,
+  type OperatingSystemConfig,
+  type Result,
+} from '@gardener-inplace/api';
 import { warnOfKind } from '@gardener-inplace/api/helpers';
 import { reducedOperatingSystemConfig } from '../node-config/node-agent-secret.js';
 import { map } from '../result.js';
@@ -44,10 +49,15 @@ export function diffOperatingSystemConfig(
   const desired = toPlain<OperatingSystemConfig>(desiredInput);
   const { hostName } = facts ?? {};
   return map(classify(applied, desired, facts ?? {}), ({ flags, osDrifted }) => {
-    const files = diffFiles(applied ? collectFiles(applied, hostName) : [], collectFiles(desired, hostName));
+    const files = diffFiles(
+      applied ? collectFiles(applied, hostName) : [],
+      collectFiles(desired, hostName),
+    );
     const changedPaths = files.changed.map(({ path }) => path);
     const units = diffUnits(applied ? mergeUnits(applied) : [], mergeUnits(desired), changedPaths);
-    const isSame = !isAbsent(applied) && sameContent(reducedOperatingSystemConfig(applied), reducedOperatingSystemConfig(desired));
+    const isSame =
+      !isAbsent(applied) &&
+      sameContent(reducedOperatingSystemConfig(applied), reducedOperatingSystemConfig(desired));
     const timing = needsEmptyNode(flags) ? 'whenReady' : isSame ? 'nothing' : 'atOnce';
     return { timing, flags, osDrifted, files, units };
   });

@@ -10,11 +10,16 @@ import { listOf, sameContent } from '../values.js';
  * @param hostName undefined before the host name is known: only files for every host
  * @source gardener-node-agent, `CollectAllFiles`
  */
-export function collectFiles(oscInput: Input<OperatingSystemConfig>, hostName?: string): readonly File[] {
+export function collectFiles(
+  oscInput: Input<OperatingSystemConfig>,
+  hostName?: string,
+): readonly File[] {
   const osc = toPlain<OperatingSystemConfig>(oscInput);
   // Kubernetes knows a host by its name in lower case.
   const names = [hostName, typeof hostName === 'string' ? hostName.toLowerCase() : hostName];
-  return [...listOf(osc?.spec?.files), ...listOf(osc?.status?.extensionFiles)].filter((file) => names.includes(file.hostName ?? hostName));
+  return [...listOf(osc?.spec?.files), ...listOf(osc?.status?.extensionFiles)].filter((file) =>
+    names.includes(file.hostName ?? hostName),
+  );
 }
 
 /** The result of `diffFiles`: the files to write and to delete. */
@@ -41,4 +46,5 @@ export function diffFiles(applied: readonly File[], desired: readonly File[]): F
   };
 }
 
-const byPath = (files: readonly File[]): ReadonlyMap<string, File> => new Map(files.map((file) => [file.path, file]));
+const byPath = (files: readonly File[]): ReadonlyMap<string, File> =>
+  new Map(files.map((file) => [file.path, file]));

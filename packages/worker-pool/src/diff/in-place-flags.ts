@@ -1,4 +1,9 @@
-import { inPlaceSpecOf, isRecord, type OperatingSystemConfig, type Result } from '@gardener-inplace/api';
+import {
+  inPlaceSpecOf,
+  isRecord,
+  type OperatingSystemConfig,
+  type Result,
+} from '@gardener-inplace/api';
 import { fromBase64 } from '../encoding.js';
 import { kubeletConfigPath } from '../node-config/kubelet-files.js';
 import { all, fail, ok } from '../result.js';
@@ -11,9 +16,16 @@ import { rotationChanges } from './rotation-changes.js';
 /** The changes that need a drain, in the format that node agents store. */
 export interface InPlaceFlags {
   readonly operatingSystem: boolean;
-  readonly kubelet: { readonly minorVersion: boolean; readonly config: boolean; readonly cpuManagerPolicy: boolean };
+  readonly kubelet: {
+    readonly minorVersion: boolean;
+    readonly config: boolean;
+    readonly cpuManagerPolicy: boolean;
+  };
   /** Set together, cleared one by one. */
-  readonly certificateAuthoritiesRotation: { readonly kubelet: boolean; readonly nodeAgent: boolean };
+  readonly certificateAuthoritiesRotation: {
+    readonly kubelet: boolean;
+    readonly nodeAgent: boolean;
+  };
   readonly serviceAccountKeyRotation: boolean;
 }
 
@@ -52,8 +64,20 @@ export const noFlags: InPlaceFlags = {
  * @source gardener-node-agent, `isInPlaceUpdate`
  */
 export const needsEmptyNode = (flags: InPlaceFlags): boolean => {
-  const { operatingSystem, kubelet, certificateAuthoritiesRotation: ca, serviceAccountKeyRotation }: Partial<InPlaceFlags> = flags ?? {};
-  const asked = [operatingSystem, kubelet?.minorVersion, kubelet?.config, kubelet?.cpuManagerPolicy, ca?.kubelet, ca?.nodeAgent];
+  const {
+    operatingSystem,
+    kubelet,
+    certificateAuthoritiesRotation: ca,
+    serviceAccountKeyRotation,
+  }: Partial<InPlaceFlags> = flags ?? {};
+  const asked = [
+    operatingSystem,
+    kubelet?.minorVersion,
+    kubelet?.config,
+    kubelet?.cpuManagerPolicy,
+    ca?.kubelet,
+    ca?.nodeAgent,
+  ];
   return [...asked, serviceAccountKeyRotation].some((flag) => flag !== false);
 };
 
@@ -76,13 +100,17 @@ export function classify(
 ): Result<Classification> {
   const before = applied && inPlaceSpecOf(applied).value;
   const after = inPlaceSpecOf(desired).value;
-  if (isAbsent(applied) || isAbsent(before) || isAbsent(after)) return ok({ flags: noFlags, osDrifted: false });
+  if (isAbsent(applied) || isAbsent(before) || isAbsent(after))
+    return ok({ flags: noFlags, osDrifted: false });
 
-  const isWanted = (version: string) => osMatchResult(version, after.operatingSystemVersion, { exact: facts.exactOsVersion });
+  const isWanted = (version: string) =>
+    osMatchResult(version, after.operatingSystemVersion, { exact: facts.exactOsVersion });
   // A pool whose machines Gardener does not manage names no version. Any running system will do.
   const running = !after.operatingSystemVersion
     ? ok(true)
-    : osMatchResult(facts.runningOsVersion, after.operatingSystemVersion, { exact: facts.exactOsVersion });
+    : osMatchResult(facts.runningOsVersion, after.operatingSystemVersion, {
+        exact: facts.exactOsVersion,
+      });
   const previous = isWanted(before.operatingSystemVersion);
   const isNewWish = !(previous.ok && previous.value);
   const minorVersion = minorUpdateResult(before.kubelet, after.kubelet);
@@ -101,25 +129,44 @@ export function classify(
     osDrifted: isOther && !isUpdate,
     flags: {
       operatingSystem: isUpdate,
-      kubelet: { minorVersion: minorVersion.value, config: config.configChanged, cpuManagerPolicy: config.cpuManagerPolicyChanged },
-      certificateAuthoritiesRotation: { kubelet: rotation.certificateAuthorities, nodeAgent: rotation.certificateAuthorities },
+      kubelet: {
+        minorVersion: minorVersion.value,
+        config: config.configChanged,
+        cpuManagerPolicy: config.cpuManagerPolicyChanged,
+      },
+      certificateAuthoritiesRotation: {
+        kubelet: rotation.certificateAuthorities,
+        nodeAgent: rotation.certificateAuthorities,
+      },
       serviceAccountKeyRotation: rotation.serviceAccountKey,
     },
   });
 }
 
 /** The kubelet's configuration is a file of the control plane, for every host. */
-function kubeletConfigOf(osc: OperatingSystemConfig, { parse = JSON.parse }: NodeFacts): Result<KubeletConfiguration> {
-  const inline = listOf(osc.spec?.files).find(({ path }) => path === kubeletConfigPath)?.content?.inline;
+function kubeletConfigOf(
+  osc: OperatingSystemConfig,
+  { parse = JSON.parse }: NodeFacts,
+): Result<KubeletConfiguration> {
+  const inline = listOf(osc.spec?.files).find(({ path }) => path === kubeletConfigPath)?.content
+    ?.inline;
   if (typeof inline?.data !== 'string')
-    return fail('KUBELET_CONFIG_MISSING', kubeletConfigPath, `${kubeletConfigPath} is not among the inline files`);
+    return fail(
+      'KUBELET_CONFIG_MISSING',
+      kubeletConfigPath,
+      `${kubeletConfigPath} is not among the inline files`,
+    );
   const text = inline.encoding === 'b64' ? fromBase64(inline.data) : ok(inline.data);
   if (!text.ok) return text;
   try {
     const config = parse(text.value);
     if (isRecord(config)) return ok(config as KubeletConfiguration);
   } catch (error) {
-    return fail('KUBELET_CONFIG_UNREADABLE', text.value, `${kubeletConfigPath} can't be read: ${firstLineOf(error)}`);
+    return fail(
+      'KUBELET_CONFIG_UNREADABLE',
+      text.value,
+      `${kubeletConfigPath} can't be read: ${firstLineOf(error)}`,
+    );
   }
   return fail('KUBELET_CONFIG_UNREADABLE', text.value, `${kubeletConfigPath} contains no settings`);
 }

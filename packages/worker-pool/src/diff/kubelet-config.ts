@@ -19,7 +19,13 @@ export interface KubeletConfigChange {
   readonly error?: ValueError;
 }
 
-const evictionSignals = ['memory.available', 'imagefs.available', 'imagefs.inodesFree', 'nodefs.available', 'nodefs.inodesFree'];
+const evictionSignals = [
+  'memory.available',
+  'imagefs.available',
+  'imagefs.inodesFree',
+  'nodefs.available',
+  'nodefs.inodesFree',
+];
 const reservedResources = ['cpu', 'memory', 'ephemeral-storage', 'pid'];
 
 /**
@@ -32,12 +38,20 @@ const reservedResources = ['cpu', 'memory', 'ephemeral-storage', 'pid'];
  * ```
  * @source gardener-node-agent, `ComputeKubeletConfigChange`
  */
-export function compareKubeletConfig(applied: KubeletConfiguration, desired: KubeletConfiguration): KubeletConfigChange {
-  const cpuManagerPolicyChanged = (applied?.cpuManagerPolicy ?? '') !== (desired?.cpuManagerPolicy ?? '');
-  if (differ(applied?.evictionHard, desired?.evictionHard, evictionSignals)) return { configChanged: true, cpuManagerPolicyChanged };
+export function compareKubeletConfig(
+  applied: KubeletConfiguration,
+  desired: KubeletConfiguration,
+): KubeletConfigChange {
+  const cpuManagerPolicyChanged =
+    (applied?.cpuManagerPolicy ?? '') !== (desired?.cpuManagerPolicy ?? '');
+  if (differ(applied?.evictionHard, desired?.evictionHard, evictionSignals))
+    return { configChanged: true, cpuManagerPolicyChanged };
   const error = firstBadQuantity(applied) ?? firstBadQuantity(desired);
   if (error !== undefined) return { configChanged: false, cpuManagerPolicyChanged, error };
-  return { configChanged: differ(applied?.kubeReserved, desired?.kubeReserved, reservedResources), cpuManagerPolicyChanged };
+  return {
+    configChanged: differ(applied?.kubeReserved, desired?.kubeReserved, reservedResources),
+    cpuManagerPolicyChanged,
+  };
 }
 
 type Settings = Readonly<Record<string, string | number | undefined>> | null | undefined;
@@ -53,7 +67,8 @@ function firstBadQuantity(config: KubeletConfiguration): ValueError | undefined 
   for (const resource of reservedResources) {
     const amount = kubeReserved?.[resource];
     const parsed = isAbsent(amount) ? undefined : parseQuantity(amount);
-    if (parsed && !parsed.ok) return { ...parsed.error, detail: `kubeReserved.${resource} ${parsed.error.detail}` };
+    if (parsed && !parsed.ok)
+      return { ...parsed.error, detail: `kubeReserved.${resource} ${parsed.error.detail}` };
   }
   return undefined;
 }

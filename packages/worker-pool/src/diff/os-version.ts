@@ -27,11 +27,19 @@ const longest = 1_000;
  * @source gardener-node-agent, `GetOSVersion`
  */
 export function detectOsVersion(osRelease: string | null | undefined): Result<string> {
-  if (typeof osRelease !== 'string') return fail('OS_RELEASE_MISSING', osRelease, '/etc/os-release does not exist');
+  if (typeof osRelease !== 'string')
+    return fail('OS_RELEASE_MISSING', osRelease, '/etc/os-release does not exist');
   const name = /^PRETTY_NAME=(.*)$/m.exec(osRelease)?.[1];
-  const version = name === undefined || name.length > longest ? undefined : /(?<!\w)[vV]?(\d+(?:\.\d+)*)\b/.exec(name)?.[1];
+  const version =
+    name === undefined || name.length > longest
+      ? undefined
+      : /(?<!\w)[vV]?(\d+(?:\.\d+)*)\b/.exec(name)?.[1];
   return version === undefined
-    ? fail('OS_VERSION_NOT_FOUND', name ?? osRelease, 'PRETTY_NAME in /etc/os-release contains no version')
+    ? fail(
+        'OS_VERSION_NOT_FOUND',
+        name ?? osRelease,
+        'PRETTY_NAME in /etc/os-release contains no version',
+      )
     : ok(version);
 }
 
@@ -48,7 +56,8 @@ export function detectOsVersion(osRelease: string | null | undefined): Result<st
 export const runningOsVersionFor = (
   desired: Input<OperatingSystemConfig>,
   osRelease: string | null | undefined,
-): Result<string | undefined> => (inPlaceSpecOf(desired).value === undefined ? ok(undefined) : detectOsVersion(osRelease));
+): Result<string | undefined> =>
+  inPlaceSpecOf(desired).value === undefined ? ok(undefined) : detectOsVersion(osRelease);
 
 /** How strictly `osMatchResult` compares. */
 export interface CompareOsVersions {
@@ -70,9 +79,20 @@ export interface CompareOsVersions {
  *
  * @source gardener-node-agent, `IsOsVersionUpToDate`
  */
-export function osMatchResult(current: string | null | undefined, desired: string, options: CompareOsVersions = {}): Result<boolean> {
-  if (typeof current !== 'string') return fail('OS_VERSION_UNKNOWN', current, 'the version of the running operating system is not known');
-  const answer = options?.exact ? isExactly(current, desired) : comparisonResult(current, '=', desired);
+export function osMatchResult(
+  current: string | null | undefined,
+  desired: string,
+  options: CompareOsVersions = {},
+): Result<boolean> {
+  if (typeof current !== 'string')
+    return fail(
+      'OS_VERSION_UNKNOWN',
+      current,
+      'the version of the running operating system is not known',
+    );
+  const answer = options?.exact
+    ? isExactly(current, desired)
+    : comparisonResult(current, '=', desired);
   if (answer?.ok) return answer;
   return fail(
     'OS_VERSION_INCOMPARABLE',
@@ -93,7 +113,10 @@ function isExactly(current: string, desired: string): Result<boolean> | undefine
 
 const numbersOf = (version: string): readonly bigint[] | undefined => {
   const text = normalizeVersion(version);
-  return text.length <= longest && /^\d+(?:\.\d+)*$/.test(text) ? text.split('.').map(BigInt) : undefined;
+  return text.length <= longest && /^\d+(?:\.\d+)*$/.test(text)
+    ? text.split('.').map(BigInt)
+    : undefined;
 };
 
-const suffixOf = (version: string): string => version.replaceAll('v', '').slice(normalizeVersion(version).length);
+const suffixOf = (version: string): string =>
+  version.replaceAll('v', '').slice(normalizeVersion(version).length);

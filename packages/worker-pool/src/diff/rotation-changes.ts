@@ -1,4 +1,9 @@
-import { toPlain, type CredentialsRotation, type Input, type OperatingSystemConfigInPlaceUpdates } from '@gardener-inplace/api';
+import {
+  toPlain,
+  type CredentialsRotation,
+  type Input,
+  type OperatingSystemConfigInPlaceUpdates,
+} from '@gardener-inplace/api';
 import { isAbsent } from '../values.js';
 
 /** For each credential, whether it was rotated between two configurations. */
@@ -21,7 +26,9 @@ export function rotationChanges(
   applied: Input<Pick<OperatingSystemConfigInPlaceUpdates, 'credentialsRotation'>> | undefined,
   desired: Input<Pick<OperatingSystemConfigInPlaceUpdates, 'credentialsRotation'>> | undefined,
 ): RotationChanges {
-  const [before, after] = [applied?.credentialsRotation, desired?.credentialsRotation].map(toPlain<CredentialsRotation | undefined>);
+  const [before, after] = [applied?.credentialsRotation, desired?.credentialsRotation].map(
+    toPlain<CredentialsRotation | undefined>,
+  );
   const isRotated = (credential: 'certificateAuthorities' | 'serviceAccountKey'): boolean => {
     if (isAbsent(after)) return false;
     const time = after[credential]?.lastInitiationTime;
@@ -29,11 +36,16 @@ export function rotationChanges(
     if (isAbsent(before[credential]) || isAbsent(after[credential])) return false;
     return !isSameTime(before[credential].lastInitiationTime, time);
   };
-  return { certificateAuthorities: isRotated('certificateAuthorities'), serviceAccountKey: isRotated('serviceAccountKey') };
+  return {
+    certificateAuthorities: isRotated('certificateAuthorities'),
+    serviceAccountKey: isRotated('serviceAccountKey'),
+  };
 }
 
 const isText = (value: unknown): value is string => typeof value === 'string';
 
 /** The same moment may be written with another offset. */
 const isSameTime = (a: string | null | undefined, b: string | null | undefined): boolean =>
-  isAbsent(a) || isAbsent(b) ? isAbsent(a) && isAbsent(b) : a === b || (isText(a) && isText(b) && Date.parse(a) === Date.parse(b));
+  isAbsent(a) || isAbsent(b)
+    ? isAbsent(a) && isAbsent(b)
+    : a === b || (isText(a) && isText(b) && Date.parse(a) === Date.parse(b));

@@ -52,7 +52,12 @@ const mergeUnit = (base: Unit, extension: Unit): Unit => {
   const dropIns = [...listOf(base.dropIns), ...listOf(extension.dropIns)];
   const filePaths = [...listOf(base.filePaths), ...listOf(extension.filePaths)];
   const set = Object.fromEntries(Object.entries(extension).filter(([, value]) => !isAbsent(value)));
-  return { ...base, ...set, ...(dropIns.length > 0 ? { dropIns } : {}), ...(filePaths.length > 0 ? { filePaths } : {}) };
+  return {
+    ...base,
+    ...set,
+    ...(dropIns.length > 0 ? { dropIns } : {}),
+    ...(filePaths.length > 0 ? { filePaths } : {}),
+  };
 };
 
 /**
@@ -66,12 +71,17 @@ const mergeUnit = (base: Unit, extension: Unit): Unit => {
  * @param changedPaths paths of files that change in the same step
  * @source gardener-node-agent, `computeUnitDiffs`
  */
-export function diffUnits(applied: readonly Unit[], desired: readonly Unit[], changedPaths: readonly string[]): UnitChanges {
+export function diffUnits(
+  applied: readonly Unit[],
+  desired: readonly Unit[],
+  changedPaths: readonly string[],
+): UnitChanges {
   const before = new Map(listOf(applied).map((unit) => [unit.name, unit]));
   const wanted = listOf(desired);
   const names = new Set(wanted.map(({ name }) => name));
   const isChanged = (unit: Unit): boolean =>
-    !sameContent(unit, before.get(unit.name)) || listOf(unit.filePaths).some((path) => changedPaths.includes(path));
+    !sameContent(unit, before.get(unit.name)) ||
+    listOf(unit.filePaths).some((path) => changedPaths.includes(path));
   const changed = wanted.filter(isChanged);
   return {
     changed: changed.map((unit) => ({
@@ -79,7 +89,10 @@ export function diffUnits(applied: readonly Unit[], desired: readonly Unit[], ch
       dropInsChanges: diffDropIns(listOf(before.get(unit.name)?.dropIns), listOf(unit.dropIns)),
     })),
     deleted: listOf(applied).filter(({ name }) => !names.has(name)),
-    commands: changed.map(({ name, enable, command }) => ({ name, command: enable === false || command === 'stop' ? 'stop' : 'restart' })),
+    commands: changed.map(({ name, enable, command }) => ({
+      name,
+      command: enable === false || command === 'stop' ? 'stop' : 'restart',
+    })),
   };
 }
 

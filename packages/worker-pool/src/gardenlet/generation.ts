@@ -27,15 +27,24 @@ export function generationChange(oldInput: Input<Shoot>, shoot: Input<Shoot>): G
   const old = plainShoot(oldInput);
   const normal = normalizeOperations(shoot);
   const isChanged = !semanticallyEqual(old?.spec, normal?.spec);
-  const isDeleted = isAbsent(old?.metadata?.deletionTimestamp) && !isAbsent(normal?.metadata?.deletionTimestamp);
+  const isDeleted =
+    isAbsent(old?.metadata?.deletionTimestamp) && !isAbsent(normal?.metadata?.deletionTimestamp);
   const operation = operationOf(normal);
   const entries = operationsIn(operation);
   if (old?.status?.lastOperation?.state === 'Failed') {
     const isRetry = operation === 'retry';
-    return { increased: isChanged || isDeleted || isRetry, shoot: isRetry ? withOperation(normal, undefined) : normal };
+    return {
+      increased: isChanged || isDeleted || isRetry,
+      shoot: isRetry ? withOperation(normal, undefined) : normal,
+    };
   }
   const left = entries.filter((entry) => entry !== 'reconcile');
-  const isAsked = entries.some((entry) => entry === 'reconcile' || startsReconciliation.test(entry));
-  const stored = left.length === entries.length ? normal : withOperation(normal, left.length > 0 ? left.join(';') : undefined);
+  const isAsked = entries.some(
+    (entry) => entry === 'reconcile' || startsReconciliation.test(entry),
+  );
+  const stored =
+    left.length === entries.length
+      ? normal
+      : withOperation(normal, left.length > 0 ? left.join(';') : undefined);
   return { increased: isChanged || isDeleted || isAsked, shoot: stored };
 }

@@ -20,7 +20,12 @@ import { workerPoolHash } from '../hash/worker-pool-hash.js';
 import { chain, map } from '../result.js';
 import { countOf, given, isAbsent, listOf, textOf } from '../values.js';
 import { shareOf } from '../zones.js';
-import { machineClass, machineConfiguration, machineStrategy, poolSize } from './machine-settings.js';
+import {
+  machineClass,
+  machineConfiguration,
+  machineStrategy,
+  poolSize,
+} from './machine-settings.js';
 
 /** The pool that `buildMachineDeployments` builds for, and what a provider extension would add. */
 export interface BuildMachineDeployments {
@@ -86,14 +91,30 @@ export function buildMachineDeployments(
   const zones = named.length > 0 ? named : [''];
   return chain(hash, (suffix) =>
     map(poolSize(pool), (size) => {
-      const built = zones.map((_, index) => buildZone({ ...options, pool: { ...pool, ...size } }, zones, index, suffix));
-      return { machineDeployments: built.map(({ deployment }) => deployment), machineClasses: built.map((zone) => zone.machineClass) };
+      const built = zones.map((_, index) =>
+        buildZone({ ...options, pool: { ...pool, ...size } }, zones, index, suffix),
+      );
+      return {
+        machineDeployments: built.map(({ deployment }) => deployment),
+        machineClasses: built.map((zone) => zone.machineClass),
+      };
     }),
   );
 }
 
-function buildZone(options: BuildMachineDeployments, zones: readonly string[], index: number, hash: string) {
-  const { worker, pool, technicalID, providerSpec = defaultProviderSpec, vocabulary = 'shipped' } = options;
+function buildZone(
+  options: BuildMachineDeployments,
+  zones: readonly string[],
+  index: number,
+  hash: string,
+) {
+  const {
+    worker,
+    pool,
+    technicalID,
+    providerSpec = defaultProviderSpec,
+    vocabulary = 'shipped',
+  } = options;
   const zone = zones[index] ?? '';
   const name = `${technicalID}-${pool.name}-z${index + 1}`;
   const className = `${name}-${hash}`;
@@ -112,7 +133,9 @@ function buildZone(options: BuildMachineDeployments, zones: readonly string[], i
       revisionHistoryLimit: 0,
       strategy: machineStrategy(pool, index, zones.length),
       selector: { matchLabels: { name } },
-      ...(!isAbsent(preserved) && { autoPreserveFailedMachineMax: shareOf(countOf(preserved), index, zones.length) }),
+      ...(!isAbsent(preserved) && {
+        autoPreserveFailedMachineMax: shareOf(countOf(preserved), index, zones.length),
+      }),
       template: {
         metadata: { labels: templateLabels(name, worker, pool) },
         spec: {
@@ -125,13 +148,19 @@ function buildZone(options: BuildMachineDeployments, zones: readonly string[], i
   };
   const orchestration = isManualInPlace(pool.updateStrategy) ? 'Manual' : 'Auto';
   return {
-    deployment: isInPlace(pool.updateStrategy) ? writeOrchestrationType(deployment, orchestration, vocabulary) : deployment,
+    deployment: isInPlace(pool.updateStrategy)
+      ? writeOrchestrationType(deployment, orchestration, vocabulary)
+      : deployment,
     machineClass: machineClass(className, worker, pool, zone, providerSpec(pool, zone)),
   };
 }
 
 /** The Worker's name on a machine lets its owner notice when a machine leaves the candidate state; rolled machines don't. */
-const templateLabels = (name: string, worker: Worker, pool: WorkerPool): Readonly<Record<string, string>> => ({
+const templateLabels = (
+  name: string,
+  worker: Worker,
+  pool: WorkerPool,
+): Readonly<Record<string, string>> => ({
   name,
   [marks.pool]: pool.name,
   ...(isInPlace(pool.updateStrategy) && given({ [marks.workerName]: worker?.metadata?.name })),
@@ -149,10 +178,19 @@ const nodeTemplateOf = (pool: WorkerPool): NodeTemplate => ({
   spec: given({ taints: pool.taints }),
 });
 
-function replicasOf({ pool, existing }: BuildMachineDeployments, name: string, index: number, zones: number): number {
+function replicasOf(
+  { pool, existing }: BuildMachineDeployments,
+  name: string,
+  index: number,
+  zones: number,
+): number {
   const minimum = shareOf(pool.minimum, index, zones);
-  const current = listOf(existing).find(({ metadata }) => metadata?.name === name)?.spec?.replicas ?? minimum;
-  return Math.min(Math.max(countOf(current), minimum), Math.max(shareOf(pool.maximum, index, zones), minimum));
+  const current =
+    listOf(existing).find(({ metadata }) => metadata?.name === name)?.spec?.replicas ?? minimum;
+  return Math.min(
+    Math.max(countOf(current), minimum),
+    Math.max(shareOf(pool.maximum, index, zones), minimum),
+  );
 }
 
 const defaultProviderSpec = (pool: WorkerPool, zone: string): object => ({

@@ -25,12 +25,15 @@ export type PoolSize = Pick<WorkerPool, 'minimum' | 'maximum' | 'maxSurge' | 'ma
  */
 export const poolSize = (pool: PoolSize): Result<PoolSize> =>
   chain(all([pool.minimum, pool.maximum].map(machineCount)), ([minimum = 0, maximum = 0]) =>
-    map(all([pool.maxSurge, pool.maxUnavailable].map(budgetOf)), ([maxSurge = 0, maxUnavailable = 0]) => ({
-      minimum,
-      maximum,
-      maxSurge,
-      maxUnavailable,
-    })),
+    map(
+      all([pool.maxSurge, pool.maxUnavailable].map(budgetOf)),
+      ([maxSurge = 0, maxUnavailable = 0]) => ({
+        minimum,
+        maximum,
+        maxSurge,
+        maxUnavailable,
+      }),
+    ),
   );
 
 const budgetOf = (value: IntOrString | null | undefined): Result<IntOrString> => {
@@ -38,7 +41,13 @@ const budgetOf = (value: IntOrString | null | undefined): Result<IntOrString> =>
   // A percentage that is invalid for 100 machines is invalid for any pool.
   const count = resolveIntOrPercent(value, 100, 'up');
   const isBudget = count.ok && count.value >= 0;
-  return isBudget ? ok(value) : fail('BUDGET_EXPECTED', value, 'is neither a non-negative integer nor a percentage such as 25%');
+  return isBudget
+    ? ok(value)
+    : fail(
+        'BUDGET_EXPECTED',
+        value,
+        'is neither a non-negative integer nor a percentage such as 25%',
+      );
 };
 
 /**
@@ -47,7 +56,11 @@ const budgetOf = (value: IntOrString | null | undefined): Result<IntOrString> =>
  *
  * @internal
  */
-export function machineStrategy(pool: WorkerPool, zone: number, zones: number): MachineDeploymentStrategy {
+export function machineStrategy(
+  pool: WorkerPool,
+  zone: number,
+  zones: number,
+): MachineDeploymentStrategy {
   const limits = isManualInPlace(pool.updateStrategy)
     ? { maxSurge: 0, maxUnavailable: 0 }
     : {
@@ -64,7 +77,9 @@ export function machineStrategy(pool: WorkerPool, zone: number, zones: number): 
  *
  * @internal
  */
-export const machineConfiguration = (settings: MachineControllerManagerSettings | null | undefined): MachineConfiguration =>
+export const machineConfiguration = (
+  settings: MachineControllerManagerSettings | null | undefined,
+): MachineConfiguration =>
   given({
     drainTimeout: settings?.machineDrainTimeout,
     healthTimeout: settings?.machineHealthTimeout,
@@ -85,7 +100,13 @@ export const machineConfiguration = (settings: MachineControllerManagerSettings 
  *
  * @internal
  */
-export function machineClass(name: string, worker: Worker, pool: WorkerPool, zone: string, providerSpec: object): MachineClass {
+export function machineClass(
+  name: string,
+  worker: Worker,
+  pool: WorkerPool,
+  zone: string,
+  providerSpec: object,
+): MachineClass {
   const namespace = worker?.metadata?.namespace;
   const { virtualCapacity } = pool.nodeTemplate ?? {};
   const capacity = pool.nodeTemplate?.capacity ?? {};
@@ -106,6 +127,8 @@ export function machineClass(name: string, worker: Worker, pool: WorkerPool, zon
       },
     }),
     credentialsSecretRef: worker?.spec?.secretRef,
-    ...(pool.userDataSecretRef && { secretRef: { name: pool.userDataSecretRef.name, ...given({ namespace }) } }),
+    ...(pool.userDataSecretRef && {
+      secretRef: { name: pool.userDataSecretRef.name, ...given({ namespace }) },
+    }),
   };
 }

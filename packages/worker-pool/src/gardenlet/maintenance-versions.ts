@@ -37,8 +37,13 @@ export function maintenanceVersions(
 ): MaintenanceVersions {
   const current = pool?.machine?.image?.version ?? '';
   const offered = listOf(toPlain<readonly MachineImageVersion[]>(versions));
-  const kept = isInPlace(pool?.updateStrategy) ? offered.filter((version) => isReachable(version, current)) : offered;
-  return { versions: kept, currentCountsAsExpired: !options?.strict && !kept.some(({ version }) => version === current) };
+  const kept = isInPlace(pool?.updateStrategy)
+    ? offered.filter((version) => isReachable(version, current))
+    : offered;
+  return {
+    versions: kept,
+    currentCountsAsExpired: !options?.strict && !kept.some(({ version }) => version === current),
+  };
 }
 
 function isReachable(offered: MachineImageVersion, current: string): boolean {

@@ -15,7 +15,13 @@ import {
 import { withOperation } from '../operations.js';
 import { all, map, ok } from '../result.js';
 import { entryOf, isAbsent, listOf, plainShoot, sameContent } from '../values.js';
-import { hashesOfPools, noPools, poolsOf, recordedHashesOf, withdrawForceWhenDone } from './pending-pools.js';
+import {
+  hashesOfPools,
+  noPools,
+  poolsOf,
+  recordedHashesOf,
+  withdrawForceWhenDone,
+} from './pending-pools.js';
 
 /** Options of `releaseManualPools`. All have defaults. */
 export interface ReleaseManualPools {
@@ -43,20 +49,31 @@ export function releaseManualPools(
   const shoot = plainShoot(shootInput);
   const { vocabulary = 'shipped', desiredHashes, seedName } = options ?? {};
   const recorded = recordedHashesOf(worker);
-  if (!isAbsent(shoot?.metadata?.deletionTimestamp) || recorded === undefined || isElsewhere(shoot, seedName)) return ok(shoot);
+  if (
+    !isAbsent(shoot?.metadata?.deletionTimestamp) ||
+    recorded === undefined ||
+    isElsewhere(shoot, seedName)
+  )
+    return ok(shoot);
   const pending = pendingWorkersOf(shoot).value ?? noPools;
   const hashOf = hashesOfPools(shoot);
   const listed = new Set([...pending.auto, ...pending.manual]);
-  const pools = poolsOf(shoot).filter(({ name, updateStrategy }) => isInPlace(updateStrategy) && listed.has(name));
+  const pools = poolsOf(shoot).filter(
+    ({ name, updateStrategy }) => isInPlace(updateStrategy) && listed.has(name),
+  );
   const reached = pools.map((pool): Result<readonly string[]> => {
     const hash = entryOf(recorded, pool.name);
     if (hash === undefined) return ok([]);
     const given = entryOf(desiredHashes, pool.name);
-    return map(given === undefined ? hashOf(pool) : ok(given), (desired) => (desired === hash ? [pool.name] : []));
+    return map(given === undefined ? hashOf(pool) : ok(given), (desired) =>
+      desired === hash ? [pool.name] : [],
+    );
   });
   return map(all<readonly string[]>(reached), (names) => {
     const updated = new Set(names.flat());
-    const manualPools = new Set(pools.filter(({ updateStrategy }) => isManualInPlace(updateStrategy)).map(({ name }) => name));
+    const manualPools = new Set(
+      pools.filter(({ updateStrategy }) => isManualInPlace(updateStrategy)).map(({ name }) => name),
+    );
     const auto = pending.auto.filter((name) => !updated.has(name));
     const manual = pending.manual.filter((name) => manualPools.has(name) && !updated.has(name));
     const isSame = auto.length === pending.auto.length && manual.length === pending.manual.length;
@@ -77,7 +94,8 @@ const isAwaited = (shoot: Shoot): boolean => {
 
 const waitsForPools = (rotation: CredentialRotation | undefined): boolean =>
   rotation?.phase === 'Preparing' ||
-  (rotation?.phase === 'WaitingForWorkersRollout' && listOf(rotation.pendingWorkersRollouts).length === 0);
+  (rotation?.phase === 'WaitingForWorkersRollout' &&
+    listOf(rotation.pendingWorkersRollouts).length === 0);
 
 /** A watch event of a Worker, for `wakesShootStatus`. */
 export interface WorkerEvent {
@@ -100,7 +118,9 @@ export function wakesShootStatus(change: InputOptions<WorkerEvent, 'old' | 'work
   requireOptions('wakesShootStatus', change, ['event']);
   const { event, old, worker } = change;
   if (event === 'create') return recordedHashesOf(worker) !== undefined;
-  return event === 'update' && !sameContent(recordedHashesOf(old) ?? {}, recordedHashesOf(worker) ?? {});
+  return (
+    event === 'update' && !sameContent(recordedHashesOf(old) ?? {}, recordedHashesOf(worker) ?? {})
+  );
 }
 
 /** An entry of `Shoot.status.constraints`. The caller adds the timestamps. */
@@ -139,6 +159,10 @@ export function manualConstraint(shootInput: Input<Shoot>): ManualConstraint | u
 function isPardoned({ status }: Shoot): boolean {
   const operation = status?.lastOperation;
   if (!operation) return true;
-  if ((operation.type === 'Create' || operation.type === 'Delete') && operation.state !== 'Succeeded') return true;
+  if (
+    (operation.type === 'Create' || operation.type === 'Delete') &&
+    operation.state !== 'Succeeded'
+  )
+    return true;
   return operation.state === 'Processing' && listOf(status?.lastErrors).length === 0;
 }

@@ -24,7 +24,12 @@ import { warnOfKind } from '@gardener-inplace/api/helpers';
 import { agentSecretNameOf } from '../hash/agent-secret-name.js';
 import type { Credentials } from '../hash/hash-item.js';
 import { lastInitiationTime } from '../hash/rotation-time.js';
-import { kubeletBinaryFile, kubeletConfigFile, kubeletUnit, renderKubeletConfig } from '../node-config/kubelet-files.js';
+import {
+  kubeletBinaryFile,
+  kubeletConfigFile,
+  kubeletUnit,
+  renderKubeletConfig,
+} from '../node-config/kubelet-files.js';
 import { all, map, ok } from '../result.js';
 import { given, listOf, shown } from '../values.js';
 
@@ -107,10 +112,21 @@ interface KubeletParts {
   readonly units: readonly Unit[];
 }
 
-function kubeletParts({ shoot, pool, kubeletConfig, kubeletImage }: BuildOperatingSystemConfig): Result<KubeletParts> {
-  const text = kubeletConfig === undefined ? renderKubeletConfig(effectiveKubelet(shoot, pool)) : ok(kubeletConfig);
+function kubeletParts({
+  shoot,
+  pool,
+  kubeletConfig,
+  kubeletImage,
+}: BuildOperatingSystemConfig): Result<KubeletParts> {
+  const text =
+    kubeletConfig === undefined
+      ? renderKubeletConfig(effectiveKubelet(shoot, pool))
+      : ok(kubeletConfig);
   return map(text, (config) => {
-    const files = [kubeletConfigFile(config), ...(kubeletImage === undefined ? [] : [kubeletBinaryFile(kubeletImage)])];
+    const files = [
+      kubeletConfigFile(config),
+      ...(kubeletImage === undefined ? [] : [kubeletBinaryFile(kubeletImage)]),
+    ];
     return { files, units: [kubeletUnit(files)] };
   });
 }
@@ -140,8 +156,12 @@ export function inPlaceSectionOf(
   };
 }
 
-function rotationTimes(credentials: Input<Credentials> | undefined, poolName: string): CredentialsRotation | undefined {
-  const timeOf = (rotation: Input<CredentialRotation> | undefined) => given({ lastInitiationTime: lastInitiationTime(rotation, poolName) });
+function rotationTimes(
+  credentials: Input<Credentials> | undefined,
+  poolName: string,
+): CredentialsRotation | undefined {
+  const timeOf = (rotation: Input<CredentialRotation> | undefined) =>
+    given({ lastInitiationTime: lastInitiationTime(rotation, poolName) });
   const certificateAuthorities = timeOf(credentials?.rotation?.certificateAuthorities);
   const serviceAccountKey = timeOf(credentials?.rotation?.serviceAccountKey);
   const isKnown = certificateAuthorities.lastInitiationTime ?? serviceAccountKey.lastInitiationTime;

@@ -44,7 +44,11 @@ export function hashesOfPools(shoot: Shoot): (pool: ShootWorker) => Result<strin
   return (pool) => hashOfPool(shoot, pool, credentialsOf(pool.name));
 }
 
-const hashOfPool = (shoot: Input<Shoot>, pool: Input<ShootWorker>, credentials: Input<Credentials> | undefined): Result<string> =>
+const hashOfPool = (
+  shoot: Input<Shoot>,
+  pool: Input<ShootWorker>,
+  credentials: Input<Credentials> | undefined,
+): Result<string> =>
   inPlaceHash({
     poolName: pool?.name,
     kubernetesVersion: effectiveKubernetesVersion(shoot, pool),
@@ -54,10 +58,13 @@ const hashOfPool = (shoot: Input<Shoot>, pool: Input<ShootWorker>, credentials: 
   });
 
 /** @internal */
-export const poolsOf = (shoot: Shoot): readonly ShootWorker[] => listOf(shoot?.spec?.provider?.workers);
+export const poolsOf = (shoot: Shoot): readonly ShootWorker[] =>
+  listOf(shoot?.spec?.provider?.workers);
 
 /** @internal */
-export const recordedHashesOf = (worker: Input<Worker> | undefined): Readonly<Record<string, string>> | undefined =>
+export const recordedHashesOf = (
+  worker: Input<Worker> | undefined,
+): Readonly<Record<string, string>> | undefined =>
   worker?.status?.inPlaceUpdates?.workerPoolToHashMap ?? undefined;
 
 /** @internal */
@@ -93,14 +100,23 @@ export function addPendingPools(
     const outdated = lists.flat();
     const before = pendingWorkersOf(shoot).value ?? noPools;
     const namesOf = (isManual: boolean) =>
-      outdated.filter((pool) => isManualInPlace(pool.updateStrategy) === isManual).map(({ name }) => name);
-    const after = { auto: union(before.auto, namesOf(false)), manual: union(before.manual, namesOf(true)) };
-    const isSame = after.auto.length === new Set(before.auto).size && after.manual.length === new Set(before.manual).size;
+      outdated
+        .filter((pool) => isManualInPlace(pool.updateStrategy) === isManual)
+        .map(({ name }) => name);
+    const after = {
+      auto: union(before.auto, namesOf(false)),
+      manual: union(before.manual, namesOf(true)),
+    };
+    const isSame =
+      after.auto.length === new Set(before.auto).size &&
+      after.manual.length === new Set(before.manual).size;
     return isSame ? shoot : writePendingWorkers(shoot, after, vocabulary);
   });
 }
 
-const union = (names: readonly string[], more: readonly string[]): readonly string[] => [...new Set([...names, ...more])];
+const union = (names: readonly string[], more: readonly string[]): readonly string[] => [
+  ...new Set([...names, ...more]),
+];
 
 /**
  * Removes automatic pools from the pending list. Call it when the Worker is ready. Once nothing is pending, also removes the force
@@ -111,19 +127,30 @@ const union = (names: readonly string[], more: readonly string[]): readonly stri
  * ```
  * @source Gardener, pkg/gardenlet/controller/shoot/shoot/reconciler_reconcile.go
  */
-export function clearPendingAfterWorkerReady(shootInput: Input<Shoot>, vocabulary: Vocabulary = 'shipped'): Shoot {
+export function clearPendingAfterWorkerReady(
+  shootInput: Input<Shoot>,
+  vocabulary: Vocabulary = 'shipped',
+): Shoot {
   const shoot = plainShoot(shootInput);
   if (!hasWorker(shoot)) return shoot;
   const pending = pendingWorkersOf(shoot).value;
-  const cleared = pending && pending.auto.length > 0 ? writePendingWorkers(shoot, { auto: [], manual: pending.manual }, vocabulary) : shoot;
+  const cleared =
+    pending && pending.auto.length > 0
+      ? writePendingWorkers(shoot, { auto: [], manual: pending.manual }, vocabulary)
+      : shoot;
   return withdrawForceWhenDone(cleared, vocabulary);
 }
 
 /** Whether Gardener manages machines for the Shoot. @internal */
 export const hasWorker = (shoot: Shoot): boolean => {
   const pools = poolsOf(shoot);
-  const isManaged = [shoot?.spec?.['credentialsBindingName'], shoot?.spec?.['secretBindingName']].some((binding) => !isAbsent(binding));
-  return pools.length > 0 && (isManaged || pools.every(({ controlPlane }) => isAbsent(controlPlane)));
+  const isManaged = [
+    shoot?.spec?.['credentialsBindingName'],
+    shoot?.spec?.['secretBindingName'],
+  ].some((binding) => !isAbsent(binding));
+  return (
+    pools.length > 0 && (isManaged || pools.every(({ controlPlane }) => isAbsent(controlPlane)))
+  );
 };
 
 /** In either spelling; an operation that permits nothing stays. @internal */
@@ -140,28 +167,44 @@ export function withdrawForceWhenDone(shoot: Shoot, vocabulary: Vocabulary): Sho
  * ```
  * @source Gardener, `removeNonExistentPoolsFromPendingWorkersRollouts`
  */
-export function prunePendingPools(shootInput: Input<Shoot>, vocabulary: Vocabulary = 'shipped'): Shoot {
+export function prunePendingPools(
+  shootInput: Input<Shoot>,
+  vocabulary: Vocabulary = 'shipped',
+): Shoot {
   const shoot = plainShoot(shootInput);
   const status = shoot?.status ?? undefined;
   const pending = pendingWorkersOf(shoot).value;
-  if (status === undefined || (pending === undefined && !status.credentials?.rotation)) return shoot;
-  const names = new Set(shoot.spec?.hibernation?.enabled ? [] : poolsOf(shoot).map(({ name }) => name));
+  if (status === undefined || (pending === undefined && !status.credentials?.rotation))
+    return shoot;
+  const names = new Set(
+    shoot.spec?.hibernation?.enabled ? [] : poolsOf(shoot).map(({ name }) => name),
+  );
   const kept = (list: readonly string[] = []) => list.filter((name) => names.has(name));
   const pruned = { ...shoot, status: pruneParked(status, names) };
-  return writePendingWorkers(pruned, { auto: kept(pending?.auto), manual: kept(pending?.manual) }, vocabulary);
+  return writePendingWorkers(
+    pruned,
+    { auto: kept(pending?.auto), manual: kept(pending?.manual) },
+    vocabulary,
+  );
 }
 
 function pruneParked(status: ShootStatus, names: ReadonlySet<string>): ShootStatus {
   const { credentials, manualWorkerPoolRollout } = status;
   const rotation = credentials?.rotation;
   const pruned = {
-    ...(rotation?.certificateAuthorities && { certificateAuthorities: withoutParked(rotation.certificateAuthorities, names) }),
-    ...(rotation?.serviceAccountKey && { serviceAccountKey: withoutParked(rotation.serviceAccountKey, names) }),
+    ...(rotation?.certificateAuthorities && {
+      certificateAuthorities: withoutParked(rotation.certificateAuthorities, names),
+    }),
+    ...(rotation?.serviceAccountKey && {
+      serviceAccountKey: withoutParked(rotation.serviceAccountKey, names),
+    }),
   };
   return {
     ...status,
     ...(rotation && { credentials: { ...credentials, rotation: { ...rotation, ...pruned } } }),
-    ...(manualWorkerPoolRollout && { manualWorkerPoolRollout: withoutParked(manualWorkerPoolRollout, names) }),
+    ...(manualWorkerPoolRollout && {
+      manualWorkerPoolRollout: withoutParked(manualWorkerPoolRollout, names),
+    }),
   };
 }
 
@@ -169,6 +212,8 @@ type Parking = Pick<CredentialRotation, 'pendingWorkersRollouts'>;
 
 function withoutParked<T extends Parking>(parking: T, names: ReadonlySet<string>): T {
   const { pendingWorkersRollouts: parked, ...rest } = parking;
-  const kept: readonly PendingWorkersRollout[] = listOf(parked).filter(({ name }) => names.has(name));
+  const kept: readonly PendingWorkersRollout[] = listOf(parked).filter(({ name }) =>
+    names.has(name),
+  );
   return (kept.length > 0 ? { ...rest, pendingWorkersRollouts: kept } : rest) as T;
 }

@@ -50,7 +50,10 @@ export function recordedHashes(
         const kept = entryOf(current, pool.name);
         return ok(kept === undefined ? [] : [[pool.name, kept]]);
       }
-      return map(all([textOf(pool.name), hashOf(pool, credentialsOf(pool.name))]), ([name = '', hash = '']) => [[name, hash]]);
+      return map(
+        all([textOf(pool.name), hashOf(pool, credentialsOf(pool.name))]),
+        ([name = '', hash = '']) => [[name, hash]],
+      );
     });
   return map(all(entries), (lists) => Object.fromEntries(lists.flat()));
 }
@@ -65,7 +68,9 @@ const hashOf = (pool: WorkerPool, credentials: Credentials | undefined): Result<
   });
 
 /** Pools of which a deployment has machines that are not updated. */
-const outdatedPools = (deployments: readonly MachineDeployment[]): ReadonlySet<string | undefined> =>
+const outdatedPools = (
+  deployments: readonly MachineDeployment[],
+): ReadonlySet<string | undefined> =>
   new Set(
     listOf(deployments)
       .filter(({ status }) => countOf(status?.updatedReplicas) < countOf(status?.replicas))

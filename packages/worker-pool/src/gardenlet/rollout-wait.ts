@@ -25,7 +25,13 @@ export interface DeploymentRollout {
 
 /** One thing that a Worker's reconciliation waits for. */
 export interface RolloutWait {
-  readonly code: 'UNHEALTHY' | 'NO_NEW_SET' | 'NOT_UPDATED' | 'UNAVAILABLE' | 'MID_UPDATE' | 'MACHINE_FAILED';
+  readonly code:
+    | 'UNHEALTHY'
+    | 'NO_NEW_SET'
+    | 'NOT_UPDATED'
+    | 'UNAVAILABLE'
+    | 'MID_UPDATE'
+    | 'MACHINE_FAILED';
   /** Absent where all deployments are counted together. */
   readonly machineDeployment?: string;
   readonly detail: string;
@@ -50,14 +56,24 @@ export interface RolloutAnswer {
  */
 export function rolloutAnswer(rolloutsInput: readonly Input<DeploymentRollout>[]): RolloutAnswer {
   if (!Array.isArray(rolloutsInput)) warnOfKind(rolloutsInput, 'array');
-  for (const rollout of listOf(rolloutsInput)) requireOptions('rolloutAnswer', rollout, [], ['machineDeployment']);
+  for (const rollout of listOf(rolloutsInput))
+    requireOptions('rolloutAnswer', rollout, [], ['machineDeployment']);
   const rollouts = toPlain<readonly DeploymentRollout[]>(rolloutsInput);
   const known = listOf(rollouts);
   const waitsFor = [...known.flatMap(waitsOf), ...waitsForNumbers(known)];
-  return { done: waitsFor.length === 0, failed: waitsFor.some(({ code }) => code === 'MACHINE_FAILED'), waitsFor };
+  return {
+    done: waitsFor.length === 0,
+    failed: waitsFor.some(({ code }) => code === 'MACHINE_FAILED'),
+    waitsFor,
+  };
 }
 
-function waitsOf({ machineDeployment, machineSets, isClassNew, oldMachines }: DeploymentRollout): readonly RolloutWait[] {
+function waitsOf({
+  machineDeployment,
+  machineSets,
+  isClassNew,
+  oldMachines,
+}: DeploymentRollout): readonly RolloutWait[] {
   const name = shown(machineDeployment?.metadata?.name ?? '');
   const wait = (code: RolloutWait['code'], detail: string): RolloutWait => ({
     code,
@@ -65,45 +81,76 @@ function waitsOf({ machineDeployment, machineSets, isClassNew, oldMachines }: De
     detail: `${name}: ${detail}`,
   });
   const failures = listOf(machineDeployment?.status?.failedMachines).length;
-  const hasNewSet = isAbsent(machineSets) || hasWantedSet(machineDeployment, machineSets, isClassNew ?? false);
+  const hasNewSet =
+    isAbsent(machineSets) || hasWantedSet(machineDeployment, machineSets, isClassNew ?? false);
   const updating = isManual(machineDeployment) ? listOf(oldMachines).filter(isMidUpdate) : [];
   return [
-    ...machineDeploymentHealth(machineDeployment).problems.map((problem) => wait('UNHEALTHY', problem)),
+    ...machineDeploymentHealth(machineDeployment).problems.map((problem) =>
+      wait('UNHEALTHY', problem),
+    ),
     ...(failures > 0 ? [wait('MACHINE_FAILED', `machines failed: ${failures}`)] : []),
-    ...(hasNewSet ? [] : [wait('NO_NEW_SET', `no set of class ${shown(classOf(machineDeployment) ?? '')} yet`)]),
-    ...updating.map(({ metadata }) => wait('MID_UPDATE', `machine ${shown(metadata?.name ?? '')} is being updated`)),
+    ...(hasNewSet
+      ? []
+      : [wait('NO_NEW_SET', `no set of class ${shown(classOf(machineDeployment) ?? '')} yet`)]),
+    ...updating.map(({ metadata }) =>
+      wait('MID_UPDATE', `machine ${shown(metadata?.name ?? '')} is being updated`),
+    ),
   ];
 }
 
 function waitsForNumbers(rollouts: readonly DeploymentRollout[]): readonly RolloutWait[] {
-  const sum = (count: (rollout: DeploymentRollout) => unknown) => rollouts.reduce((total, rollout) => total + countOf(count(rollout)), 0);
+  const sum = (count: (rollout: DeploymentRollout) => unknown) =>
+    rollouts.reduce((total, rollout) => total + countOf(count(rollout)), 0);
   const awake = sum(({ machineDeployment }) => machineDeployment?.status?.replicas);
   const updated = sum(({ machineDeployment }) => machineDeployment?.status?.updatedReplicas);
-  const settled = sum((rollout) => (isManual(rollout.machineDeployment) ? settledReplicas(rollout) : 0));
-  const unavailable = sum(({ machineDeployment }) => machineDeployment?.status?.unavailableReplicas);
-  const preserved = sum(({ machineDeployment }) => machineDeployment?.status?.preservedFailedReplicas);
+  const settled = sum((rollout) =>
+    isManual(rollout.machineDeployment) ? settledReplicas(rollout) : 0,
+  );
+  const unavailable = sum(
+    ({ machineDeployment }) => machineDeployment?.status?.unavailableReplicas,
+  );
+  const preserved = sum(
+    ({ machineDeployment }) => machineDeployment?.status?.preservedFailedReplicas,
+  );
   return [
     ...(updated + settled === awake
       ? []
-      : [{ code: 'NOT_UPDATED', detail: `machines updated: ${updated + settled} of ${awake}` } as const]),
+      : [
+          {
+            code: 'NOT_UPDATED',
+            detail: `machines updated: ${updated + settled} of ${awake}`,
+          } as const,
+        ]),
     ...(unavailable <= preserved
       ? []
-      : [{ code: 'UNAVAILABLE', detail: `machines unavailable: ${unavailable}, of which preserved: ${preserved}` } as const]),
+      : [
+          {
+            code: 'UNAVAILABLE',
+            detail: `machines unavailable: ${unavailable}, of which preserved: ${preserved}`,
+          } as const,
+        ]),
   ];
 }
 
-const isManual = (deployment: MachineDeployment): boolean => orchestrationTypeOf(deployment).value === 'Manual';
+const isManual = (deployment: MachineDeployment): boolean =>
+  orchestrationTypeOf(deployment).value === 'Manual';
 
-const classOf = (deployment: MachineDeployment): string | undefined => deployment?.spec?.template?.spec?.class?.name;
+const classOf = (deployment: MachineDeployment): string | undefined =>
+  deployment?.spec?.template?.spec?.class?.name;
 
-const isOld = (set: MachineSet, deployment: MachineDeployment): boolean => set?.spec?.template?.spec?.class?.name !== classOf(deployment);
+const isOld = (set: MachineSet, deployment: MachineDeployment): boolean =>
+  set?.spec?.template?.spec?.class?.name !== classOf(deployment);
 
 const settledReplicas = ({ machineDeployment, machineSets }: DeploymentRollout): number =>
   listOf(machineSets)
     .filter((set) => isOld(set, machineDeployment))
     .reduce((total, set) => total + countOf(set.status?.replicas), 0);
 
-const hasWantedSet = (deployment: MachineDeployment, sets: readonly MachineSet[], isClassNew: boolean): boolean =>
+const hasWantedSet = (
+  deployment: MachineDeployment,
+  sets: readonly MachineSet[],
+  isClassNew: boolean,
+): boolean =>
   listOf(sets).some((set) => !isOld(set, deployment)) && (!isClassNew || listOf(sets).length > 1);
 
 /** Candidates wait for a person, and a machine without the condition wasn't even asked for yet. */
@@ -136,18 +183,23 @@ const expectations = [
  * ```
  * @source Gardener, `CheckMachineDeployment`
  */
-export function machineDeploymentHealth(deploymentInput: Input<MachineDeployment>): DeploymentHealth {
+export function machineDeploymentHealth(
+  deploymentInput: Input<MachineDeployment>,
+): DeploymentHealth {
   const deployment = toPlain<MachineDeployment>(deploymentInput);
   const { metadata, status }: Partial<MachineDeployment> = deployment ?? {};
   const observed = countOf(status?.observedGeneration);
   const generation = countOf(metadata?.generation);
-  const problems = observed < generation ? [`generation ${generation} isn't observed yet, only ${observed}`] : [];
+  const problems =
+    observed < generation ? [`generation ${generation} isn't observed yet, only ${observed}`] : [];
   const found = expectations.flatMap(([type, wanted, isOptional]) => {
     const condition = listOf(status?.conditions).find((candidate) => candidate.type === type);
     if (condition === undefined) return isOptional ? [] : [`condition ${type} is missing`];
     return condition.status === wanted
       ? []
-      : [`condition ${type} is ${shown(condition.status)}${condition.message ? `: ${shown(condition.message)}` : ''}`];
+      : [
+          `condition ${type} is ${shown(condition.status)}${condition.message ? `: ${shown(condition.message)}` : ''}`,
+        ];
   });
   return { healthy: problems.length + found.length === 0, problems: [...problems, ...found] };
 }

@@ -26,20 +26,39 @@ export function advanceRotations(shootInput: Input<Shoot>, time: string | Date):
   const isManualPending = (pendingWorkersOf(shoot).value?.manual.length ?? 0) > 0;
   const { certificateAuthorities, serviceAccountKey } = rotation;
   const advanced = {
-    ...(certificateAuthorities && { certificateAuthorities: advance(certificateAuthorities, isManualPending, now) }),
-    ...(serviceAccountKey && { serviceAccountKey: advance(serviceAccountKey, isManualPending, now) }),
+    ...(certificateAuthorities && {
+      certificateAuthorities: advance(certificateAuthorities, isManualPending, now),
+    }),
+    ...(serviceAccountKey && {
+      serviceAccountKey: advance(serviceAccountKey, isManualPending, now),
+    }),
   };
-  return { ...shoot, status: { ...shoot.status, credentials: { ...shoot.status?.credentials, rotation: { ...rotation, ...advanced } } } };
+  return {
+    ...shoot,
+    status: {
+      ...shoot.status,
+      credentials: { ...shoot.status?.credentials, rotation: { ...rotation, ...advanced } },
+    },
+  };
 }
 
-function advance(rotation: CredentialRotation, isManualPending: boolean, now: string): CredentialRotation {
+function advance(
+  rotation: CredentialRotation,
+  isManualPending: boolean,
+  now: string,
+): CredentialRotation {
   const phase = nextPhase(rotation, isManualPending);
   if (phase === undefined) return rotation;
   if (phase === 'Prepared') return { ...rotation, phase, lastInitiationFinishedTime: now };
-  return phase === 'Completed' ? { ...rotation, phase, lastCompletionTime: now } : { ...rotation, phase };
+  return phase === 'Completed'
+    ? { ...rotation, phase, lastCompletionTime: now }
+    : { ...rotation, phase };
 }
 
-function nextPhase({ phase, pendingWorkersRollouts: parked }: CredentialRotation, isManualPending: boolean): RotationPhase | undefined {
+function nextPhase(
+  { phase, pendingWorkersRollouts: parked }: CredentialRotation,
+  isManualPending: boolean,
+): RotationPhase | undefined {
   switch (phase) {
     case 'Preparing':
       return isManualPending ? undefined : 'Prepared';

@@ -41,7 +41,9 @@ export interface BuildWorker {
   /** Base64. */
   readonly sshPublicKey?: string | undefined;
   /** Secret with a pool's user data. Default: `<agent secret>-init`, key `cloud_config`. */
-  readonly userDataSecretRef?: ((pool: ShootWorker) => { readonly name: string; readonly key: string }) | undefined;
+  readonly userDataSecretRef?:
+    | ((pool: ShootWorker) => { readonly name: string; readonly key: string })
+    | undefined;
   /** Default `shipped`. */
   readonly vocabulary?: Vocabulary | undefined;
 }
@@ -55,18 +57,23 @@ export interface BuildWorker {
  * ```
  * @source Gardener, pkg/component/extensions/worker/worker.go
  */
-export function buildWorker(input: InputOptions<BuildWorker, 'shoot' | 'cloudProfile'>): Result<Worker> {
+export function buildWorker(
+  input: InputOptions<BuildWorker, 'shoot' | 'cloudProfile'>,
+): Result<Worker> {
   requireOptions('buildWorker', input, [], ['shoot']);
   const options = toPlain<BuildWorker>(input);
   const shoot = options?.shoot;
   // A Worker of no Shoot would ask for no machines at all.
-  if (typeof shoot !== 'object' || shoot === null) return fail('NO_SHOOT', shoot, 'a Shoot is required to build a Worker');
+  if (typeof shoot !== 'object' || shoot === null)
+    return fail('NO_SHOOT', shoot, 'a Shoot is required to build a Worker');
   const problem = kindProblem(input.shoot, 'Shoot');
   if (problem !== undefined) return fail('NO_SHOOT', undefined, `the shoot must be ${problem}`);
   const cloudProfile = offeredProfile(options.cloudProfile) as CloudProfile | undefined;
   warnOfKind(cloudProfile, 'CloudProfile');
   const technicalID = shoot?.status?.['technicalID'];
-  const namespace = options.namespace ?? (typeof technicalID === 'string' ? technicalID : shoot?.metadata?.namespace);
+  const namespace =
+    options.namespace ??
+    (typeof technicalID === 'string' ? technicalID : shoot?.metadata?.namespace);
   const credentialsOf = credentialsOfPools(shoot?.status?.credentials);
   const machineTypes = machineTypesOf(cloudProfile);
   const pools = all(
@@ -97,7 +104,9 @@ export function buildWorker(input: InputOptions<BuildWorker, 'shoot' | 'cloudPro
 }
 
 /** By name; the first of a name counts. */
-const machineTypesOf = (cloudProfile: CloudProfile | undefined): ReadonlyMap<string | undefined, MachineType> =>
+const machineTypesOf = (
+  cloudProfile: CloudProfile | undefined,
+): ReadonlyMap<string | undefined, MachineType> =>
   new Map(
     listOf(cloudProfile?.spec?.machineTypes)
       .toReversed()
@@ -133,11 +142,21 @@ function buildPool(
     minimum: pool.minimum ?? 0,
     maximum: pool.maximum ?? pool.minimum ?? 0,
     ...budgetOf(pool),
-    machineImage: { name: pool.machine?.image?.name ?? '', version: pool.machine?.image?.version ?? '' },
+    machineImage: {
+      name: pool.machine?.image?.name ?? '',
+      version: pool.machine?.image?.version ?? '',
+    },
     kubernetesVersion: effectiveKubernetesVersion(shoot, pool),
     nodeAgentSecretName,
-    userDataSecretRef: userDataSecretRef?.(pool) ?? { name: `${nodeAgentSecretName}-init`, key: 'cloud_config' },
-    labels: { ...pool.labels, [marks.pool]: pool.name, [marks.nodeAgentSecretName]: nodeAgentSecretName },
+    userDataSecretRef: userDataSecretRef?.(pool) ?? {
+      name: `${nodeAgentSecretName}-init`,
+      key: 'cloud_config',
+    },
+    labels: {
+      ...pool.labels,
+      [marks.pool]: pool.name,
+      [marks.nodeAgentSecretName]: nodeAgentSecretName,
+    },
     ...given({ architecture, nodeTemplate: machineType && { capacity: capacityOf(machineType) } }),
     ...given(Object.fromEntries(passedOn.map((field) => [field, pool[field]]))),
   };
@@ -145,10 +164,17 @@ function buildPool(
 }
 
 /** Pools whose nodes a person selects have no budget; others get the defaults of `SetDefaults_Worker` where nothing is set. */
-function budgetOf({ updateStrategy, maxSurge, maxUnavailable }: ShootWorker): Pick<WorkerPool, 'maxSurge' | 'maxUnavailable'> {
+function budgetOf({
+  updateStrategy,
+  maxSurge,
+  maxUnavailable,
+}: ShootWorker): Pick<WorkerPool, 'maxSurge' | 'maxUnavailable'> {
   if (isManualInPlace(updateStrategy)) return { maxSurge: 0, maxUnavailable: 0 };
   const isAuto = updateStrategy === 'AutoInPlaceUpdate';
-  return { maxSurge: maxSurge ?? (isAuto ? 0 : 1), maxUnavailable: maxUnavailable ?? (isAuto ? 1 : 0) };
+  return {
+    maxSurge: maxSurge ?? (isAuto ? 0 : 1),
+    maxUnavailable: maxUnavailable ?? (isAuto ? 1 : 0),
+  };
 }
 
 const capacityOf = ({

@@ -9,10 +9,17 @@ import {
 } from '@gardener-inplace/api';
 import { plainShoot } from '../values.js';
 import type { Credentials } from './hash-item.js';
-import { operatingSystemConfigKey, type OperatingSystemConfigKeyInput } from './operating-system-config-key.js';
+import {
+  operatingSystemConfigKey,
+  type OperatingSystemConfigKeyInput,
+} from './operating-system-config-key.js';
 
 /** What names a pool's OperatingSystemConfig, taken from its Shoot. @internal */
-export const keyInputOf = (shoot: Shoot, pool: ShootWorker, credentials: Credentials | undefined): OperatingSystemConfigKeyInput => ({
+export const keyInputOf = (
+  shoot: Shoot,
+  pool: ShootWorker,
+  credentials: Credentials | undefined,
+): OperatingSystemConfigKeyInput => ({
   poolName: pool?.name,
   updateStrategy: pool?.updateStrategy,
   kubernetesVersion: effectiveKubernetesVersion(shoot, pool),
@@ -34,7 +41,10 @@ export const keyInputOf = (shoot: Shoot, pool: ShootWorker, credentials: Credent
  * ```
  * @source {@link operatingSystemConfigKey}
  */
-export function agentSecretNameOf(shootInput: Input<Shoot>, poolInput: Input<ShootWorker>): Result<string> {
+export function agentSecretNameOf(
+  shootInput: Input<Shoot>,
+  poolInput: Input<ShootWorker>,
+): Result<string> {
   const shoot = plainShoot(shootInput);
   const pool = toPlain<ShootWorker>(poolInput);
   return operatingSystemConfigKey(keyInputOf(shoot, pool, shoot?.status?.credentials));

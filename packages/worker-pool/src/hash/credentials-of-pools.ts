@@ -8,14 +8,26 @@ import type { Credentials } from './hash-item.js';
  *
  * @internal
  */
-export function credentialsOfPools(credentials: Credentials | null | undefined): (poolName: string) => Credentials | undefined {
+export function credentialsOfPools(
+  credentials: Credentials | null | undefined,
+): (poolName: string) => Credentials | undefined {
   const rotation = credentials?.rotation;
   if (!rotation) return () => undefined;
-  const [ofAuthorities, ofKey] = [rotationOfPools(rotation.certificateAuthorities), rotationOfPools(rotation.serviceAccountKey)];
-  return (poolName) => ({ rotation: { certificateAuthorities: ofAuthorities(poolName), serviceAccountKey: ofKey(poolName) } });
+  const [ofAuthorities, ofKey] = [
+    rotationOfPools(rotation.certificateAuthorities),
+    rotationOfPools(rotation.serviceAccountKey),
+  ];
+  return (poolName) => ({
+    rotation: {
+      certificateAuthorities: ofAuthorities(poolName),
+      serviceAccountKey: ofKey(poolName),
+    },
+  });
 }
 
-function rotationOfPools(rotation: CredentialRotation | null | undefined): (poolName: string) => CredentialRotation | undefined {
+function rotationOfPools(
+  rotation: CredentialRotation | null | undefined,
+): (poolName: string) => CredentialRotation | undefined {
   if (!rotation) return () => undefined;
   const { pendingWorkersRollouts, ...all } = rotation;
   // The first entry of a name counts.

@@ -25,7 +25,8 @@ export interface HashItem {
 }
 
 /** @internal */
-export const textsOf = (items: readonly HashItem[]): readonly string[] => items.map(({ text }) => text);
+export const textsOf = (items: readonly HashItem[]): readonly string[] =>
+  items.map(({ text }) => text);
 
 /** The rotations that affect a hash, shaped like `Shoot.status.credentials`. */
 export interface Credentials {
@@ -43,10 +44,15 @@ export const kubernetesItem = (version: string): Result<HashItem> =>
   map(majorMinor(version), (text) => ({ name: 'kubernetesMinor', text }));
 
 /** @internal */
-export function rotationItems(credentials: Credentials | null | undefined, poolName: string): Result<readonly HashItem[]> {
-  const items = (['certificateAuthorities', 'serviceAccountKey'] as const).map((name): Result<readonly HashItem[]> => {
-    const time = lastInitiationTime(credentials?.rotation?.[name] ?? undefined, poolName);
-    return time === undefined ? ok([]) : map(hashedTime(time), (text) => [{ name, text }]);
-  });
+export function rotationItems(
+  credentials: Credentials | null | undefined,
+  poolName: string,
+): Result<readonly HashItem[]> {
+  const items = (['certificateAuthorities', 'serviceAccountKey'] as const).map(
+    (name): Result<readonly HashItem[]> => {
+      const time = lastInitiationTime(credentials?.rotation?.[name] ?? undefined, poolName);
+      return time === undefined ? ok([]) : map(hashedTime(time), (text) => [{ name, text }]);
+    },
+  );
   return map(all(items), (lists) => lists.flat());
 }

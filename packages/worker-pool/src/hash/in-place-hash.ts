@@ -1,7 +1,19 @@
-import { requireOptions, toPlain, type InputOptions, type KubeletConfig, type Result } from '@gardener-inplace/api';
+import {
+  requireOptions,
+  toPlain,
+  type InputOptions,
+  type KubeletConfig,
+  type Result,
+} from '@gardener-inplace/api';
 import { all, chain, map } from '../result.js';
 import { textOf } from '../values.js';
-import { kubernetesItem, rotationItems, textsOf, type Credentials, type HashItem } from './hash-item.js';
+import {
+  kubernetesItem,
+  rotationItems,
+  textsOf,
+  type Credentials,
+  type HashItem,
+} from './hash-item.js';
 import { kubeletItems } from './kubelet-items.js';
 import { combinedHash } from './sha256.js';
 
@@ -28,12 +40,21 @@ export interface InPlaceHashInput {
  * ```
  * @source Gardener, `CalculateWorkerPoolHashForInPlaceUpdate`
  */
-export function inPlaceHashItems(options: InputOptions<InPlaceHashInput, 'credentials' | 'kubelet'>): Result<readonly HashItem[]> {
+export function inPlaceHashItems(
+  options: InputOptions<InPlaceHashInput, 'credentials' | 'kubelet'>,
+): Result<readonly HashItem[]> {
   requireOptions('inPlaceHash', options, [], ['poolName', 'kubernetesVersion']);
   const input = toPlain<InPlaceHashInput>(options);
   const version = map(kubernetesItem(input.kubernetesVersion), (item) => [item]);
-  const image = map(textOf(input.machineImageVersion), (text): readonly HashItem[] => [{ name: 'machineImageVersion', text }]);
-  const parts = [version, image, rotationItems(input.credentials, input.poolName), kubeletItems(input.kubelet)];
+  const image = map(textOf(input.machineImageVersion), (text): readonly HashItem[] => [
+    { name: 'machineImageVersion', text },
+  ]);
+  const parts = [
+    version,
+    image,
+    rotationItems(input.credentials, input.poolName),
+    kubeletItems(input.kubelet),
+  ];
   return map(all<readonly HashItem[]>(parts), (lists) => lists.flat());
 }
 
@@ -47,5 +68,6 @@ export function inPlaceHashItems(options: InputOptions<InPlaceHashInput, 'creden
  * ```
  * @source Gardener, `CalculateWorkerPoolHashForInPlaceUpdate`
  */
-export const inPlaceHash = (input: InputOptions<InPlaceHashInput, 'credentials' | 'kubelet'>): Result<string> =>
-  chain(inPlaceHashItems(input), (items) => combinedHash(textsOf(items), 16));
+export const inPlaceHash = (
+  input: InputOptions<InPlaceHashInput, 'credentials' | 'kubelet'>,
+): Result<string> => chain(inPlaceHashItems(input), (items) => combinedHash(textsOf(items), 16));

@@ -1,4 +1,10 @@
-import { canonicalQuantity, type KubeletConfig, type KubeletEviction, type KubeletReserved, type Result } from '@gardener-inplace/api';
+import {
+  canonicalQuantity,
+  type KubeletConfig,
+  type KubeletEviction,
+  type KubeletReserved,
+  type Result,
+} from '@gardener-inplace/api';
 import { all, map, ok } from '../result.js';
 import { isAbsent, textOf } from '../values.js';
 import type { HashItem } from './hash-item.js';
@@ -9,7 +15,9 @@ import type { HashItem } from './hash-item.js';
  *
  * @internal
  */
-export function kubeletItems(kubelet: KubeletConfig | null | undefined): Result<readonly HashItem[]> {
+export function kubeletItems(
+  kubelet: KubeletConfig | null | undefined,
+): Result<readonly HashItem[]> {
   const { kubeReserved, evictionHard, cpuManagerPolicy } = kubelet ?? {};
   const parts = [
     item('kubeReserved', kubeReserved && reservedText(kubeReserved)),
@@ -19,14 +27,20 @@ export function kubeletItems(kubelet: KubeletConfig | null | undefined): Result<
   return map(all(parts), (lists) => lists.flat());
 }
 
-const item = (name: HashItem['name'], text: Result<string> | null | undefined): Result<readonly HashItem[]> =>
-  text ? map(text, (found) => [{ name, text: found }]) : ok([]);
+const item = (
+  name: HashItem['name'],
+  text: Result<string> | null | undefined,
+): Result<readonly HashItem[]> => (text ? map(text, (found) => [{ name, text: found }]) : ok([]));
 
 const unset = '<nil>';
 
 const reservedText = ({ cpu, memory, pid, ephemeralStorage }: KubeletReserved): Result<string> =>
   map(
-    all([cpu, memory, pid, ephemeralStorage].map((quantity) => (isAbsent(quantity) ? ok(unset) : canonicalQuantity(quantity)))),
+    all(
+      [cpu, memory, pid, ephemeralStorage].map((quantity) =>
+        isAbsent(quantity) ? ok(unset) : canonicalQuantity(quantity),
+      ),
+    ),
     (texts) => texts.join('-'),
   );
 

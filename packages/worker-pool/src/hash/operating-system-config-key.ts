@@ -12,7 +12,13 @@ import {
 } from '@gardener-inplace/api';
 import { all, chain, map, ok } from '../result.js';
 import { isAbsent, textOf } from '../values.js';
-import { kubernetesItem, rotationItems, textsOf, type Credentials, type HashItem } from './hash-item.js';
+import {
+  kubernetesItem,
+  rotationItems,
+  textsOf,
+  type Credentials,
+  type HashItem,
+} from './hash-item.js';
 import { kubeletItems } from './kubelet-items.js';
 import { combinedHash } from './sha256.js';
 
@@ -22,7 +28,10 @@ export interface OperatingSystemConfigKeyInput {
   readonly updateStrategy?: UpdateStrategy | undefined;
   readonly kubernetesVersion: string;
   readonly machineType?: string | undefined;
-  readonly machineImage?: { readonly name?: string | undefined; readonly version?: string | undefined } | null | undefined;
+  readonly machineImage?:
+    | { readonly name?: string | undefined; readonly version?: string | undefined }
+    | null
+    | undefined;
   readonly volume?: Volume | null | undefined;
   readonly criName?: string | undefined;
   readonly kubelet?: KubeletConfig | null | undefined;
@@ -50,7 +59,11 @@ export function rollingHashItems(
   const { machineImage: image, volume, criName } = input;
   const machine = [
     item('machineType', input.machineType ?? ''),
-    image ? map(all([image.name, image.version].map(textOf)), (texts) => named('machineImage', texts.join(''))) : ok([]),
+    image
+      ? map(all([image.name, image.version].map(textOf)), (texts) =>
+          named('machineImage', texts.join('')),
+        )
+      : ok([]),
     item('volumeSize', volume?.size),
     item('volumeType', volume?.type),
     item('cri', criName),
@@ -72,7 +85,11 @@ const item = (name: HashItem['name'], text: unknown): Result<readonly HashItem[]
   isAbsent(text) ? ok([]) : map(textOf(text), (found) => named(name, found));
 
 /** From Kubernetes 1.34 on, node-local DNS changes the node only if kube-proxy runs in IPVS mode. */
-function nodeLocalDNSItems({ nodeLocalDNS, kubernetesVersion, kubeProxy }: OperatingSystemConfigKeyInput): Result<readonly HashItem[]> {
+function nodeLocalDNSItems({
+  nodeLocalDNS,
+  kubernetesVersion,
+  kubeProxy,
+}: OperatingSystemConfigKeyInput): Result<readonly HashItem[]> {
   if (!nodeLocalDNS) return ok([]);
   const isIPVS = kubeProxy?.mode === 'IPVS' && kubeProxy.enabled !== false;
   return chain(comparisonResult(kubernetesVersion, '<', '1.34'), (isOld) =>
@@ -90,7 +107,9 @@ function nodeLocalDNSItems({ nodeLocalDNS, kubernetesVersion, kubeProxy }: Opera
  * ```
  * @source Gardener, pkg/component/extensions/operatingsystemconfig/operatingsystemconfig.go
  */
-export function operatingSystemConfigKey(input: InputOptions<OperatingSystemConfigKeyInput, 'credentials' | 'kubelet'>): Result<string> {
+export function operatingSystemConfigKey(
+  input: InputOptions<OperatingSystemConfigKeyInput, 'credentials' | 'kubelet'>,
+): Result<string> {
   requireOptions('operatingSystemConfigKey', input, [], ['poolName']);
   const name = map(textOf(input.poolName), (pool) => `gardener-node-agent-${pool}`);
   if (isInPlace(input.updateStrategy)) return name;

@@ -1,4 +1,10 @@
-import { isInPlace, requireOptions, type InputOptions, type Result, type UpdateStrategy } from '@gardener-inplace/api';
+import {
+  isInPlace,
+  requireOptions,
+  type InputOptions,
+  type Result,
+  type UpdateStrategy,
+} from '@gardener-inplace/api';
 import { all, chain, fail } from '../result.js';
 import { isAbsent, shown, textOf } from '../values.js';
 import { inPlaceHash, type InPlaceHashInput } from './in-place-hash.js';
@@ -25,14 +31,23 @@ export interface WorkerPoolHashInput extends InPlaceHashInput {
  * ```
  * @source Gardener, `WorkerPoolHash`
  */
-export function workerPoolHash(input: InputOptions<WorkerPoolHashInput, 'credentials' | 'kubelet'>): Result<string> {
+export function workerPoolHash(
+  input: InputOptions<WorkerPoolHashInput, 'credentials' | 'kubelet'>,
+): Result<string> {
   // The hash of a rolling pool needs the name of the Secret only, and its absence is an error about the pool.
-  if (input?.nodeAgentSecretName === undefined) requireOptions('workerPoolHash', input, [], ['poolName']);
+  if (input?.nodeAgentSecretName === undefined)
+    requireOptions('workerPoolHash', input, [], ['poolName']);
   const { poolName, nodeAgentSecretName, updateStrategy } = input;
   if (!nodeAgentSecretName || typeof nodeAgentSecretName !== 'string') {
-    return fail('NO_AGENT_SECRET_NAME', nodeAgentSecretName, `the worker pool "${shown(poolName)}" has no nodeAgentSecretName`);
+    return fail(
+      'NO_AGENT_SECRET_NAME',
+      nodeAgentSecretName,
+      `the worker pool "${shown(poolName)}" has no nodeAgentSecretName`,
+    );
   }
-  const items = isInPlace(updateStrategy) ? [inPlaceHash(input), ...textsIn(input.additionalDataInPlace)] : textsIn(input.additionalData);
+  const items = isInPlace(updateStrategy)
+    ? [inPlaceHash(input), ...textsIn(input.additionalDataInPlace)]
+    : textsIn(input.additionalData);
   return chain(all(items), (rest) => combinedHash([nodeAgentSecretName, ...rest], 5));
 }
 

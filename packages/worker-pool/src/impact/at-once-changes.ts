@@ -20,19 +20,45 @@ const defaults = {
 
 /** Changes that reach running nodes without emptying them: a patch of the kubelet and its other settings. @internal */
 export function atOnceChanges(before: PlacedPool, after: PlacedPool): readonly Trigger[] {
-  const versions = [before, after].map(({ shoot, pool }) => effectiveKubernetesVersion(shoot, pool));
+  const versions = [before, after].map(({ shoot, pool }) =>
+    effectiveKubernetesVersion(shoot, pool),
+  );
   const [old, current] = [settingsOf(before), settingsOf(after)];
-  const settings = [...new Set([...Object.keys(old), ...Object.keys(current)])].filter((name) => !hashedSettings.includes(name));
+  const settings = [...new Set([...Object.keys(old), ...Object.keys(current)])].filter(
+    (name) => !hashedSettings.includes(name),
+  );
   return [
-    ...(versions[0] === versions[1] ? [] : [trigger('kubernetesPatch', pathOfVersion(after.pool, after.path), versions[0], versions[1])]),
+    ...(versions[0] === versions[1]
+      ? []
+      : [
+          trigger(
+            'kubernetesPatch',
+            pathOfVersion(after.pool, after.path),
+            versions[0],
+            versions[1],
+          ),
+        ]),
     ...settings
-      .filter((name) => !sameContent(old[name], current[name]) && !semanticallyEqual({ [name]: old[name] }, { [name]: current[name] }))
+      .filter(
+        (name) =>
+          !sameContent(old[name], current[name]) &&
+          !semanticallyEqual({ [name]: old[name] }, { [name]: current[name] }),
+      )
       .map((name) =>
-        trigger('kubeletSetting', `${pathOfKubelet(after.pool, after.path)}.${name}`, textOf(old[name]), textOf(current[name])),
+        trigger(
+          'kubeletSetting',
+          `${pathOfKubelet(after.pool, after.path)}.${name}`,
+          textOf(old[name]),
+          textOf(current[name]),
+        ),
       ),
   ];
 }
 
-const settingsOf = ({ shoot, pool }: PlacedPool): Readonly<Record<string, unknown>> => ({ ...defaults, ...effectiveKubelet(shoot, pool) });
+const settingsOf = ({ shoot, pool }: PlacedPool): Readonly<Record<string, unknown>> => ({
+  ...defaults,
+  ...effectiveKubelet(shoot, pool),
+});
 
-const textOf = (value: unknown): string | undefined => (isAbsent(value) ? undefined : stableJson(value));
+const textOf = (value: unknown): string | undefined =>
+  isAbsent(value) ? undefined : stableJson(value);

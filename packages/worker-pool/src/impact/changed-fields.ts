@@ -32,11 +32,14 @@ function changesIn(old: unknown, current: unknown, prefix = ''): readonly Change
     const is = entryOf(after, name) ?? entryOf(implied, name);
     const isSection = sections.includes(field) && [was, is].every((value) => isRecord(value ?? {}));
     if (isSection) return changesIn(was, is, `${field}.`);
-    return field === 'provider.workers' || semanticallyEqual({ [name]: was }, { [name]: is }) ? [] : [{ field, was, is }];
+    return field === 'provider.workers' || semanticallyEqual({ [name]: was }, { [name]: is })
+      ? []
+      : [{ field, was, is }];
   });
 }
 
-const isWithin = (field: string, parents: readonly string[]): boolean => parents.some((parent) => `${field}.`.startsWith(`${parent}.`));
+const isWithin = (field: string, parents: readonly string[]): boolean =>
+  parents.some((parent) => `${field}.`.startsWith(`${parent}.`));
 
 /** Compared by their effective values, pool by pool. */
 const inherited = words('kubernetes.version kubernetes.kubelet');
@@ -48,7 +51,9 @@ const besideNodes = words(
 );
 
 /** Gardener assigns these, so a manifest that leaves them out does not remove them. */
-const assigned = words('dns seedName maintenance.autoRotation networking.nodes networking.pods networking.services');
+const assigned = words(
+  'dns seedName maintenance.autoRotation networking.nodes networking.pods networking.services',
+);
 
 /** For the two exceptions, see the values of gardenlet's `DefaultOperatingSystemConfig`. */
 function mayReachNodes({ field, was, is }: Change): boolean {
@@ -65,19 +70,30 @@ export const sharedChanges = (old: Shoot, shoot: Shoot): readonly string[] =>
     .map(({ field }) => field);
 
 const ofNodes = words('labels annotations taints sysctls caBundle');
-const ofControllers = words('minimum maximum maxSurge maxUnavailable updateStrategy priority machineControllerManager clusterAutoscaler');
+const ofControllers = words(
+  'minimum maximum maxSurge maxUnavailable updateStrategy priority machineControllerManager clusterAutoscaler',
+);
 
-const evictingTaints = ({ pool }: PlacedPool): readonly Taint[] => listOf(pool.taints).filter(({ effect }) => effect === 'NoExecute');
+const evictingTaints = ({ pool }: PlacedPool): readonly Taint[] =>
+  listOf(pool.taints).filter(({ effect }) => effect === 'NoExecute');
 
 function noteOf({ field, was, is }: Change, before: PlacedPool, after: PlacedPool): ImpactNote {
   const path = `${after.path}.${field}`;
-  const isNew = ({ key, value }: Taint) => !evictingTaints(before).some((old) => old.key === key && (old.value ?? '') === (value ?? ''));
+  const isNew = ({ key, value }: Taint) =>
+    !evictingTaints(before).some((old) => old.key === key && (old.value ?? '') === (value ?? ''));
   if (field === 'taints' && evictingTaints(after).some(isNew))
-    return note('evictsPods', path, 'a new NoExecute taint evicts the pods that do not tolerate it, and ignores PodDisruptionBudgets');
-  if (isWithin(field, ofNodes)) return note('other', path, 'is applied to the nodes, and needs no drain');
-  if (isWithin(field, ofControllers)) return note('other', path, 'changes how the pool is scaled, updated or repaired');
+    return note(
+      'evictsPods',
+      path,
+      'a new NoExecute taint evicts the pods that do not tolerate it, and ignores PodDisruptionBudgets',
+    );
+  if (isWithin(field, ofNodes))
+    return note('other', path, 'is applied to the nodes, and needs no drain');
+  if (isWithin(field, ofControllers))
+    return note('other', path, 'changes how the pool is scaled, updated or repaired');
   const isMoved = isAbsent(was) || isAbsent(is);
-  if (isMoved && isWithin(field, inherited)) return note('other', path, 'the nodes already have this value');
+  if (isMoved && isWithin(field, inherited))
+    return note('other', path, 'the nodes already have this value');
   return note('unknown', path, notKnown);
 }
 

@@ -32,12 +32,19 @@ export const hashTriggers = (before: PlacedPool, after: PlacedPool): Result<read
  * @source Gardener, `ValidateProviderUpdate`, which skips these fields when the strategy changes too
  * @internal
  */
-export const unreachedChanges = (before: PlacedPool, after: PlacedPool): Result<readonly Trigger[]> =>
+export const unreachedChanges = (
+  before: PlacedPool,
+  after: PlacedPool,
+): Result<readonly Trigger[]> =>
   isInPlace(after.pool.updateStrategy) ? differences(before, after, madeWith) : ok([]);
 
 type ItemsOf = (placed: PlacedPool) => Result<readonly HashItem[]>;
 
-const differences = (before: PlacedPool, after: PlacedPool, itemsOf: ItemsOf): Result<readonly Trigger[]> =>
+const differences = (
+  before: PlacedPool,
+  after: PlacedPool,
+  itemsOf: ItemsOf,
+): Result<readonly Trigger[]> =>
   map(all([itemsOf(before), itemsOf(after)]), ([old = [], current = []]) => {
     const names = [...new Set([...old, ...current].map(({ name }) => name))];
     return names.flatMap((name) => {
@@ -46,16 +53,25 @@ const differences = (before: PlacedPool, after: PlacedPool, itemsOf: ItemsOf): R
     });
   });
 
-const textOf = (items: readonly HashItem[], name: HashItem['name']): string | undefined => items.find((item) => item.name === name)?.text;
+const textOf = (items: readonly HashItem[], name: HashItem['name']): string | undefined =>
+  items.find((item) => item.name === name)?.text;
 
 const inPlaceItems: ItemsOf = ({ shoot, pool, credentials }) => {
   const input = keyInputOf(shoot, pool, credentials);
   return inPlaceHashItems({ ...input, machineImageVersion: input.machineImage?.version });
 };
 
-const rollingItems: ItemsOf = ({ shoot, pool, credentials }) => rollingHashItems(keyInputOf(shoot, pool, credentials));
+const rollingItems: ItemsOf = ({ shoot, pool, credentials }) =>
+  rollingHashItems(keyInputOf(shoot, pool, credentials));
 
-const creation: readonly HashItem['name'][] = ['machineType', 'machineImage', 'volumeSize', 'volumeType', 'cri', 'nodeLocalDNS'];
+const creation: readonly HashItem['name'][] = [
+  'machineType',
+  'machineImage',
+  'volumeSize',
+  'volumeType',
+  'cri',
+  'nodeLocalDNS',
+];
 
 const madeWith: ItemsOf = ({ shoot, pool, credentials }) => {
   const input = keyInputOf(shoot, pool, credentials);

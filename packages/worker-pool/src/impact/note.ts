@@ -9,7 +9,11 @@ export interface ImpactNote {
 }
 
 /** @internal */
-export const note = (code: ImpactNote['code'], path: string, detail: string): ImpactNote => ({ code, path, detail });
+export const note = (code: ImpactNote['code'], path: string, detail: string): ImpactNote => ({
+  code,
+  path,
+  detail,
+});
 
 /** @internal */
 export const notKnown = 'effect not known';

@@ -1,4 +1,10 @@
-import { isInPlace, operations, type CredentialRotation, type Shoot, type ShootWorker } from '@gardener-inplace/api';
+import {
+  isInPlace,
+  operations,
+  type CredentialRotation,
+  type Shoot,
+  type ShootWorker,
+} from '@gardener-inplace/api';
 import { credentialsOfPools } from '../hash/credentials-of-pools.js';
 import type { Credentials } from '../hash/hash-item.js';
 import { operationsIn } from '../operations.js';
@@ -35,7 +41,11 @@ export interface OperationEffect {
  * @param sent the Shoot before the server has removed operations such as `reconcile`
  * @internal
  */
-export function effectsOfOperations(old: Shoot, shoot: Shoot, sent: unknown): (pool: ShootWorker) => readonly OperationEffect[] {
+export function effectsOfOperations(
+  old: Shoot,
+  shoot: Shoot,
+  sent: unknown,
+): (pool: ShootWorker) => readonly OperationEffect[] {
   const added = [operations.annotation, operations.maintenanceAnnotation].flatMap((key) => {
     const asked = new Set(operationsIn(old?.metadata?.annotations?.[key]));
     const annotation = valueAt(sent, 'metadata', 'annotations', key);
@@ -55,28 +65,42 @@ function effectOf(operation: string, key: string, shoot: Shoot) {
   const isLater = isInWindow && shoot?.spec?.maintenance?.confineSpecUpdateRollout !== true;
   const title = isInWindow ? `${operation} in the next maintenance window` : operation;
 
-  function itemsOf(pool: ShootWorker, credentials: Credentials | undefined): readonly Trigger['item'][] {
+  function itemsOf(
+    pool: ShootWorker,
+    credentials: Credentials | undefined,
+  ): readonly Trigger['item'][] {
     const isNamed = names.has(pool.name) || (verb === 'rollout-workers' && list === '*');
     if (verb === 'rotate-rollout-workers' && isNamed) return parkedIn(credentials, pool);
-    if (verb === 'rollout-workers' && isNamed) return isInPlace(pool.updateStrategy) ? [] : ['rollout'];
+    if (verb === 'rollout-workers' && isNamed)
+      return isInPlace(pool.updateStrategy) ? [] : ['rollout'];
     return entryOf(startedRotations, operation) ?? [];
   }
 
   function noteOf(isTrigger: boolean): ImpactNote {
-    if (operation === 'force-in-place-update' && !isInWindow) return note('other', path, `${title}: allows changes during an update`);
-    if (!knownOperations.some((pattern) => pattern.test(verb))) return note('unknown', path, `${title}: ${notKnown}`);
+    if (operation === 'force-in-place-update' && !isInWindow)
+      return note('other', path, `${title}: allows changes during an update`);
+    if (!knownOperations.some((pattern) => pattern.test(verb)))
+      return note('unknown', path, `${title}: ${notKnown}`);
     return note('other', path, `${title}: starts ${isTrigger ? 'an' : 'no'} update`);
   }
 
   return (pool: ShootWorker, credentials: Credentials | undefined): OperationEffect => {
-    const triggers = itemsOf(pool, credentials).map((item) => trigger(item, path, undefined, operation));
+    const triggers = itemsOf(pool, credentials).map((item) =>
+      trigger(item, path, undefined, operation),
+    );
     return { triggers, note: noteOf(triggers.length > 0), isLater };
   };
 }
 
 /** Only a rotation that waits for pools releases them. */
-const parkedIn = (credentials: Credentials | undefined, { name }: ShootWorker): readonly Credential[] => {
+const parkedIn = (
+  credentials: Credentials | undefined,
+  { name }: ShootWorker,
+): readonly Credential[] => {
   const waits = (rotation: CredentialRotation | undefined): boolean =>
-    rotation?.phase === 'WaitingForWorkersRollout' && listOf(rotation.pendingWorkersRollouts).some((parked) => parked.name === name);
-  return (['certificateAuthorities', 'serviceAccountKey'] as const).filter((credential) => waits(credentials?.rotation?.[credential]));
+    rotation?.phase === 'WaitingForWorkersRollout' &&
+    listOf(rotation.pendingWorkersRollouts).some((parked) => parked.name === name);
+  return (['certificateAuthorities', 'serviceAccountKey'] as const).filter((credential) =>
+    waits(credentials?.rotation?.[credential]),
+  );
 };

@@ -1,4 +1,10 @@
-import { isInPlace, isManualInPlace, type Shoot, type ShootWorker, type ValueError } from '@gardener-inplace/api';
+import {
+  isInPlace,
+  isManualInPlace,
+  type Shoot,
+  type ShootWorker,
+  type ValueError,
+} from '@gardener-inplace/api';
 import { semanticallyEqual } from '@gardener-inplace/validation';
 import { all } from '../result.js';
 import { atOnceChanges } from './at-once-changes.js';
@@ -11,7 +17,14 @@ import { isHibernated, shrinkingChanges, surgeNotes } from './shrinking.js';
 import { trigger, type Trigger } from './trigger.js';
 
 /** What happens to a pool. `undecided` if a version, time or quantity can't be parsed for its hash. */
-export type PoolFate = 'untouched' | 'rolled' | 'inPlaceAuto' | 'inPlaceManual' | 'added' | 'removed' | 'undecided';
+export type PoolFate =
+  | 'untouched'
+  | 'rolled'
+  | 'inPlaceAuto'
+  | 'inPlaceManual'
+  | 'added'
+  | 'removed'
+  | 'undecided';
 
 /** What happens to the nodes of one pool. */
 export interface PoolEffect {
@@ -43,7 +56,11 @@ const quiet = { triggers: [], atOnce: [], unreached: [], drains: false } as cons
 export const addedPool: PoolEffect = { ...quiet, fate: 'added' };
 
 /** @internal */
-export const removedPool = (pool: ShootWorker): PoolEffect => ({ ...quiet, fate: 'removed', drains: hasMachines(pool) });
+export const removedPool = (pool: ShootWorker): PoolEffect => ({
+  ...quiet,
+  fate: 'removed',
+  drains: hasMachines(pool),
+});
 
 /** What is the same for all pools of a change. */
 interface ShootContext {
@@ -55,7 +72,8 @@ interface ShootContext {
   readonly isManaged: boolean;
 }
 
-const pathsOf = (changes: readonly { readonly path: string }[]): readonly string[] => changes.map(({ path }) => path);
+const pathsOf = (changes: readonly { readonly path: string }[]): readonly string[] =>
+  changes.map(({ path }) => path);
 
 /** What becomes of a pool that was there before. @internal */
 export function changedPool(
@@ -67,23 +85,45 @@ export function changedPool(
   const operationNotes = operations.map((operation) => operation.note);
   const compared = all([hashTriggers(before, after), unreachedChanges(before, after)]);
   if (!compared.ok) {
-    const notes = [...fieldNotes(before, after, shared, []).map(({ path }) => note('unknown', path, notKnown)), ...operationNotes];
-    return { ...quiet, fate: 'undecided', error: compared.error, ...(notes.length > 0 && { notes }) };
+    const notes = [
+      ...fieldNotes(before, after, shared, []).map(({ path }) => note('unknown', path, notKnown)),
+      ...operationNotes,
+    ];
+    return {
+      ...quiet,
+      fate: 'undecided',
+      error: compared.error,
+      ...(notes.length > 0 && { notes }),
+    };
   }
   const [hashed = [], unreached = []] = compared.value;
-  const ofSpec = [...strategyTriggers(before, after), ...hashed, ...(providerData ? providerTriggers(before, after, providerData) : [])];
+  const ofSpec = [
+    ...strategyTriggers(before, after),
+    ...hashed,
+    ...(providerData ? providerTriggers(before, after, providerData) : []),
+  ];
   const triggers = [...ofSpec, ...operations.flatMap((operation) => operation.triggers)];
-  const firstTriggers = [...ofSpec, ...operations.flatMap((operation) => (operation.isLater ? [] : operation.triggers))];
+  const firstTriggers = [
+    ...ofSpec,
+    ...operations.flatMap((operation) => (operation.isLater ? [] : operation.triggers)),
+  ];
   const drains = triggers.length > 0 && hasMachines(before.pool);
 
-  const keepsMachines = [before, after].every((each) => isInPlace(each.pool.updateStrategy) && !isHibernated(each));
+  const keepsMachines = [before, after].every(
+    (each) => isInPlace(each.pool.updateStrategy) && !isHibernated(each),
+  );
   const updatesMachines = drains && isManaged && keepsMachines;
-  const sameValues = updatesMachines ? sameValueNotes(before, after, firstTriggers, cloudProfile) : [];
+  const sameValues = updatesMachines
+    ? sameValueNotes(before, after, firstTriggers, cloudProfile)
+    : [];
   const surge = updatesMachines ? surgeNotes(after) : [];
   // These two replace machines without a new node config, so the old machines get the change meanwhile.
-  const isAtOnce = sameValues.length > 0 || firstTriggers.every(({ item }) => item === 'rollout' || item === 'providerData');
+  const isAtOnce =
+    sameValues.length > 0 ||
+    firstTriggers.every(({ item }) => item === 'rollout' || item === 'providerData');
   const ofKubelet = atOnceChanges(before, after);
-  const providerDecides = providerData && !isInPlace(after.pool.updateStrategy) ? [] : providerChanges(before, after);
+  const providerDecides =
+    providerData && !isInPlace(after.pool.updateStrategy) ? [] : providerChanges(before, after);
   const shrinks = [...shrinkingChanges(before, after), ...pathsOf(surge)];
 
   const named = pathsOf([...ofSpec, ...unreached]);
@@ -92,7 +132,12 @@ export function changedPool(
     ...sameValues,
     ...surge,
     ...withUpdate.map((path) => note('other', path, 'is applied with the update')),
-    ...fieldNotes(before, after, shared, [...named, ...pathsOf(ofKubelet), ...shrinks, ...providerDecides]),
+    ...fieldNotes(before, after, shared, [
+      ...named,
+      ...pathsOf(ofKubelet),
+      ...shrinks,
+      ...providerDecides,
+    ]),
     ...operationNotes,
   ];
   return {
@@ -110,7 +155,9 @@ export function changedPool(
 /** Fields that Gardener leaves out of a pool's hash and extensions add to it; for AWS see `ComputeAdditionalHashDataV2`. */
 const providerFields: Readonly<Record<string, (pool: ShootWorker) => object>> = {
   providerConfig: ({ providerConfig }) => ({ providerConfig }),
-  'machine.image.providerConfig': ({ machine }) => ({ providerConfig: machine?.image?.providerConfig }),
+  'machine.image.providerConfig': ({ machine }) => ({
+    providerConfig: machine?.image?.providerConfig,
+  }),
   dataVolumes: ({ dataVolumes }) => ({ dataVolumes }),
   'volume.encrypted': ({ volume }) => ({ encrypted: volume?.encrypted }),
 };
@@ -126,12 +173,21 @@ const fateOf = ({ updateStrategy }: ShootWorker): PoolFate => {
 };
 
 /** Switching between the two ways of updating in place changes who selects nodes, not the nodes. */
-function strategyTriggers({ pool: was }: PlacedPool, { pool, path }: PlacedPool): readonly Trigger[] {
+function strategyTriggers(
+  { pool: was }: PlacedPool,
+  { pool, path }: PlacedPool,
+): readonly Trigger[] {
   const isSwitched = isInPlace(was.updateStrategy) !== isInPlace(pool.updateStrategy);
-  return isSwitched ? [trigger('updateStrategy', `${path}.updateStrategy`, was.updateStrategy, pool.updateStrategy)] : [];
+  return isSwitched
+    ? [trigger('updateStrategy', `${path}.updateStrategy`, was.updateStrategy, pool.updateStrategy)]
+    : [];
 }
 
-function providerTriggers(before: PlacedPool, after: PlacedPool, providerData: ProviderData): readonly Trigger[] {
+function providerTriggers(
+  before: PlacedPool,
+  after: PlacedPool,
+  providerData: ProviderData,
+): readonly Trigger[] {
   if (isInPlace(after.pool.updateStrategy)) return [];
   const [was, is] = [before, after].map(({ pool, shoot }) => providerData(pool, shoot).join(' '));
   return was === is ? [] : [trigger('providerData', after.path, was, is)];

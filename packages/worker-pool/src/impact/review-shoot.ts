@@ -12,7 +12,9 @@ import type { ProviderData } from './pool-effect.js';
 import { impactOf, type ShootImpact } from './shoot-impact.js';
 
 /** The options of `judgeShoot`, and what is known about the provider's part of a pool's hash. */
-export interface ReviewShootOptions<Custom extends ShootRule = Rule<ShootUpdate>> extends JudgeShootOptions<Custom> {
+export interface ReviewShootOptions<
+  Custom extends ShootRule = Rule<ShootUpdate>,
+> extends JudgeShootOptions<Custom> {
   /** What the provider extension adds to a pool's hash. Default: unknown, so such changes are listed under `providerDecides`. */
   readonly providerData?: ProviderData | undefined;
 }
@@ -36,12 +38,16 @@ export interface ShootReview extends ShootJudgement {
  * ```
  * @throws TypeError as `judgeShoot` does. Malformed objects never throw.
  */
-export function reviewShoot(request: ShootRequest, options: ReviewShootOptions<ShootRule>): ShootReview {
+export function reviewShoot(
+  request: ShootRequest,
+  options: ReviewShootOptions<ShootRule>,
+): ShootReview {
   const providerData = options?.providerData;
   // `judgeShoot` does not know that option, and would warn.
   const ofVerdict = providerData === undefined ? options : { ...options, providerData: undefined };
   const judgement = judgeShoot(request, ofVerdict);
   const { errors, shoot, old } = judgement;
-  const impact: ShootReview['impact'] = (verdict = errors) => impactOf(old, shoot, verdict, request, providerData);
+  const impact: ShootReview['impact'] = (verdict = errors) =>
+    impactOf(old, shoot, verdict, request, providerData);
   return { ...judgement, impact };
 }

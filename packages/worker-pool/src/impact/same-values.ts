@@ -10,7 +10,9 @@ import { type ImpactNote, note } from './note.js';
 import type { Trigger } from './trigger.js';
 
 const written = (section: object | undefined): object =>
-  Object.fromEntries(Object.entries(section ?? {}).filter(([, value]) => !isAbsent(value) && value !== ''));
+  Object.fromEntries(
+    Object.entries(section ?? {}).filter(([, value]) => !isAbsent(value) && value !== ''),
+  );
 
 /** The hashed kubelet settings as a node gets them. Gardener: `setConfigDefaults`. */
 function valuesOnNode({ shoot, pool }: PlacedPool, thresholdOfMachine: string) {
@@ -33,7 +35,8 @@ function valuesOnNode({ shoot, pool }: PlacedPool, thresholdOfMachine: string) {
 /** Both candidates if the machine's memory is unknown. Gardener: `setDefaultEvictionMemoryAvailable`. */
 function memoryThresholds({ pool }: PlacedPool, cloudProfile: unknown): readonly string[] {
   const types = valueAt(cloudProfile, 'spec', 'machineTypes');
-  const machineType: unknown = Array.isArray(types) && types.find((type) => valueAt(type, 'name') === pool.machine?.type);
+  const machineType: unknown =
+    Array.isArray(types) && types.find((type) => valueAt(type, 'name') === pool.machine?.type);
   const order = compareQuantities(shown(valueAt(machineType, 'memory')), '8Gi');
   if (!order.ok) return ['1Gi', '5%'];
   return [order.value > 0 ? '1Gi' : '5%'];
@@ -58,8 +61,12 @@ export function sameValueNotes(
   cloudProfile: unknown,
 ): readonly ImpactNote[] {
   if (triggers.length === 0 || !triggers.every(mayKeepValue)) return [];
-  const areSame = memoryThresholds(after, cloudProfile).map((each) => sameContent(valuesOnNode(before, each), valuesOnNode(after, each)));
+  const areSame = memoryThresholds(after, cloudProfile).map((each) =>
+    sameContent(valuesOnNode(before, each), valuesOnNode(after, each)),
+  );
   if (!areSame.includes(true)) return [];
-  const condition = areSame.includes(false) ? 'if memoryAvailable is the default of this machine type, ' : '';
+  const condition = areSame.includes(false)
+    ? 'if memoryAvailable is the default of this machine type, '
+    : '';
   return triggers.map(({ path }) => note('neverFinishes', path, condition + detail));
 }

@@ -1,13 +1,30 @@
-import { type CloudProfile, type Input, type Shoot, type ShootWorker, toPlain } from '@gardener-inplace/api';
+import {
+  type CloudProfile,
+  type Input,
+  type Shoot,
+  type ShootWorker,
+  toPlain,
+} from '@gardener-inplace/api';
 import { groupBy, kindProblem, offeredProfile } from '@gardener-inplace/api/helpers';
-import { validateShootUpdate, type FieldError, type ShootRequest, type ValidationOptions } from '@gardener-inplace/validation';
+import {
+  validateShootUpdate,
+  type FieldError,
+  type ShootRequest,
+  type ValidationOptions,
+} from '@gardener-inplace/validation';
 import { isAbsent } from '../values.js';
 import { hasWorker } from '../gardenlet/pending-pools.js';
 import { credentialsOfPools } from '../hash/credentials-of-pools.js';
 import { sharedChanges } from './changed-fields.js';
 import type { PlacedPool } from './hash-triggers.js';
 import { effectsOfOperations } from './operation-triggers.js';
-import { addedPool, changedPool, removedPool, type PoolEffect, type ProviderData } from './pool-effect.js';
+import {
+  addedPool,
+  changedPool,
+  removedPool,
+  type PoolEffect,
+  type ProviderData,
+} from './pool-effect.js';
 
 /** What a Shoot change does to one pool, and the errors that block it. */
 export interface PoolImpact extends PoolEffect {
@@ -53,9 +70,16 @@ export function shootImpact(
 ): ShootImpact {
   const [old, changed] = [toPlain<Shoot>(stored), toPlain<Shoot>(wanted)];
   const { providerData, ...rules } = options ?? {};
-  const takesStatus = isAbsent(changed?.status) && !isAbsent(old?.status) && kindProblem(changed, 'Shoot') === undefined;
+  const takesStatus =
+    isAbsent(changed?.status) &&
+    !isAbsent(old?.status) &&
+    kindProblem(changed, 'Shoot') === undefined;
   const shoot: Shoot = takesStatus ? { ...changed, status: old.status } : changed;
-  const errors = validateShootUpdate(old, shoot, isAbsent(cloudProfile) ? rules : { ...rules, cloudProfile });
+  const errors = validateShootUpdate(
+    old,
+    shoot,
+    isAbsent(cloudProfile) ? rules : { ...rules, cloudProfile },
+  );
   return impactOf(old, shoot, errors, { shoot, cloudProfile }, providerData);
 }
 
@@ -72,25 +96,49 @@ export function impactOf(
   const errorsByPool = byPool(errors);
   const operationsOf = effectsOfOperations(old ?? shoot, shoot, toPlain(request.shoot));
   const cloudProfile = toPlain(offeredProfile(request.cloudProfile));
-  const context = { providerData, cloudProfile, shared: sharedChanges(old ?? shoot, shoot), isManaged: hasWorker(shoot) };
+  const context = {
+    providerData,
+    cloudProfile,
+    shared: sharedChanges(old ?? shoot, shoot),
+    isManaged: hasWorker(shoot),
+  };
   const pools = placed(shoot).map((after): PoolImpact => {
     const was = beforeByName.get(after.pool.name);
     const effect = was ? changedPool(was, after, operationsOf(after.pool), context) : addedPool;
     const blockedBy = errorsByPool.get(after.path) ?? [];
-    return { pool: after.pool.name, path: after.path, ...withoutRefused(effect, blockedBy), blockedBy };
+    return {
+      pool: after.pool.name,
+      path: after.path,
+      ...withoutRefused(effect, blockedBy),
+      blockedBy,
+    };
   });
   const kept = new Set(pools.map(({ pool }) => pool));
   const removed = before
     .filter(({ pool }) => !kept.has(pool.name))
-    .map(({ pool, path }): PoolImpact => ({ pool: pool.name, path, ...removedPool(pool), blockedBy: [] }));
+    .map(({ pool, path }): PoolImpact => ({
+      pool: pool.name,
+      path,
+      ...removedPool(pool),
+      blockedBy: [],
+    }));
   return { pools: [...pools, ...removed], allowed: errors.length === 0, errors };
 }
 
 /** A change that is refused is not left to the provider, and deletes no machines. */
-function withoutRefused({ providerDecides, shrinks, ...effect }: PoolEffect, errors: readonly FieldError[]): PoolEffect {
+function withoutRefused(
+  { providerDecides, shrinks, ...effect }: PoolEffect,
+  errors: readonly FieldError[],
+): PoolEffect {
   const refused = errors.filter(({ rule }) => rule.startsWith('V-PROV-')).map(({ field }) => field);
-  const [open = [], shrinking = []] = [providerDecides, shrinks].map((paths) => paths?.filter((path) => !refused.includes(path)));
-  return { ...effect, ...(shrinking.length > 0 && { shrinks: shrinking }), ...(open.length > 0 && { providerDecides: open }) };
+  const [open = [], shrinking = []] = [providerDecides, shrinks].map((paths) =>
+    paths?.filter((path) => !refused.includes(path)),
+  );
+  return {
+    ...effect,
+    ...(shrinking.length > 0 && { shrinks: shrinking }),
+    ...(open.length > 0 && { providerDecides: open }),
+  };
 }
 
 /** Errors by the path of the pool that they are about, or that something in is. */
@@ -103,6 +151,15 @@ const placed = (shoot: Shoot): readonly PlacedPool[] => {
   const pools: readonly (ShootWorker | null | undefined)[] = Array.isArray(workers) ? workers : [];
   const credentialsOf = credentialsOfPools(shoot?.status?.credentials);
   return pools.flatMap((pool, index) =>
-    isAbsent(pool) ? [] : [{ shoot, pool, credentials: credentialsOf(pool.name), path: `spec.provider.workers[${index}]` }],
+    isAbsent(pool)
+      ? []
+      : [
+          {
+            shoot,
+            pool,
+            credentials: credentialsOf(pool.name),
+            path: `spec.provider.workers[${index}]`,
+          },
+        ],
   );
 };

@@ -6,7 +6,8 @@ import type { PlacedPool } from './hash-triggers.js';
 import { type ImpactNote, note } from './note.js';
 
 /** @internal */
-export const isHibernated = ({ shoot }: PlacedPool): boolean => shoot.spec.hibernation?.enabled === true;
+export const isHibernated = ({ shoot }: PlacedPool): boolean =>
+  shoot.spec.hibernation?.enabled === true;
 
 /** Paths of changes that leave less room for the machines of a pool, whatever its update strategy. @internal */
 export function shrinkingChanges(before: PlacedPool, after: PlacedPool): readonly string[] {
@@ -17,7 +18,11 @@ export function shrinkingChanges(before: PlacedPool, after: PlacedPool): readonl
   if (is < was) return [`${after.path}.maximum`];
   // Each zone has a MachineDeployment, named after its position, with a share of the maximum.
   const [old, zones] = [listOf(before.pool.zones), listOf(after.pool.zones)];
-  const loses = old.some((zone, index) => (zones[index] === zone ? shareOf(is, index, zones.length) : 0) < shareOf(was, index, old.length));
+  const loses = old.some(
+    (zone, index) =>
+      (zones[index] === zone ? shareOf(is, index, zones.length) : 0) <
+      shareOf(was, index, old.length),
+  );
   return loses ? [`${after.path}.zones`] : [];
 }
 
@@ -29,14 +34,23 @@ export function shrinkingChanges(before: PlacedPool, after: PlacedPool): readonl
  * @internal
  */
 export function surgeNotes({ pool, path }: PlacedPool): readonly ImpactNote[] {
-  const size = poolSize({ minimum: 0, maximum: pool.maximum ?? 0, maxSurge: pool.maxSurge ?? 0, maxUnavailable: 0 });
+  const size = poolSize({
+    minimum: 0,
+    maximum: pool.maximum ?? 0,
+    maxSurge: pool.maxSurge ?? 0,
+    maxUnavailable: 0,
+  });
   if (!size.ok || isManualInPlace(pool.updateStrategy)) return [];
   const { maximum, maxSurge } = size.value;
   const zones = listOf(pool.zones).length || 1;
   let count = 0;
   for (let zone = 0; zone < zones; zone += 1) {
     const machines = shareOf(maximum, zone, zones);
-    const surge = resolveIntOrPercent(shareOfBudget(maxSurge, maximum, zone, zones), machines, 'up');
+    const surge = resolveIntOrPercent(
+      shareOfBudget(maxSurge, maximum, zone, zones),
+      machines,
+      'up',
+    );
     count += surge.ok ? Math.min(surge.value, machines) : machines;
   }
   const detail = `the update replaces up to ${count} of the machines, and deletes their local data`;

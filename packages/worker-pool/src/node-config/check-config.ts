@@ -1,7 +1,16 @@
 import { isRecord, type OperatingSystemConfig, toPlain } from '@gardener-inplace/api';
 import { isAbsent } from '../values.js';
 import { fileModeWarnings, modeHelp } from './file-modes.js';
-import { type Check, fits, invalid, list, needed, type NodeConfigProblem, optional, record } from './shape.js';
+import {
+  type Check,
+  fits,
+  invalid,
+  list,
+  needed,
+  type NodeConfigProblem,
+  optional,
+  record,
+} from './shape.js';
 
 /** Where the agent keeps its journal. */
 const stateDirectory = '/var/lib/gardener-inplace-node-agent';
@@ -17,7 +26,9 @@ const mode = fits(
 
 /** What systemd takes for a name; without a suffix it means a service. A leading hyphen would be an option. */
 const isSystemdName = (value: unknown): boolean =>
-  typeof value === 'string' && value.length < 256 && /^[A-Za-z0-9:_\\@][A-Za-z0-9:_.\\@-]*$/.test(value);
+  typeof value === 'string' &&
+  value.length < 256 &&
+  /^[A-Za-z0-9:_\\@][A-Za-z0-9:_.\\@-]*$/.test(value);
 
 const unitName = fits(isSystemdName, 'the name of a systemd unit, such as kubelet.service');
 
@@ -44,16 +55,29 @@ const encoded = record({
 });
 
 const inline: Check = (value, path) =>
-  isRecord(value) && value.encoding === 'b64' && typeof value.data === 'string' && !isBase64(value.data)
+  isRecord(value) &&
+  value.encoding === 'b64' &&
+  typeof value.data === 'string' &&
+  !isBase64(value.data)
     ? [invalid(`${path}.data`, 'must be base64', 'encode the content, or remove "encoding: b64"')]
     : encoded(value, path);
 
-const imageName = fits((value) => typeof value === 'string' && /^[^-\s]\S*$/.test(value), 'the name of an image');
+const imageName = fits(
+  (value) => typeof value === 'string' && /^[^-\s]\S*$/.test(value),
+  'the name of an image',
+);
 
 const content: Check = (value, path) => {
   if (!isRecord(value)) return [invalid(path, 'must be an object')];
   const sources = ['inline', 'secretRef', 'imageRef'].filter((name) => !isAbsent(value[name]));
-  if (sources.length !== 1) return [invalid(path, 'must have exactly one of inline, secretRef and imageRef', 'give the file one source')];
+  if (sources.length !== 1)
+    return [
+      invalid(
+        path,
+        'must have exactly one of inline, secretRef and imageRef',
+        'give the file one source',
+      ),
+    ];
   return record({
     inline: optional(inline),
     secretRef: optional(record({ name: needed(text), dataKey: needed(text) })),
@@ -61,12 +85,24 @@ const content: Check = (value, path) => {
   })(value, path);
 };
 
-const files = list(record({ path: needed(filePath), permissions: optional(mode), hostName: optional(text), content: needed(content) }));
+const files = list(
+  record({
+    path: needed(filePath),
+    permissions: optional(mode),
+    hostName: optional(text),
+    content: needed(content),
+  }),
+);
 
 const units = list(
   record({
     name: needed(unitName),
-    command: optional(fits((value) => value === 'start' || value === 'restart' || value === 'stop', 'start, restart or stop')),
+    command: optional(
+      fits(
+        (value) => value === 'start' || value === 'restart' || value === 'stop',
+        'start, restart or stop',
+      ),
+    ),
     enable: optional(truth),
     content: optional(text),
     dropIns: optional(list(record({ name: needed(dropInName), content: needed(text) }))),
@@ -79,7 +115,8 @@ const osUpdate = record({ command: needed(text), args: optional(list(text)) });
 const time = optional(record({ lastInitiationTime: optional(text) }));
 const rotation = optional(record({ certificateAuthorities: time, serviceAccountKey: time }));
 
-const oneOf = (...values: readonly string[]): Check => fits((value) => values.some((one) => one === value), values.join(' or '));
+const oneOf = (...values: readonly string[]): Check =>
+  fits((value) => values.some((one) => one === value), values.join(' or '));
 
 /** It becomes the name of a directory. */
 const upstream = fits(
@@ -92,20 +129,35 @@ const registry = record({
   server: optional(text),
   readinessProbe: optional(truth),
   hosts: optional(
-    list(record({ url: needed(text), capabilities: optional(list(text)), caCerts: optional(list(text)), overridePath: optional(truth) })),
+    list(
+      record({
+        url: needed(text),
+        capabilities: optional(list(text)),
+        caCerts: optional(list(text)),
+        overridePath: optional(truth),
+      }),
+    ),
   ),
 });
 
 const deepestTable = 32;
 
 const pluginPath = fits(
-  (value) => Array.isArray(value) && value.length > 0 && value.length <= deepestTable && value.every((key) => typeof key === 'string'),
+  (value) =>
+    Array.isArray(value) &&
+    value.length > 0 &&
+    value.length <= deepestTable &&
+    value.every((key) => typeof key === 'string'),
   `a list of 1 to ${deepestTable} strings`,
 );
 
 function fitsToml(value: unknown, depth: number): boolean {
   if (typeof value !== 'object' || value === null) return true;
-  return depth > 0 && !(Array.isArray(value) && value.includes(null)) && Object.values(value).every((entry) => fitsToml(entry, depth - 1));
+  return (
+    depth > 0 &&
+    !(Array.isArray(value) && value.includes(null)) &&
+    Object.values(value).every((entry) => fitsToml(entry, depth - 1))
+  );
 }
 
 const pluginValues = fits(
@@ -113,18 +165,34 @@ const pluginValues = fits(
   `an object that is at most ${deepestTable} levels deep and has no null in a list`,
 );
 
-const plugin = record({ op: optional(oneOf('add', 'remove')), path: needed(pluginPath), values: optional(pluginValues) });
+const plugin = record({
+  op: optional(oneOf('add', 'remove')),
+  path: needed(pluginPath),
+  values: optional(pluginValues),
+});
 
 const criConfig = record({
   cgroupDriver: optional(oneOf('systemd', 'cgroupfs')),
-  containerd: optional(record({ sandboxImage: optional(text), plugins: optional(list(plugin)), registries: optional(list(registry)) })),
+  containerd: optional(
+    record({
+      sandboxImage: optional(text),
+      plugins: optional(list(plugin)),
+      registries: optional(list(registry)),
+    }),
+  ),
 });
 
 const spec = record({
   criConfig: optional(criConfig),
   files: optional(files),
   units: optional(units),
-  inPlaceUpdates: optional(record({ operatingSystemVersion: optional(text), kubelet: optional(text), credentialsRotation: rotation })),
+  inPlaceUpdates: optional(
+    record({
+      operatingSystemVersion: optional(text),
+      kubelet: optional(text),
+      credentialsRotation: rotation,
+    }),
+  ),
   osVersion: optional(text),
   kubeletVersion: optional(text),
   credentialsRotation: rotation,
@@ -134,7 +202,11 @@ const status = record({
   extensionFiles: optional(files),
   extensionUnits: optional(units),
   inPlaceUpdates: optional(
-    record({ osUpdate: optional((value, path) => (Array.isArray(value) ? list(osUpdate) : osUpdate)(value, path)) }),
+    record({
+      osUpdate: optional((value, path) =>
+        (Array.isArray(value) ? list(osUpdate) : osUpdate)(value, path),
+      ),
+    }),
   ),
 });
 
@@ -159,5 +231,8 @@ export interface NodeConfigFindings {
  */
 export function checkNodeConfig(config: unknown): NodeConfigFindings {
   const osc = toPlain<OperatingSystemConfig>(config as OperatingSystemConfig);
-  return { errors: record({ spec: needed(spec), status: optional(status) })(osc, ''), warnings: fileModeWarnings(osc) };
+  return {
+    errors: record({ spec: needed(spec), status: optional(status) })(osc, ''),
+    warnings: fileModeWarnings(osc),
+  };
 }

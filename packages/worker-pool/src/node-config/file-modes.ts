@@ -2,13 +2,20 @@ import type { File, OperatingSystemConfig } from '@gardener-inplace/api';
 import type { NodeConfigProblem } from './shape.js';
 
 /** @internal */
-export const modeHelp = 'write the mode in octal, with a leading zero and without quotes, such as 0644';
+export const modeHelp =
+  'write the mode in octal, with a leading zero and without quotes, such as 0644';
 
 /** As in the modes that people choose: who may write may also read, the group may do no more than the owner, others no more than the group. */
 function isOrdinary(mode: number): boolean {
   const [owner, group, others] = [(mode >> 6) & 7, (mode >> 3) & 7, mode & 7];
   const writesOnly = (bits: number): boolean => (bits & 6) === 2;
-  return mode <= 0o7777 && owner !== 0 && ![owner, group, others].some(writesOnly) && (group & ~owner) === 0 && (others & ~group) === 0;
+  return (
+    mode <= 0o7777 &&
+    owner !== 0 &&
+    ![owner, group, others].some(writesOnly) &&
+    (group & ~owner) === 0 &&
+    (others & ~group) === 0
+  );
 }
 
 const hasOctalDigits = (mode: number): boolean => /^[0-7]{3,4}$/.test(String(mode));
@@ -36,13 +43,20 @@ function modeProblem(mode: number, field: string): NodeConfigProblem {
     code: effects.length === 0 ? 'FILE_MODE_DECIMAL' : 'FILE_MODE_UNSAFE',
     field,
     detail: `${mode} is read as decimal and gives mode 0${mode.toString(8)}${danger}`,
-    help: !hasOctalDigits(mode) ? modeHelp : `for mode 0${mode}, write 0o${mode}, or ${Number.parseInt(String(mode), 8)} in JSON`,
+    help: !hasOctalDigits(mode)
+      ? modeHelp
+      : `for mode 0${mode}, write 0o${mode}, or ${Number.parseInt(String(mode), 8)} in JSON`,
   };
 }
 
 /** The files of a config, each with the path of its field. @internal */
-export const filesOf = (config: OperatingSystemConfig): readonly (readonly [field: string, file: File])[] =>
-  Object.entries({ 'spec.files': config?.spec?.files, 'status.extensionFiles': config?.status?.extensionFiles }).flatMap(([field, files]) =>
+export const filesOf = (
+  config: OperatingSystemConfig,
+): readonly (readonly [field: string, file: File])[] =>
+  Object.entries({
+    'spec.files': config?.spec?.files,
+    'status.extensionFiles': config?.status?.extensionFiles,
+  }).flatMap(([field, files]) =>
     Array.isArray(files) ? files.map((file: File, at) => [`${field}[${at}]`, file] as const) : [],
   );
 
@@ -50,5 +64,7 @@ export const filesOf = (config: OperatingSystemConfig): readonly (readonly [fiel
 export const fileModeWarnings = (config: OperatingSystemConfig): readonly NodeConfigProblem[] =>
   filesOf(config).flatMap(([field, file]) => {
     const mode = file?.permissions;
-    return typeof mode === 'number' && looksOctal(mode) ? [modeProblem(mode, `${field}.permissions`)] : [];
+    return typeof mode === 'number' && looksOctal(mode)
+      ? [modeProblem(mode, `${field}.permissions`)]
+      : [];
   });

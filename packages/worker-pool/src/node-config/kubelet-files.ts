@@ -1,4 +1,11 @@
-import { canonicalQuantity, type File, type KubeletConfig, type QuantityString, type Result, type Unit } from '@gardener-inplace/api';
+import {
+  canonicalQuantity,
+  type File,
+  type KubeletConfig,
+  type QuantityString,
+  type Result,
+  type Unit,
+} from '@gardener-inplace/api';
 import { isAbsent } from '../values.js';
 import { all, map, ok } from '../result.js';
 import { stableJson } from '../encoding.js';
@@ -18,8 +25,16 @@ const kubeletPath = '/opt/bin/kubelet';
  * @source gardener-node-agent, `ComputeKubeletConfigChange`
  */
 export function renderKubeletConfig(kubelet?: KubeletConfig | null): Result<string> {
-  const { kubeReserved, systemReserved, evictionHard, evictionSoft, evictionSoftGracePeriod, evictionMinimumReclaim, memorySwap, ...rest } =
-    kubelet ?? {};
+  const {
+    kubeReserved,
+    systemReserved,
+    evictionHard,
+    evictionSoft,
+    evictionSoftGracePeriod,
+    evictionMinimumReclaim,
+    memorySwap,
+    ...rest
+  } = kubelet ?? {};
   const reserved = all([kubeReserved, systemReserved].map(reservedMap));
   return map(reserved, ([kube, system]) =>
     stableJson(
@@ -42,19 +57,25 @@ export function renderKubeletConfig(kubelet?: KubeletConfig | null): Result<stri
 }
 
 /** Quantities in canonical form: the hash knows them by value, the node agent by text, and both must agree. */
-function reservedMap(reserved: object | undefined): Result<Readonly<Record<string, string>> | undefined> {
+function reservedMap(
+  reserved: object | undefined,
+): Result<Readonly<Record<string, string>> | undefined> {
   if (isAbsent(reserved)) return ok(undefined);
-  const entries = Object.entries(reserved as Readonly<Record<string, QuantityString | undefined>>).filter(
-    ([, amount]) => !isAbsent(amount),
-  );
+  const entries = Object.entries(
+    reserved as Readonly<Record<string, QuantityString | undefined>>,
+  ).filter(([, amount]) => !isAbsent(amount));
   const written = entries.map(([name, amount]) =>
-    map(canonicalQuantity(amount ?? ''), (text): [string, string] => [name === 'ephemeralStorage' ? 'ephemeral-storage' : name, text]),
+    map(canonicalQuantity(amount ?? ''), (text): [string, string] => [
+      name === 'ephemeralStorage' ? 'ephemeral-storage' : name,
+      text,
+    ]),
   );
   return map(all(written), Object.fromEntries<string>);
 }
 
 /** A Shoot may give a quantity as a number. The kubelet's configuration only takes strings there. */
-const asString = (quantity: unknown): unknown => (typeof quantity === 'number' ? String(quantity) : quantity);
+const asString = (quantity: unknown): unknown =>
+  typeof quantity === 'number' ? String(quantity) : quantity;
 
 const signalNames: Readonly<Record<string, string>> = {
   memoryAvailable: 'memory.available',
@@ -66,7 +87,12 @@ const signalNames: Readonly<Record<string, string>> = {
 
 const thresholds = (eviction: unknown): Readonly<Record<string, unknown>> | undefined =>
   typeof eviction === 'object' && eviction !== null
-    ? Object.fromEntries(Object.entries(eviction).map(([name, threshold]) => [signalNames[name] ?? name, asString(threshold)]))
+    ? Object.fromEntries(
+        Object.entries(eviction).map(([name, threshold]) => [
+          signalNames[name] ?? name,
+          asString(threshold),
+        ]),
+      )
     : undefined;
 
 /** @internal */

@@ -75,9 +75,13 @@ export function reducedOperatingSystemConfig(
  * ```
  * @source Gardener, `OperatingSystemConfigSecret`
  */
-export function nodeAgentSecretOf(osc: Input<OperatingSystemConfig>, options: NodeAgentSecret = {}): Secret {
+export function nodeAgentSecretOf(
+  osc: Input<OperatingSystemConfig>,
+  options: NodeAgentSecret = {},
+): Secret {
   const { name, pool, namespace, text, vocabulary, onWarning }: NodeAgentSecret = options ?? {};
-  for (const warning of fileModeWarnings(toPlain<OperatingSystemConfig>(osc))) (onWarning ?? printWarning)(warning);
+  for (const warning of fileModeWarnings(toPlain<OperatingSystemConfig>(osc)))
+    (onWarning ?? printWarning)(warning);
   const written = text ?? stableJson(reducedOperatingSystemConfig(osc, vocabulary));
   return {
     apiVersion: 'v1',
@@ -85,7 +89,10 @@ export function nodeAgentSecretOf(osc: Input<OperatingSystemConfig>, options: No
     metadata: {
       name: name ?? shown(osc?.metadata?.name ?? '').replace(/-original$/, ''),
       namespace: namespace ?? 'kube-system',
-      labels: { 'gardener.cloud/role': 'operating-system-config', ...given({ [marks.pool]: pool ?? osc?.metadata?.labels?.[marks.pool] }) },
+      labels: {
+        'gardener.cloud/role': 'operating-system-config',
+        ...given({ [marks.pool]: pool ?? osc?.metadata?.labels?.[marks.pool] }),
+      },
       annotations: { [marks.secretChecksum]: secretChecksum(written) },
     },
     type: 'Opaque',
@@ -104,6 +111,7 @@ export function nodeAgentSecretOf(osc: Input<OperatingSystemConfig>, options: No
  */
 export const secretChecksum = (text: string): string => {
   // Any checksum would tell a node that it has applied something.
-  if (typeof text !== 'string') throw new TypeError('secretChecksum: the content of osc.yaml must be a string');
+  if (typeof text !== 'string')
+    throw new TypeError('secretChecksum: the content of osc.yaml must be a string');
   return sha256Hex(text);
 };

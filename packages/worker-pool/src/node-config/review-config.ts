@@ -1,4 +1,11 @@
-import { inPlaceSpecOf, isRecord, type OperatingSystemConfig, osUpdateOf, parseVersion, toPlain } from '@gardener-inplace/api';
+import {
+  inPlaceSpecOf,
+  isRecord,
+  type OperatingSystemConfig,
+  osUpdateOf,
+  parseVersion,
+  toPlain,
+} from '@gardener-inplace/api';
 import { checkStructure, type FieldError } from '@gardener-inplace/validation';
 import { classify, type NodeFacts } from '../diff/in-place-flags.js';
 import { checkNodeConfig, type NodeConfigFindings } from './check-config.js';
@@ -16,7 +23,10 @@ import { invalid, type NodeConfigProblem } from './shape.js';
  * @param parse Reads the text of the kubelet's configuration. Default `JSON.parse`; pass a YAML parser where it may be YAML. The first
  * line of its error is reported, so that should not quote the text.
  */
-export function reviewNodeConfig(config: unknown, parse: (text: string) => unknown = parseJson): NodeConfigFindings {
+export function reviewNodeConfig(
+  config: unknown,
+  parse: (text: string) => unknown = parseJson,
+): NodeConfigFindings {
   const structure = checkStructure('OperatingSystemConfig', withoutEmptyPurpose(config));
   if (structure.length > 0) return { errors: structure.map(structureProblem), warnings: [] };
   const { errors, warnings } = checkNodeConfig(config);
@@ -25,7 +35,9 @@ export function reviewNodeConfig(config: unknown, parse: (text: string) => unkno
   return {
     errors: [
       ...errors,
-      ...warnings.filter((warning) => isUnsafe(warning) && !errors.some(({ field }) => field === warning.field)),
+      ...warnings.filter(
+        (warning) => isUnsafe(warning) && !errors.some(({ field }) => field === warning.field),
+      ),
       ...ignoredParts(osc),
       ...(errors.length === 0 ? laterRefusals(osc, parse) : []),
     ],
@@ -43,7 +55,9 @@ function parseJson(text: string): unknown {
 
 /** gardenlet writes `purpose: ""` into its Secrets, from which people copy their first config. */
 const withoutEmptyPurpose = (config: unknown): unknown =>
-  isRecord(config) && isRecord(config.spec) && config.spec.purpose === '' ? { ...config, spec: { ...config.spec, purpose: null } } : config;
+  isRecord(config) && isRecord(config.spec) && config.spec.purpose === ''
+    ? { ...config, spec: { ...config.spec, purpose: null } }
+    : config;
 
 function structureProblem({ field, detail: message, params }: FieldError): NodeConfigProblem {
   const at = message.lastIndexOf(': ');
@@ -56,8 +70,11 @@ function structureProblem({ field, detail: message, params }: FieldError): NodeC
 /** What an agent would leave out without a word. */
 function ignoredParts(config: OperatingSystemConfig): readonly NodeConfigProblem[] {
   const conflicts = [...inPlaceSpecOf(config).conflicts, ...osUpdateOf(config).conflicts];
-  const problems = conflicts.map(({ path: [field], detail }) => invalid(field, detail, 'keep only one'));
-  if ((config.spec.criConfig?.name ?? 'containerd') !== 'containerd') problems.push(invalid('spec.criConfig.name', 'must be containerd'));
+  const problems = conflicts.map(({ path: [field], detail }) =>
+    invalid(field, detail, 'keep only one'),
+  );
+  if ((config.spec.criConfig?.name ?? 'containerd') !== 'containerd')
+    problems.push(invalid('spec.criConfig.name', 'must be containerd'));
   const seen = new Map<string, string>();
   for (const [field, { path, hostName }] of filesOf(config)) {
     // An OS extension may replace a file of the spec.
@@ -70,21 +87,33 @@ function ignoredParts(config: OperatingSystemConfig): readonly NodeConfigProblem
 }
 
 /** An agent compares nothing on its first run. These mistakes would show only at the next change, and block every later one. */
-function laterRefusals(config: OperatingSystemConfig, parse: NodeFacts['parse']): readonly NodeConfigProblem[] {
+function laterRefusals(
+  config: OperatingSystemConfig,
+  parse: NodeFacts['parse'],
+): readonly NodeConfigProblem[] {
   const section = inPlaceSpecOf(config).value;
   if (section === undefined) return [];
   const fields = versionFields(config);
   const problems: NodeConfigProblem[] = [];
   if (section.kubelet !== '' && !parseVersion(section.kubelet).ok)
     problems.push(invalid(fields.kubelet, 'must be a version, such as 1.36.2'));
-  const change = classify(config, config, { runningOsVersion: section.operatingSystemVersion, parse });
+  const change = classify(config, config, {
+    runningOsVersion: section.operatingSystemVersion,
+    parse,
+  });
   if (change.ok) return problems;
   const { code, detail } = change.error;
-  if (code.startsWith('OS_')) return [...problems, invalid(fields.os, 'must be a version, such as 1592.4.0')];
-  const [field = 'spec.files'] = filesOf({ spec: config.spec }).find(([, { path }]) => path === kubeletConfigPath) ?? [];
-  const help = "give the kubelet's configuration as an inline file; agents compare it to see whether a change needs a drain";
+  if (code.startsWith('OS_'))
+    return [...problems, invalid(fields.os, 'must be a version, such as 1592.4.0')];
+  const [field = 'spec.files'] =
+    filesOf({ spec: config.spec }).find(([, { path }]) => path === kubeletConfigPath) ?? [];
+  const help =
+    "give the kubelet's configuration as an inline file; agents compare it to see whether a change needs a drain";
   const isMissing = code === 'KUBELET_CONFIG_MISSING';
-  return [...problems, { code, field, detail, help: isMissing ? help : "correct the kubelet's configuration" }];
+  return [
+    ...problems,
+    { code, field, detail, help: isMissing ? help : "correct the kubelet's configuration" },
+  ];
 }
 
 /** Only a warning: a pool may never change its operating system. */
@@ -100,7 +129,9 @@ const missingCommand = (config: OperatingSystemConfig): readonly NodeConfigProbl
       ]
     : [];
 
-const versionFields = ({ spec }: OperatingSystemConfig): { readonly os: string; readonly kubelet: string } =>
+const versionFields = ({
+  spec,
+}: OperatingSystemConfig): { readonly os: string; readonly kubelet: string } =>
   spec.inPlaceUpdates
     ? { os: 'spec.inPlaceUpdates.operatingSystemVersion', kubelet: 'spec.inPlaceUpdates.kubelet' }
     : { os: 'spec.osVersion', kubelet: 'spec.kubeletVersion' };

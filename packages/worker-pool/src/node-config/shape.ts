@@ -17,7 +17,11 @@ export interface NodeConfigProblem {
 export type Check = (value: unknown, field: string) => readonly NodeConfigProblem[];
 
 /** @internal */
-export const invalid = (field: string, detail: string, help = 'correct the value'): NodeConfigProblem => ({
+export const invalid = (
+  field: string,
+  detail: string,
+  help = 'correct the value',
+): NodeConfigProblem => ({
   code: 'CONFIG_INVALID',
   field,
   detail,
@@ -29,14 +33,18 @@ export const record =
   (fields: Readonly<Record<string, Check>>): Check =>
   (value, field) =>
     isRecord(value)
-      ? Object.entries(fields).flatMap(([name, check]) => check(value[name], field === '' ? name : `${field}.${name}`))
+      ? Object.entries(fields).flatMap(([name, check]) =>
+          check(value[name], field === '' ? name : `${field}.${name}`),
+        )
       : [invalid(field, 'must be an object')];
 
 /** @internal */
 export const list =
   (item: Check): Check =>
   (value, field) =>
-    Array.isArray(value) ? [...value].flatMap((entry, at) => item(entry, `${field}[${at}]`)) : [invalid(field, 'must be a list')];
+    Array.isArray(value)
+      ? [...value].flatMap((entry, at) => item(entry, `${field}[${at}]`))
+      : [invalid(field, 'must be a list')];
 
 /** @internal */
 export const optional =

@@ -21,28 +21,72 @@ describe('kubelet versions', () => {
   });
 
   it('that cannot be read have no answer', () => {
-    expect(isMinorUpdate('what', '1.32.0')).toMatchObject({ ok: false, error: { code: 'VERSION_UNPARSABLE' } });
+    expect(isMinorUpdate('what', '1.32.0')).toMatchObject({
+      ok: false,
+      error: { code: 'VERSION_UNPARSABLE' },
+    });
   });
 });
 
 describe('kubelet configurations', () => {
   it.each([
     ['nothing', {}, {}, false, false],
-    ['the CPU manager policy', { cpuManagerPolicy: 'static' }, { cpuManagerPolicy: 'none' }, false, true],
-    ['a threshold', { evictionHard: { 'memory.available': '100Mi' } }, { evictionHard: { 'memory.available': '200Mi' } }, true, false],
+    [
+      'the CPU manager policy',
+      { cpuManagerPolicy: 'static' },
+      { cpuManagerPolicy: 'none' },
+      false,
+      true,
+    ],
+    [
+      'a threshold',
+      { evictionHard: { 'memory.available': '100Mi' } },
+      { evictionHard: { 'memory.available': '200Mi' } },
+      true,
+      false,
+    ],
     ['a threshold that appears', {}, { evictionHard: { 'nodefs.available': '5%' } }, true, false],
-    ['a reserved resource', { kubeReserved: { pid: '10k' } }, { kubeReserved: { pid: '20k' } }, true, false],
-    ['its spelling', { kubeReserved: { memory: '1Gi' } }, { kubeReserved: { memory: '1024Mi' } }, true, false],
-    ['what the system reserves', { systemReserved: { cpu: '1' } }, { systemReserved: { cpu: '2' } }, false, false],
-    ['another threshold', { evictionHard: { 'pid.available': '1' } }, { evictionHard: { 'pid.available': '2' } }, false, false],
+    [
+      'a reserved resource',
+      { kubeReserved: { pid: '10k' } },
+      { kubeReserved: { pid: '20k' } },
+      true,
+      false,
+    ],
+    [
+      'its spelling',
+      { kubeReserved: { memory: '1Gi' } },
+      { kubeReserved: { memory: '1024Mi' } },
+      true,
+      false,
+    ],
+    [
+      'what the system reserves',
+      { systemReserved: { cpu: '1' } },
+      { systemReserved: { cpu: '2' } },
+      false,
+      false,
+    ],
+    [
+      'another threshold',
+      { evictionHard: { 'pid.available': '1' } },
+      { evictionHard: { 'pid.available': '2' } },
+      false,
+      false,
+    ],
     ['any other setting', { maxPods: 1 }, { maxPods: 2 }, false, false],
   ])('that differ in %s', (_, applied, desired, configChanged, cpuManagerPolicyChanged) => {
-    expect(compareKubeletConfig(applied, desired)).toEqual({ configChanged, cpuManagerPolicyChanged });
+    expect(compareKubeletConfig(applied, desired)).toEqual({
+      configChanged,
+      cpuManagerPolicyChanged,
+    });
   });
 
   it('with a broken quantity still tell about the policy', () => {
     const applied = { cpuManagerPolicy: 'static', kubeReserved: { cpu: 'aoeu' } };
-    expect(compareKubeletConfig(applied, { cpuManagerPolicy: 'none', kubeReserved: { cpu: '100m' } })).toMatchObject({
+    expect(
+      compareKubeletConfig(applied, { cpuManagerPolicy: 'none', kubeReserved: { cpu: '100m' } }),
+    ).toMatchObject({
       configChanged: false,
       cpuManagerPolicyChanged: true,
       error: { value: 'aoeu' },
@@ -51,7 +95,12 @@ describe('kubelet configurations', () => {
 
   it('with another threshold differ, broken quantity or not', () => {
     const kubeReserved = { cpu: 'aoeu' };
-    expect(compareKubeletConfig({ kubeReserved }, { kubeReserved, evictionHard: { 'memory.available': '1Gi' } })).toEqual({
+    expect(
+      compareKubeletConfig(
+        { kubeReserved },
+        { kubeReserved, evictionHard: { 'memory.available': '1Gi' } },
+      ),
+    ).toEqual({
       configChanged: true,
       cpuManagerPolicyChanged: false,
     });
@@ -83,7 +132,10 @@ describe('credential rotations', () => {
       false,
     ],
   ])('%s', (_, applied, desired, certificateAuthorities, serviceAccountKey) => {
-    expect(rotationChanges(applied, desired)).toEqual({ certificateAuthorities, serviceAccountKey });
+    expect(rotationChanges(applied, desired)).toEqual({
+      certificateAuthorities,
+      serviceAccountKey,
+    });
   });
 });
 
@@ -96,7 +148,10 @@ describe('files', () => {
     }) as const;
 
   it('are collected for one host, those of the extension last', () => {
-    const osc = { spec: { files: [file('/a', '', 'node-2'), file('/b')] }, status: { extensionFiles: [file('/c', '', 'node-1')] } };
+    const osc = {
+      spec: { files: [file('/a', '', 'node-2'), file('/b')] },
+      status: { extensionFiles: [file('/c', '', 'node-1')] },
+    };
     expect(collectFiles(osc, 'node-1').map(({ path }) => path)).toEqual(['/b', '/c']);
     expect(collectFiles(osc).map(({ path }) => path)).toEqual(['/b']);
   });
@@ -106,13 +161,18 @@ describe('files', () => {
       [file('/same'), file('/other', '1'), file('/gone')],
       [file('/same'), file('/other', '2'), file('/new')],
     );
-    expect([changed.map(({ path }) => path), deleted.map(({ path }) => path)]).toEqual([['/other', '/new'], ['/gone']]);
+    expect([changed.map(({ path }) => path), deleted.map(({ path }) => path)]).toEqual([
+      ['/other', '/new'],
+      ['/gone'],
+    ]);
   });
 
   it('are the same whether something empty is written or left out', () => {
     const applied = [{ name: 'u', content: '#', dropIns: [], filePaths: [] }];
     expect(diffUnits(applied, [{ name: 'u', content: '#' }], []).changed).toEqual([]);
-    expect(diffUnits(applied, [{ name: 'u', content: '#', filePaths: ['/a'] }], []).changed).toHaveLength(1);
+    expect(
+      diffUnits(applied, [{ name: 'u', content: '#', filePaths: ['/a'] }], []).changed,
+    ).toHaveLength(1);
   });
 
   it('count once per path, with the last entry', () => {
@@ -124,9 +184,23 @@ describe('units', () => {
   it('of the extension change those of the control plane', () => {
     const osc = {
       spec: {
-        units: [{ name: 'x', enable: true, content: '#1', dropIns: [{ name: 'a', content: '' }], filePaths: ['/a'] }, { name: 'y' }],
+        units: [
+          {
+            name: 'x',
+            enable: true,
+            content: '#1',
+            dropIns: [{ name: 'a', content: '' }],
+            filePaths: ['/a'],
+          },
+          { name: 'y' },
+        ],
       },
-      status: { extensionUnits: [{ name: 'x', content: '#2', dropIns: [{ name: 'b', content: '' }], filePaths: ['/b'] }, { name: 'z' }] },
+      status: {
+        extensionUnits: [
+          { name: 'x', content: '#2', dropIns: [{ name: 'b', content: '' }], filePaths: ['/b'] },
+          { name: 'z' },
+        ],
+      },
     };
     expect(mergeUnits(osc)).toEqual([
       {
@@ -145,7 +219,11 @@ describe('units', () => {
   });
 
   it('are restarted if they or a file of theirs changed', () => {
-    const applied = [{ name: 'same' }, { name: 'other', content: '#1' }, { name: 'filed', filePaths: ['/f'] }];
+    const applied = [
+      { name: 'same' },
+      { name: 'other', content: '#1' },
+      { name: 'filed', filePaths: ['/f'] },
+    ];
     const desired = [
       { name: 'same' },
       { name: 'other', content: '#2' },
@@ -165,13 +243,19 @@ describe('units', () => {
     [{ enable: false, command: 'start' as const }, 'stop'],
     [{ enable: true }, 'restart'],
   ])('switched by %j get the command %s', (change, command) => {
-    expect(diffUnits([{ name: 'u' }], [{ name: 'u', content: '#', ...change }], []).commands).toEqual([{ name: 'u', command }]);
+    expect(
+      diffUnits([{ name: 'u' }], [{ name: 'u', content: '#', ...change }], []).commands,
+    ).toEqual([{ name: 'u', command }]);
   });
 
   it('tell which drop-ins to write and to delete', () => {
     const dropIn = (name: string, content: string) => ({ name, content });
-    const applied = [{ name: 'u', dropIns: [dropIn('same', ''), dropIn('other', '1'), dropIn('gone', '')] }];
-    const desired = [{ name: 'u', dropIns: [dropIn('same', ''), dropIn('other', '2'), dropIn('new', '')] }];
+    const applied = [
+      { name: 'u', dropIns: [dropIn('same', ''), dropIn('other', '1'), dropIn('gone', '')] },
+    ];
+    const desired = [
+      { name: 'u', dropIns: [dropIn('same', ''), dropIn('other', '2'), dropIn('new', '')] },
+    ];
     expect(diffUnits(applied, desired, []).changed[0]?.dropInsChanges).toEqual({
       changed: [dropIn('other', '2'), dropIn('new', '')],
       deleted: [dropIn('gone', '')],
@@ -179,6 +263,10 @@ describe('units', () => {
   });
 
   it('are deleted if they are gone, and nothing is commanded', () => {
-    expect(diffUnits([{ name: 'u', content: '#' }], [], [])).toEqual({ changed: [], deleted: [{ name: 'u', content: '#' }], commands: [] });
+    expect(diffUnits([{ name: 'u', content: '#' }], [], [])).toEqual({
+      changed: [],
+      deleted: [{ name: 'u', content: '#' }],
+      commands: [],
+    });
   });
 });

@@ -1,6 +1,11 @@
 import { describe, expect, it } from '@jest/globals';
 import type { KubeletConfig, OperatingSystemConfig, Shoot } from '@gardener-inplace/api';
-import { buildOperatingSystemConfig, diffOperatingSystemConfig, noFlags, type NodeFacts } from '@gardener-inplace/worker-pool';
+import {
+  buildOperatingSystemConfig,
+  diffOperatingSystemConfig,
+  noFlags,
+  type NodeFacts,
+} from '@gardener-inplace/worker-pool';
 import { poolWith, rollingPool, shootWith, valueOf } from '../shoots.js';
 
 interface Node {
@@ -11,7 +16,13 @@ interface Node {
   readonly files?: OperatingSystemConfig['spec']['files'];
 }
 
-const configOf = ({ version = '1.32.3', image = '1592.1.0', kubelet = {}, status, files }: Node = {}): OperatingSystemConfig => {
+const configOf = ({
+  version = '1.32.3',
+  image = '1592.1.0',
+  kubelet = {},
+  status,
+  files,
+}: Node = {}): OperatingSystemConfig => {
   const pool = poolWith({
     machine: { type: 'm5.large', image: { name: 'gardenlinux', version: image } },
     kubernetes: { version, kubelet },
@@ -26,7 +37,8 @@ const diff = (
   facts: NodeFacts = { runningOsVersion: '1592.1.0' },
 ) => diffOperatingSystemConfig(applied, desired, facts);
 
-const motd = (data: string) => ({ path: '/etc/motd', content: { inline: { encoding: '', data } } }) as const;
+const motd = (data: string) =>
+  ({ path: '/etc/motd', content: { inline: { encoding: '', data } } }) as const;
 
 describe('what a node has to do for a new configuration', () => {
   it('is nothing for the same one', () => {
@@ -42,7 +54,11 @@ describe('what a node has to do for a new configuration', () => {
   it('is everything at once on the first boot', () => {
     const { timing, flags, osDrifted, files } = valueOf(diff(undefined, configOf(), {}));
     expect(osDrifted).toBe(false);
-    expect([timing, flags, files.changed.map(({ path }) => path)]).toEqual(['atOnce', noFlags, ['/var/lib/kubelet/config/kubelet']]);
+    expect([timing, flags, files.changed.map(({ path }) => path)]).toEqual([
+      'atOnce',
+      noFlags,
+      ['/var/lib/kubelet/config/kubelet'],
+    ]);
   });
 
   it.each<[string, Node]>([
@@ -58,7 +74,11 @@ describe('what a node has to do for a new configuration', () => {
 
   it.each<[string, Node, object]>([
     ['the operating system', { image: '1592.2.0' }, { operatingSystem: true }],
-    ['a kubelet minor', { version: '1.33.0' }, { kubelet: { minorVersion: true, config: false, cpuManagerPolicy: false } }],
+    [
+      'a kubelet minor',
+      { version: '1.33.0' },
+      { kubelet: { minorVersion: true, config: false, cpuManagerPolicy: false } },
+    ],
     [
       'reserved resources',
       { kubelet: { kubeReserved: { cpu: '1' } } },
@@ -86,55 +106,109 @@ describe('what a node has to do for a new configuration', () => {
   });
 
   it('needs no empty node when the desired operating system runs already', () => {
-    expect(valueOf(diff(configOf(), configOf({ image: '1592.2.0' }), { runningOsVersion: '1592.2.0' })).flags).toEqual(noFlags);
+    expect(
+      valueOf(diff(configOf(), configOf({ image: '1592.2.0' }), { runningOsVersion: '1592.2.0' }))
+        .flags,
+    ).toEqual(noFlags);
   });
 
   it('needs no empty node where only one of the two says what to reach', () => {
     const { inPlaceUpdates: _section, ...spec } = configOf({ version: '1.33.0' }).spec;
-    for (const [applied, desired] of [[{ spec }, configOf()] as const, [configOf(), { spec }] as const]) {
+    for (const [applied, desired] of [
+      [{ spec }, configOf()] as const,
+      [configOf(), { spec }] as const,
+    ]) {
       expect(valueOf(diff(applied, desired)).flags).toEqual(noFlags);
     }
   });
 
   it('needs no empty node in a rolled pool', () => {
     const [before, after] = ['1.32.3', '1.33.0'].map((version) =>
-      valueOf(buildOperatingSystemConfig({ shoot: shootWith({ version, pools: [rollingPool()] }), pool: rollingPool() })),
+      valueOf(
+        buildOperatingSystemConfig({
+          shoot: shootWith({ version, pools: [rollingPool()] }),
+          pool: rollingPool(),
+        }),
+      ),
     );
-    if (before === undefined || after === undefined) throw new Error('two configurations were made');
+    if (before === undefined || after === undefined)
+      throw new Error('two configurations were made');
     expect(valueOf(diff(before, after, {})).flags).toEqual(noFlags);
   });
 
   it('reads a kubelet configuration in base64, and in YAML if given a parser', () => {
     const withConfig = (encoding: '' | 'b64', data: string) => {
       const { spec, ...rest } = configOf();
-      return { ...rest, spec: { ...spec, files: [{ path: '/var/lib/kubelet/config/kubelet', content: { inline: { encoding, data } } }] } };
+      return {
+        ...rest,
+        spec: {
+          ...spec,
+          files: [
+            { path: '/var/lib/kubelet/config/kubelet', content: { inline: { encoding, data } } },
+          ],
+        },
+      };
     };
     const encoded = Buffer.from('{"cpuManagerPolicy":"static"}').toString('base64');
-    expect(valueOf(diff(configOf(), withConfig('b64', encoded))).flags.kubelet.cpuManagerPolicy).toBe(true);
-    const parse = (text: string) => (text.startsWith('{') ? JSON.parse(text) : { cpuManagerPolicy: text.split(': ')[1] });
+    expect(
+      valueOf(diff(configOf(), withConfig('b64', encoded))).flags.kubelet.cpuManagerPolicy,
+    ).toBe(true);
+    const parse = (text: string) =>
+      text.startsWith('{') ? JSON.parse(text) : { cpuManagerPolicy: text.split(': ')[1] };
     const facts = { runningOsVersion: '1592.1.0', parse };
-    expect(valueOf(diff(configOf(), withConfig('', 'cpuManagerPolicy: static'), facts)).flags.kubelet.cpuManagerPolicy).toBe(true);
+    expect(
+      valueOf(diff(configOf(), withConfig('', 'cpuManagerPolicy: static'), facts)).flags.kubelet
+        .cpuManagerPolicy,
+    ).toBe(true);
     expect(diff(configOf(), withConfig('', 'cpuManagerPolicy: static'))).toMatchObject({
       ok: false,
       error: { code: 'KUBELET_CONFIG_UNREADABLE' },
     });
     const quoting = () => {
-      throw new Error('Nested mappings are not allowed at line 1, column 4:\n\npassword: hunter2: x');
+      throw new Error(
+        'Nested mappings are not allowed at line 1, column 4:\n\npassword: hunter2: x',
+      );
     };
-    const refused = diff(configOf(), withConfig('', 'password: hunter2: x'), { ...facts, parse: quoting });
-    expect(refused).toMatchObject({ error: { detail: expect.stringMatching(/at line 1, column 4$/) } });
+    const refused = diff(configOf(), withConfig('', 'password: hunter2: x'), {
+      ...facts,
+      parse: quoting,
+    });
+    expect(refused).toMatchObject({
+      error: { detail: expect.stringMatching(/at line 1, column 4$/) },
+    });
     for (const nothing of ['null', '[]', '3']) {
-      expect(diff(configOf(), withConfig('', nothing))).toMatchObject({ ok: false, error: { code: 'KUBELET_CONFIG_UNREADABLE' } });
+      expect(diff(configOf(), withConfig('', nothing))).toMatchObject({
+        ok: false,
+        error: { code: 'KUBELET_CONFIG_UNREADABLE' },
+      });
     }
-    expect(diff(configOf(), withConfig('b64', '*'))).toMatchObject({ ok: false, error: { code: 'BASE64_MALFORMED' } });
+    expect(diff(configOf(), withConfig('b64', '*'))).toMatchObject({
+      ok: false,
+      error: { code: 'BASE64_MALFORMED' },
+    });
   });
 
   it.each<[string, OperatingSystemConfig, NodeFacts, string]>([
-    ['the running operating system is not known', configOf({ image: '1592.2.0' }), {}, 'OS_VERSION_UNKNOWN'],
-    ['its version cannot be compared', configOf(), { runningOsVersion: '1.2.3.4' }, 'OS_VERSION_INCOMPARABLE'],
+    [
+      'the running operating system is not known',
+      configOf({ image: '1592.2.0' }),
+      {},
+      'OS_VERSION_UNKNOWN',
+    ],
+    [
+      'its version cannot be compared',
+      configOf(),
+      { runningOsVersion: '1.2.3.4' },
+      'OS_VERSION_INCOMPARABLE',
+    ],
     [
       'a version of the kubelet cannot be read',
-      { spec: { ...configOf().spec, inPlaceUpdates: { operatingSystemVersion: '1592.1.0', kubelet: 'x' } } },
+      {
+        spec: {
+          ...configOf().spec,
+          inPlaceUpdates: { operatingSystemVersion: '1592.1.0', kubelet: 'x' },
+        },
+      },
       { runningOsVersion: '1592.1.0' },
       'VERSION_UNPARSABLE',
     ],
@@ -155,18 +229,31 @@ describe('a node whose operating system drifted', () => {
   const drifted = { runningOsVersion: '1600.0' };
 
   it('still gets everything else at once, and shows the drift', () => {
-    expect(valueOf(diff(configOf(), desired, drifted))).toMatchObject({ timing: 'atOnce', osDrifted: true, flags: noFlags });
+    expect(valueOf(diff(configOf(), desired, drifted))).toMatchObject({
+      timing: 'atOnce',
+      osDrifted: true,
+      flags: noFlags,
+    });
   });
 
   it('waits with everything, as upstream does, if asked to', () => {
-    expect(valueOf(diff(configOf(), desired, { ...drifted, osDrift: 'update' }))).toMatchObject({ timing: 'whenReady', osDrifted: false });
+    expect(valueOf(diff(configOf(), desired, { ...drifted, osDrift: 'update' }))).toMatchObject({
+      timing: 'whenReady',
+      osDrifted: false,
+    });
   });
 
   it('is not updated because the same version is spelled otherwise', () => {
-    expect(valueOf(diff(configOf(), configOf({ image: 'v1592.1.0' }), drifted))).toMatchObject({ timing: 'atOnce', osDrifted: true });
+    expect(valueOf(diff(configOf(), configOf({ image: 'v1592.1.0' }), drifted))).toMatchObject({
+      timing: 'atOnce',
+      osDrifted: true,
+    });
   });
 
   it('is updated when another version is desired', () => {
-    expect(valueOf(diff(configOf(), configOf({ image: '1592.2.0' }), facts))).toMatchObject({ timing: 'whenReady', osDrifted: false });
+    expect(valueOf(diff(configOf(), configOf({ image: '1592.2.0' }), facts))).toMatchObject({
+      timing: 'whenReady',
+      osDrifted: false,
+    });
   });
 });

@@ -1,5 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
-import { detectOsVersion, isSameOsVersion, runningOsVersionFor } from '@gardener-inplace/worker-pool';
+import {
+  detectOsVersion,
+  isSameOsVersion,
+  runningOsVersionFor,
+} from '@gardener-inplace/worker-pool';
 
 describe('the version of the running operating system', () => {
   it.each([
@@ -43,13 +47,25 @@ describe('is the running operating system the desired one?', () => {
     ['5.15.0', '5.15.0-102', true, true],
   ])('%s for %s: %p, exactly: %p', (current, desired, within, exactly) => {
     expect(isSameOsVersion(current, desired)).toEqual({ ok: true, value: within });
-    expect(isSameOsVersion(current, desired, { exact: true })).toEqual({ ok: true, value: exactly });
+    expect(isSameOsVersion(current, desired, { exact: true })).toEqual({
+      ok: true,
+      value: exactly,
+    });
   });
 
   it('four numbers can only be compared exactly', () => {
-    expect(isSameOsVersion('1.2.3.4', '1.2.3')).toMatchObject({ ok: false, error: { code: 'OS_VERSION_INCOMPARABLE' } });
-    expect(isSameOsVersion('1.2.3.4', '1.2.3.4', { exact: true })).toEqual({ ok: true, value: true });
-    expect(isSameOsVersion('1.2.3.4', '1.2.3', { exact: true })).toEqual({ ok: true, value: false });
+    expect(isSameOsVersion('1.2.3.4', '1.2.3')).toMatchObject({
+      ok: false,
+      error: { code: 'OS_VERSION_INCOMPARABLE' },
+    });
+    expect(isSameOsVersion('1.2.3.4', '1.2.3.4', { exact: true })).toEqual({
+      ok: true,
+      value: true,
+    });
+    expect(isSameOsVersion('1.2.3.4', '1.2.3', { exact: true })).toEqual({
+      ok: true,
+      value: false,
+    });
   });
 
   it.each([
@@ -58,6 +74,9 @@ describe('is the running operating system the desired one?', () => {
     ['rolling', '1.2.0', 'OS_VERSION_INCOMPARABLE'],
   ])('%p for %p has no answer: %s', (current, desired, code) => {
     expect(isSameOsVersion(current, desired)).toMatchObject({ ok: false, error: { code } });
-    expect(isSameOsVersion(current, desired, { exact: true })).toMatchObject({ ok: false, error: { code } });
+    expect(isSameOsVersion(current, desired, { exact: true })).toMatchObject({
+      ok: false,
+      error: { code },
+    });
   });
 });

@@ -18,11 +18,16 @@ const shootOf = ({ pool = {}, spec = {}, annotations = {} }: Edit): unknown =>
   });
 
 const impactOf = (before: Edit, after: Edit, cloudProfile?: object): PoolImpact =>
-  reviewShoot({ old: shootOf(before), shoot: shootOf(after), cloudProfile }, { now: '2027-01-10T12:00:00Z' }).impact().pools[0]!;
+  reviewShoot(
+    { old: shootOf(before), shoot: shootOf(after), cloudProfile },
+    { now: '2027-01-10T12:00:00Z' },
+  ).impact().pools[0]!;
 
 const short = (path: string): string => path.replace('spec.provider.workers[0].', '');
-const notesOf = ({ notes = [] }: PoolImpact) => notes.map(({ code, path }) => `${code} ${short(path)}`);
-const detailOf = ({ notes }: PoolImpact, wanted: string) => notes?.find(({ code }) => code === wanted)?.detail;
+const notesOf = ({ notes = [] }: PoolImpact) =>
+  notes.map(({ code, path }) => `${code} ${short(path)}`);
+const detailOf = ({ notes }: PoolImpact, wanted: string) =>
+  notes?.find(({ code }) => code === wanted)?.detail;
 
 const kubelet = (settings: object): Edit => ({ pool: { kubernetes: { kubelet: settings } } });
 const image = (version: string) => ({ machine: { image: { version } } });
@@ -36,11 +41,14 @@ const valueAt = (schema: unknown, ...path: readonly string[]): unknown =>
 /** Each leaf of a schema, with two patches that give it different values. A free-form object differs in its member `a`. */
 function leavesOf(schema: unknown, path: string): readonly (readonly [string, unknown, unknown])[] {
   const reference = valueAt(schema, '$ref');
-  if (typeof reference === 'string') return leavesOf(valueAt(schemas.Shoot, ...reference.split('/').slice(1)), path);
+  if (typeof reference === 'string')
+    return leavesOf(valueAt(schemas.Shoot, ...reference.split('/').slice(1)), path);
   const properties = valueAt(schema, 'properties');
   if (isRecord(properties)) {
     return Object.entries({ ...properties, future: {} }).flatMap(([name, member]) =>
-      leavesOf(member, `${path}${name}.`).map(([leaf, one, other]) => [leaf, { [name]: one }, { [name]: other }] as const),
+      leavesOf(member, `${path}${name}.`).map(
+        ([leaf, one, other]) => [leaf, { [name]: one }, { [name]: other }] as const,
+      ),
     );
   }
   const type = String(valueAt(schema, 'type'));
@@ -52,17 +60,41 @@ function leavesOf(schema: unknown, path: string): readonly (readonly [string, un
 }
 
 describe('every field of a pool is named when it changes', () => {
-  const leaves = leavesOf({ $ref: '#/definitions/ShootWorker' }, '').filter(([path]) => path !== 'name.');
-  const edits: readonly Edit[] = [{}, { annotations: { [now]: 'rotate-ca-start' } }, { spec: { kubernetes: { version: '?' } } }];
+  const leaves = leavesOf({ $ref: '#/definitions/ShootWorker' }, '').filter(
+    ([path]) => path !== 'name.',
+  );
+  const edits: readonly Edit[] = [
+    {},
+    { annotations: { [now]: 'rotate-ca-start' } },
+    { spec: { kubernetes: { version: '?' } } },
+  ];
 
   it('of the whole schema', () => expect(leaves.length).toBeGreaterThan(90));
 
   it.each(leaves)('%s', (leaf, one, other) => {
-    for (const updateStrategy of ['AutoInPlaceUpdate', 'ManualInPlaceUpdate', 'AutoRollingUpdate']) {
+    for (const updateStrategy of [
+      'AutoInPlaceUpdate',
+      'ManualInPlaceUpdate',
+      'AutoRollingUpdate',
+    ]) {
       for (const edit of edits) {
-        const impact = impactOf({ pool: mergePatch({ updateStrategy }, one) }, { ...edit, pool: mergePatch({ updateStrategy }, other) });
-        const { triggers, atOnce, unreached, notes = [], shrinks = [], providerDecides = [] } = impact;
-        const paths = [...[...triggers, ...atOnce, ...unreached, ...notes].map(({ path }) => path), ...shrinks, ...providerDecides];
+        const impact = impactOf(
+          { pool: mergePatch({ updateStrategy }, one) },
+          { ...edit, pool: mergePatch({ updateStrategy }, other) },
+        );
+        const {
+          triggers,
+          atOnce,
+          unreached,
+          notes = [],
+          shrinks = [],
+          providerDecides = [],
+        } = impact;
+        const paths = [
+          ...[...triggers, ...atOnce, ...unreached, ...notes].map(({ path }) => path),
+          ...shrinks,
+          ...providerDecides,
+        ];
         expect(paths.filter((path) => `${leaf}a.`.startsWith(`${short(path)}.`))).not.toEqual([]);
         expect(JSON.stringify(notes)).not.toContain('already');
       }
@@ -75,19 +107,43 @@ describe('a change without an update', () => {
 
   it.each<[Edit, Edit, readonly string[]]>([
     [{}, { pool: { taints: [taint] } }, ['evictsPods taints']],
-    [{ pool: { taints: [taint] } }, { pool: { taints: [{ ...taint, value: 'b' }] } }, ['evictsPods taints']],
-    [{ pool: { taints: [taint] } }, { pool: { taints: [taint, { key: 'b', effect: 'NoSchedule' }] } }, ['other taints']],
+    [
+      { pool: { taints: [taint] } },
+      { pool: { taints: [{ ...taint, value: 'b' }] } },
+      ['evictsPods taints'],
+    ],
+    [
+      { pool: { taints: [taint] } },
+      { pool: { taints: [taint, { key: 'b', effect: 'NoSchedule' }] } },
+      ['other taints'],
+    ],
     [{ pool: { taints: [taint] } }, {}, ['other taints']],
     [{}, { pool: { future: 1, maxSurge: 1 } }, ['other maxSurge', 'unknown future']],
     [{}, { pool: { kubernetes: { version: '1.32.3' } } }, ['other kubernetes.version']],
     [{}, { pool: { labels: {}, maxSurge: null, systemComponents: { allow: true } } }, []],
-    [{}, { spec: { provider: { workersSettings: { sshAccess: { enabled: false } } } } }, ['unknown spec.provider.workersSettings']],
+    [
+      {},
+      { spec: { provider: { workersSettings: { sshAccess: { enabled: false } } } } },
+      ['unknown spec.provider.workersSettings'],
+    ],
     [{}, { spec: { extensions: [{ type: 'registry-cache' }] } }, ['unknown spec.extensions']],
     [{}, { spec: { purpose: 'testing' } }, ['unknown spec.purpose']],
     [{ spec: { hibernation: { enabled: true } } }, {}, ['unknown spec.hibernation.enabled']],
-    [{}, { spec: { purpose: 'production', hibernation: { enabled: false }, kubernetes: { kubeAPIServer: { eventTTL: '2h' } } } }, []],
+    [
+      {},
+      {
+        spec: {
+          purpose: 'production',
+          hibernation: { enabled: false },
+          kubernetes: { kubeAPIServer: { eventTTL: '2h' } },
+        },
+      },
+      [],
+    ],
     [{ spec: { seedName: 'north', networking: { pods: '100.96.0.0/11' } } }, {}, []],
-  ])('from %j to %j has the notes %j', (before, after, notes) => expect(notesOf(impactOf(before, after))).toEqual(notes));
+  ])('from %j to %j has the notes %j', (before, after, notes) =>
+    expect(notesOf(impactOf(before, after))).toEqual(notes),
+  );
 
   it('does not count the kubelet defaults that a pool stops inheriting', () => {
     const { atOnce } = impactOf({}, kubelet({ kubeReserved, maxPods: 120 }));
@@ -98,20 +154,33 @@ describe('a change without an update', () => {
 describe('every new operation is named', () => {
   it.each([
     [{ [now]: 'maintain' }, false, ['maintain: effect not known']],
-    [{ [now]: 'rotate-ssh-keypair; future' }, false, ['rotate-ssh-keypair: starts no update', 'future: effect not known']],
+    [
+      { [now]: 'rotate-ssh-keypair; future' },
+      false,
+      ['rotate-ssh-keypair: starts no update', 'future: effect not known'],
+    ],
     [
       { [now]: 'rollout-workers=b', [later]: 'rotate-ca-start' },
       true,
-      ['rollout-workers=b: starts no update', 'rotate-ca-start in the next maintenance window: starts an update'],
+      [
+        'rollout-workers=b: starts no update',
+        'rotate-ca-start in the next maintenance window: starts an update',
+      ],
     ],
   ])('%j', (annotations, drains, details) => {
-    expect(impactOf({}, { annotations })).toMatchObject({ drains, notes: details.map((detail) => ({ detail })) });
+    expect(impactOf({}, { annotations })).toMatchObject({
+      drains,
+      notes: details.map((detail) => ({ detail })),
+    });
     expect(notesOf(impactOf({ annotations }, { annotations }))).toEqual([]);
   });
 
   it('also if the server consumes it', () => {
     const old = shootWith({ status: { lastOperation: { type: 'Reconcile', state: 'Succeeded' } } });
-    const { impact } = reviewShoot({ old, shoot: shootWith({ operation: 'reconcile' }) }, { now: '2027-01-10T12:00:00Z' });
+    const { impact } = reviewShoot(
+      { old, shoot: shootWith({ operation: 'reconcile' }) },
+      { now: '2027-01-10T12:00:00Z' },
+    );
     expect(impact().pools[0]?.notes).toMatchObject([{ detail: 'reconcile: effect not known' }]);
   });
 });
@@ -134,7 +203,10 @@ it.each([
 
 describe('an update never finishes if the hash changes and the values on the nodes do not', () => {
   const first = kubelet({ maxPods: 120 });
-  const withPool = (pool: object): [Edit, Edit] => [{ pool }, { pool: mergePatch(first.pool, pool) }];
+  const withPool = (pool: object): [Edit, Edit] => [
+    { pool },
+    { pool: mergePatch(first.pool, pool) },
+  ];
   const rotation = { [later]: 'rotate-ca-start' };
 
   it.each<[string, Edit, Edit]>([
@@ -143,34 +215,63 @@ describe('an update never finishes if the hash changes and the values on the nod
     ['a manual pool', ...withPool({ updateStrategy: 'ManualInPlaceUpdate' })],
     ['a default amount', kubelet({}), kubelet({ kubeReserved: { memory: '1024Mi' } })],
     ['the default policy', {}, { spec: { kubernetes: { kubelet: { cpuManagerPolicy: 'none' } } } }],
-    ['default thresholds', kubelet({}), kubelet({ evictionHard: { memoryAvailable: '100Mi', nodeFSAvailable: '5%' } })],
+    [
+      'default thresholds',
+      kubelet({}),
+      kubelet({ evictionHard: { memoryAvailable: '100Mi', nodeFSAvailable: '5%' } }),
+    ],
     ['the suffix of an image', {}, { pool: image('1592.1.0-inplace') }],
     ['with a patch', {}, { ...first, spec: { kubernetes: { version: '1.32.9' } } }],
     ['with a later rotation', {}, { ...first, annotations: rotation }],
-  ])('%s', (_, before, after) => expect(detailOf(impactOf(before, after), 'neverFinishes')).toMatch(/^the pool's hash/));
+  ])('%s', (_, before, after) =>
+    expect(detailOf(impactOf(before, after), 'neverFinishes')).toMatch(/^the pool's hash/),
+  );
 
   it.each<[string, Edit, Edit]>([
     ['the same hash', {}, kubelet({ kubeReserved })],
-    ['other inherited amounts', { spec: { kubernetes: { kubelet: { kubeReserved: { memory: '2Gi' } } } } }, first],
+    [
+      'other inherited amounts',
+      { spec: { kubernetes: { kubelet: { kubeReserved: { memory: '2Gi' } } } } },
+      first,
+    ],
     ['another policy', {}, kubelet({ cpuManagerPolicy: 'static' })],
-    ["a section that brings the machine's memory threshold", kubelet({}), kubelet({ evictionHard: { nodeFSAvailable: '5%' } })],
+    [
+      "a section that brings the machine's memory threshold",
+      kubelet({}),
+      kubelet({ evictionHard: { nodeFSAvailable: '5%' } }),
+    ],
     ['a new image', {}, { pool: mergePatch(first.pool, image('1592.2.0')) }],
     ['a new minor', {}, { ...first, spec: { kubernetes: { version: '1.33.0' } } }],
     ['a rotation', {}, { ...first, annotations: { [now]: 'rotate-ca-start' } }],
-    ['a rotation in the same window', {}, { ...first, annotations: rotation, spec: { maintenance: { confineSpecUpdateRollout: true } } }],
+    [
+      'a rotation in the same window',
+      {},
+      {
+        ...first,
+        annotations: rotation,
+        spec: { maintenance: { confineSpecUpdateRollout: true } },
+      },
+    ],
     ['a rolling pool', ...withPool({ updateStrategy: 'AutoRollingUpdate' })],
     ['unmanaged machines', ...withPool({ controlPlane: {} })],
     ['no machines', ...withPool({ minimum: 0, maximum: 0 })],
     ['hibernation', { spec: { hibernation: { enabled: true } } }, first],
-  ])('but not with %s', (_, before, after) => expect(detailOf(impactOf(before, after), 'neverFinishes')).toBeUndefined());
+  ])('but not with %s', (_, before, after) =>
+    expect(detailOf(impactOf(before, after), 'neverFinishes')).toBeUndefined(),
+  );
 
   it.each([
     ['8Gi', 'the'],
     ['16Gi', undefined],
     [undefined, 'if'],
   ])('the default memory threshold depends on the machine: %s', (memory, firstWord) => {
-    const profile = memory === undefined ? undefined : { spec: { machineTypes: [{ name: 'm5.large', memory }] } };
-    const impact = impactOf(kubelet({ evictionHard: {} }), kubelet({ evictionHard: { memoryAvailable: '5%' } }), profile);
+    const profile =
+      memory === undefined ? undefined : { spec: { machineTypes: [{ name: 'm5.large', memory }] } };
+    const impact = impactOf(
+      kubelet({ evictionHard: {} }),
+      kubelet({ evictionHard: { memoryAvailable: '5%' } }),
+      profile,
+    );
     expect(detailOf(impact, 'neverFinishes')?.split(' ')[0]).toBe(firstWord);
   });
 });

@@ -16,35 +16,78 @@ const shootWith = (kubernetes: object = {}, pool: object = {}) => ({
     kubernetes: { version: '1.33.4', ...kubernetes },
     provider: {
       workers: [
-        { name: 'a', minimum: 1, maximum: 2, maxSurge: 1, machine: { type: 'large', image: { name: 'os', version: '10.1.0' } }, ...pool },
+        {
+          name: 'a',
+          minimum: 1,
+          maximum: 2,
+          maxSurge: 1,
+          machine: { type: 'large', image: { name: 'os', version: '10.1.0' } },
+          ...pool,
+        },
       ],
     },
   },
 });
 
-const review = (shoot: unknown, options: ReviewShootOptions = file) => reviewShoot({ old: shootWith(), shoot, cloudProfile }, options);
+const review = (shoot: unknown, options: ReviewShootOptions = file) =>
+  reviewShoot({ old: shootWith(), shoot, cloudProfile }, options);
 
 describe('reviewShoot', () => {
   it.each([
     ['an allowed change', shootWith({ version: '1.34.2' }), undefined, undefined],
     ['an unknown field', shootWith({ newFeature: true }), 'structure', undefined],
     ['a value of the wrong type', shootWith({ version: 1.34 }), 'structure', 'structure'],
-    ['a version that is not offered', shootWith({ version: '1.34.9' }), 'cloudProfile', 'cloudProfile'],
-    ['a patch that is left to the server', shootWith({ version: '1.34' }), undefined, 'cloudProfile'],
-    ['a value of a newer Gardener', shootWith({ kubelet: { cpuManagerPolicy: 'dynamic' } }), 'rules', undefined],
+    [
+      'a version that is not offered',
+      shootWith({ version: '1.34.9' }),
+      'cloudProfile',
+      'cloudProfile',
+    ],
+    [
+      'a patch that is left to the server',
+      shootWith({ version: '1.34' }),
+      undefined,
+      'cloudProfile',
+    ],
+    [
+      'a value of a newer Gardener',
+      shootWith({ kubelet: { cpuManagerPolicy: 'dynamic' } }),
+      'rules',
+      undefined,
+    ],
     ['an unknown strategy', shootWith({}, { updateStrategy: 'Later' }), 'structure', 'rules'],
-    ['an unknown field of the status', { ...shootWith(), status: { newFeature: true } }, undefined, undefined],
+    [
+      'an unknown field of the status',
+      { ...shootWith(), status: { newFeature: true } },
+      undefined,
+      undefined,
+    ],
     ['a minimum without a maximum', shootWith({}, { maximum: undefined }), 'rules', undefined],
-    ['a kubelet setting that was removed', shootWith({ kubelet: { systemReserved: { cpu: '1' } } }), 'rules', undefined],
-    ['a field that was removed', shootWith({ kubeAPIServer: { oidcConfig: {} } }), 'rules', undefined],
+    [
+      'a kubelet setting that was removed',
+      shootWith({ kubelet: { systemReserved: { cpu: '1' } } }),
+      'rules',
+      undefined,
+    ],
+    [
+      'a field that was removed',
+      shootWith({ kubeAPIServer: { oidcConfig: {} } }),
+      'rules',
+      undefined,
+    ],
     ['no object', null, 'structure', 'structure'],
   ])('judges %s in a file and in a webhook', (_, shoot, ofFile, ofWebhook) => {
-    expect([review(shoot).refusedBy, review(shoot, webhook).refusedBy]).toEqual([ofFile, ofWebhook]);
+    expect([review(shoot).refusedBy, review(shoot, webhook).refusedBy]).toEqual([
+      ofFile,
+      ofWebhook,
+    ]);
   });
 
   it('reports the causes of every step, or of the first', () => {
     const fields = (options: ReviewShootOptions) =>
-      review(shootWith({ version: '1.34.9' }, { maxSurge: -1 }), options).errors.map(({ field }) => field);
+      review(shootWith({ version: '1.34.9' }, { maxSurge: -1 }), options).errors.map(
+        ({ field }) => field,
+      );
     expect(fields(file)).toEqual(['spec.provider.workers[0].maxSurge', 'spec.kubernetes.version']);
     expect(fields(webhook)).toEqual(['spec.provider.workers[0].maxSurge']);
   });
@@ -52,7 +95,10 @@ describe('reviewShoot', () => {
   it('lets a webhook pass a setting that an older Gardener stored, but not a new one', () => {
     const old = shootWith({}, { priority: -5 });
     const shoot = shootWith({ version: '1.34.2' }, { priority: -5 });
-    expect([reviewShoot({ old, shoot }, webhook).allowed, review(shoot, webhook).allowed]).toEqual([true, false]);
+    expect([reviewShoot({ old, shoot }, webhook).allowed, review(shoot, webhook).allowed]).toEqual([
+      true,
+      false,
+    ]);
   });
 
   it.each([
@@ -63,12 +109,18 @@ describe('reviewShoot', () => {
     [{ zones: ['a', 'b', 'c'], maximum: 6 }, undefined],
   ])('says whether %j deletes machines of a pool with 4 in two zones', (change, field) => {
     const pool = { zones: ['a', 'b'], maximum: 4 };
-    const { impact } = reviewShoot({ old: shootWith({}, pool), shoot: shootWith({}, { ...pool, ...change }) }, file);
+    const { impact } = reviewShoot(
+      { old: shootWith({}, pool), shoot: shootWith({}, { ...pool, ...change }) },
+      file,
+    );
     expect(impact().pools[0]?.shrinks).toEqual(field && [`spec.provider.workers[0].${field}`]);
   });
 
   it('leaves open what only a CloudProfile could tell', () => {
-    const { allowed, unresolved, impact } = reviewShoot({ shoot: shootWith({}, { machine: { type: 'large' } }) }, file);
+    const { allowed, unresolved, impact } = reviewShoot(
+      { shoot: shootWith({}, { machine: { type: 'large' } }) },
+      file,
+    );
     expect([allowed, impact().pools[0]?.fate]).toEqual([true, 'added']);
     expect(unresolved).toContain('spec.provider.workers[0].machine.image');
   });
@@ -87,10 +139,14 @@ describe('reviewShoot', () => {
     ['metal', [], ['spec.provider.workers[0].providerConfig']],
   ])('blocks an in-place pool or leaves it open, never both: %s', (type, rules, open) => {
     const on = (providerConfig: object, zones = ['a']) => {
-      const { spec } = shootWith({}, { updateStrategy: 'AutoInPlaceUpdate', providerConfig, zones });
+      const { spec } = shootWith(
+        {},
+        { updateStrategy: 'AutoInPlaceUpdate', providerConfig, zones },
+      );
       return { spec: { ...spec, provider: { ...spec.provider, type } } };
     };
-    const [pool] = reviewShoot({ old: on({ iops: 1 }), shoot: on({ iops: 2 }) }, file).impact().pools;
+    const [pool] = reviewShoot({ old: on({ iops: 1 }), shoot: on({ iops: 2 }) }, file).impact()
+      .pools;
     expect([pool?.blockedBy.map(({ rule }) => rule), pool?.providerDecides]).toEqual([rules, open]);
     const [moved] = reviewShoot({ old: on({}), shoot: on({}, ['b']) }, file).impact().pools;
     expect(moved?.shrinks).toEqual(open && ['spec.provider.workers[0].zones']);

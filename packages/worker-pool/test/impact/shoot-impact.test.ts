@@ -1,16 +1,26 @@
 import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
 import type { CloudProfile, Shoot, ShootWorker } from '@gardener-inplace/api';
-import { buildMachineDeployments, buildWorker, shootImpact, type ShootImpact } from '@gardener-inplace/worker-pool';
+import {
+  buildMachineDeployments,
+  buildWorker,
+  shootImpact,
+  type ShootImpact,
+} from '@gardener-inplace/worker-pool';
 import { manualPool, pendingStatus, poolWith, rollingPool, shootWith, valueOf } from '../shoots.js';
 
-const fatesOf = ({ pools }: ShootImpact) => Object.fromEntries(pools.map(({ pool, fate }) => [pool, fate]));
+const fatesOf = ({ pools }: ShootImpact) =>
+  Object.fromEntries(pools.map(({ pool, fate }) => [pool, fate]));
 const triggersOf = ({ pools }: ShootImpact, name = 'a') =>
-  pools.find(({ pool }) => pool === name)?.triggers.map(({ item, path, before, after }) => [item, path, before, after]);
+  pools
+    .find(({ pool }) => pool === name)
+    ?.triggers.map(({ item, path, before, after }) => [item, path, before, after]);
 const rulesOf = ({ errors }: ShootImpact) => errors.map(({ rule, field }) => `${rule} ${field}`);
 
 const withImage = (version: string): ShootWorker =>
-  poolWith({ machine: { type: 'm5.large', architecture: 'amd64', image: { name: 'gardenlinux', version } } });
+  poolWith({
+    machine: { type: 'm5.large', architecture: 'amd64', image: { name: 'gardenlinux', version } },
+  });
 
 describe('what changing a Shoot causes', () => {
   const pools = [poolWith(), manualPool(), rollingPool()];
@@ -25,21 +35,33 @@ describe('what changing a Shoot causes', () => {
     const impact = shootImpact(shootWith({ pools }), shootWith({ pools, version: '1.33.0' }));
     expect(fatesOf(impact)).toEqual({ a: 'inPlaceAuto', m: 'inPlaceManual', r: 'rolled' });
     expect(impact.pools.map(({ drains }) => drains)).toEqual([true, true, true]);
-    expect(triggersOf(impact)).toEqual([['kubernetesMinor', 'spec.kubernetes.version', '1.32', '1.33']]);
+    expect(triggersOf(impact)).toEqual([
+      ['kubernetesMinor', 'spec.kubernetes.version', '1.32', '1.33'],
+    ]);
   });
 
   it('leaves a pool alone that has its own version', () => {
     const own = poolWith({ kubernetes: { version: '1.32.3' } });
-    const impact = shootImpact(shootWith({ pools: [own] }), shootWith({ pools: [own], version: '1.33.0' }));
+    const impact = shootImpact(
+      shootWith({ pools: [own] }),
+      shootWith({ pools: [own], version: '1.33.0' }),
+    );
     expect(fatesOf(impact)).toEqual({ a: 'untouched' });
   });
 
   it('reaches nodes at once for a patch and for settings that need no empty node', () => {
-    const changed = shootWith({ spec: { kubernetes: { version: '1.32.9', kubelet: { maxPods: 99 } } } });
+    const changed = shootWith({
+      spec: { kubernetes: { version: '1.32.9', kubelet: { maxPods: 99 } } },
+    });
     const [pool] = shootImpact(shootWith(), changed).pools;
     expect([pool?.fate, pool?.drains]).toEqual(['untouched', false]);
     expect(pool?.atOnce).toEqual([
-      { item: 'kubernetesPatch', path: 'spec.kubernetes.version', before: '1.32.3', after: '1.32.9' },
+      {
+        item: 'kubernetesPatch',
+        path: 'spec.kubernetes.version',
+        before: '1.32.3',
+        after: '1.32.9',
+      },
       { item: 'kubeletSetting', path: 'spec.kubernetes.kubelet.maxPods', after: '99' },
     ]);
   });
@@ -50,7 +72,11 @@ describe('what changing a Shoot causes', () => {
         spec: {
           kubernetes: {
             version: '1.32.3',
-            kubelet: { imageMinimumGCAge, evictionMinimumReclaim: { memoryAvailable: memory }, kubeReserved: { memory } },
+            kubelet: {
+              imageMinimumGCAge,
+              evictionMinimumReclaim: { memoryAvailable: memory },
+              kubeReserved: { memory },
+            },
           },
         },
       });
@@ -67,25 +93,59 @@ describe('what changing a Shoot causes', () => {
     const [pool] = shootImpact(shootWith(), shootWith({ pools: [after] })).pools;
     expect([pool?.fate, pool?.drains]).toEqual(['untouched', false]);
     expect(pool?.unreached).toEqual([
-      { item: 'machineType', path: 'spec.provider.workers[0].machine.type', before: 'm5.large', after: 'm5.xlarge' },
-      { item: 'machineImage', path: 'spec.provider.workers[0].machine.image', before: 'gardenlinux', after: 'other' },
-      { item: 'volumeSize', path: 'spec.provider.workers[0].volume.size', before: '50Gi', after: '60Gi' },
+      {
+        item: 'machineType',
+        path: 'spec.provider.workers[0].machine.type',
+        before: 'm5.large',
+        after: 'm5.xlarge',
+      },
+      {
+        item: 'machineImage',
+        path: 'spec.provider.workers[0].machine.image',
+        before: 'gardenlinux',
+        after: 'other',
+      },
+      {
+        item: 'volumeSize',
+        path: 'spec.provider.workers[0].volume.size',
+        before: '50Gi',
+        after: '60Gi',
+      },
     ]);
   });
 
   it('replaces the nodes of a rolled pool for the same changes', () => {
-    const after = { ...rollingPool(), machine: { type: 'm5.xlarge', image: { name: 'other', version: '1592.1.0' } } };
-    const [pool] = shootImpact(shootWith({ pools: [rollingPool()] }), shootWith({ pools: [after] })).pools;
-    expect([pool?.fate, pool?.triggers.map(({ item }) => item), pool?.unreached]).toEqual(['rolled', ['machineType', 'machineImage'], []]);
+    const after = {
+      ...rollingPool(),
+      machine: { type: 'm5.xlarge', image: { name: 'other', version: '1592.1.0' } },
+    };
+    const [pool] = shootImpact(
+      shootWith({ pools: [rollingPool()] }),
+      shootWith({ pools: [after] }),
+    ).pools;
+    expect([pool?.fate, pool?.triggers.map(({ item }) => item), pool?.unreached]).toEqual([
+      'rolled',
+      ['machineType', 'machineImage'],
+      [],
+    ]);
   });
 
   it('names the field of the pool, or the one it inherits', () => {
     const kubelet = { kubeReserved: { cpu: '100m' }, cpuManagerPolicy: 'static' };
-    const inherited = shootImpact(shootWith(), shootWith({ spec: { kubernetes: { version: '1.32.3', kubelet } } }));
-    const own = shootImpact(shootWith(), shootWith({ pools: [poolWith({ kubernetes: { kubelet } })] }));
+    const inherited = shootImpact(
+      shootWith(),
+      shootWith({ spec: { kubernetes: { version: '1.32.3', kubelet } } }),
+    );
+    const own = shootImpact(
+      shootWith(),
+      shootWith({ pools: [poolWith({ kubernetes: { kubelet } })] }),
+    );
     expect([inherited, own].map((impact) => triggersOf(impact)?.map(([, path]) => path))).toEqual([
       ['spec.kubernetes.kubelet.kubeReserved', 'spec.kubernetes.kubelet.cpuManagerPolicy'],
-      ['spec.provider.workers[0].kubernetes.kubelet.kubeReserved', 'spec.provider.workers[0].kubernetes.kubelet.cpuManagerPolicy'],
+      [
+        'spec.provider.workers[0].kubernetes.kubelet.kubeReserved',
+        'spec.provider.workers[0].kubernetes.kubelet.cpuManagerPolicy',
+      ],
     ]);
   });
 
@@ -106,7 +166,9 @@ describe('what changing a Shoot causes', () => {
       shootWith({ pools: [poolWith(), rollingPool('old')] }),
       shootWith({ pools: [poolWith(), rollingPool('new')], version: '?' }),
     );
-    expect(pools.map(({ fate, triggers, atOnce, drains }) => [fate, triggers, atOnce, drains])).toEqual([
+    expect(
+      pools.map(({ fate, triggers, atOnce, drains }) => [fate, triggers, atOnce, drains]),
+    ).toEqual([
       ['undecided', [], [], false],
       ['added', [], [], false],
       ['removed', [], [], true],
@@ -115,15 +177,21 @@ describe('what changing a Shoot causes', () => {
 
   it('drains nothing in a pool without machines', () => {
     const empty = poolWith({ minimum: 0, maximum: 0 });
-    const impact = shootImpact(shootWith({ pools: [empty] }), shootWith({ pools: [empty], version: '1.33.0' }));
-    expect(impact.pools.map(({ fate, drains }) => [fate, drains])).toEqual([['inPlaceAuto', false]]);
+    const impact = shootImpact(
+      shootWith({ pools: [empty] }),
+      shootWith({ pools: [empty], version: '1.33.0' }),
+    );
+    expect(impact.pools.map(({ fate, drains }) => [fate, drains])).toEqual([
+      ['inPlaceAuto', false],
+    ]);
   });
 
   it('asks the provider what else replaces nodes', () => {
     const [before, after] = ['20Gi', '30Gi'].map((size) =>
       shootWith({ pools: [{ ...rollingPool(), dataVolumes: [{ name: 'data', size }] }] }),
     );
-    const providerData = ({ dataVolumes = [] }: ShootWorker) => dataVolumes.map(({ size }) => size ?? '');
+    const providerData = ({ dataVolumes = [] }: ShootWorker) =>
+      dataVolumes.map(({ size }) => size ?? '');
     if (before === undefined || after === undefined) throw new Error('two Shoots were made');
     expect(fatesOf(shootImpact(before, after))).toEqual({ r: 'untouched' });
     expect(triggersOf(shootImpact(before, after, undefined, { providerData }), 'r')).toEqual([
@@ -133,7 +201,10 @@ describe('what changing a Shoot causes', () => {
 
   it('says that it cannot tell where a version cannot be read', () => {
     const impact = shootImpact(shootWith(), shootWith({ version: 'newest' }));
-    expect(impact.pools[0]).toMatchObject({ fate: 'undecided', error: { code: 'VERSION_UNPARSABLE', value: 'newest' } });
+    expect(impact.pools[0]).toMatchObject({
+      fate: 'undecided',
+      error: { code: 'VERSION_UNPARSABLE', value: 'newest' },
+    });
     expect(impact.allowed).toBe(false);
   });
 });
@@ -141,33 +212,61 @@ describe('what changing a Shoot causes', () => {
 describe('what an operation on a Shoot causes', () => {
   it.each([
     ['rotate-ca-start', { a: 'inPlaceAuto', m: 'inPlaceManual', r: 'rolled' }],
-    ['rotate-credentials-start-without-workers-rollout', { a: 'untouched', m: 'untouched', r: 'untouched' }],
+    [
+      'rotate-credentials-start-without-workers-rollout',
+      { a: 'untouched', m: 'untouched', r: 'untouched' },
+    ],
     ['rollout-workers=*', { a: 'untouched', m: 'untouched', r: 'rolled' }],
     ['force-in-place-update', { a: 'untouched', m: 'untouched', r: 'untouched' }],
   ])('%s', (operation, fates) => {
     const pools = [poolWith(), manualPool(), rollingPool()];
-    expect(fatesOf(shootImpact(shootWith({ pools }), shootWith({ pools, operation })))).toEqual(fates);
+    expect(fatesOf(shootImpact(shootWith({ pools }), shootWith({ pools, operation })))).toEqual(
+      fates,
+    );
   });
 
   it('a parked pool is updated once it is released', () => {
-    const certificateAuthorities = { phase: 'WaitingForWorkersRollout', pendingWorkersRollouts: [{ name: 'a' }, { name: 'm' }] } as const;
-    const old = shootWith({ pools: [poolWith(), manualPool()], status: { credentials: { rotation: { certificateAuthorities } } } });
+    const certificateAuthorities = {
+      phase: 'WaitingForWorkersRollout',
+      pendingWorkersRollouts: [{ name: 'a' }, { name: 'm' }],
+    } as const;
+    const old = shootWith({
+      pools: [poolWith(), manualPool()],
+      status: { credentials: { rotation: { certificateAuthorities } } },
+    });
     const impact = shootImpact(old, {
       ...old,
-      metadata: { ...old.metadata, annotations: { 'gardener.cloud/operation': 'rotate-rollout-workers=m' } },
+      metadata: {
+        ...old.metadata,
+        annotations: { 'gardener.cloud/operation': 'rotate-rollout-workers=m' },
+      },
     });
     expect(fatesOf(impact)).toEqual({ a: 'untouched', m: 'inPlaceManual' });
     expect(triggersOf(impact, 'm')).toEqual([
-      ['certificateAuthorities', 'metadata.annotations[gardener.cloud/operation]', undefined, 'rotate-rollout-workers=m'],
+      [
+        'certificateAuthorities',
+        'metadata.annotations[gardener.cloud/operation]',
+        undefined,
+        'rotate-rollout-workers=m',
+      ],
     ]);
   });
 
   it.each([
-    ['the pool is not parked', { phase: 'WaitingForWorkersRollout', pendingWorkersRollouts: [{ name: 'm' }] }],
-    ['the rotation does not wait for pools', { phase: 'Preparing', pendingWorkersRollouts: [{ name: 'a' }] }],
+    [
+      'the pool is not parked',
+      { phase: 'WaitingForWorkersRollout', pendingWorkersRollouts: [{ name: 'm' }] },
+    ],
+    [
+      'the rotation does not wait for pools',
+      { phase: 'Preparing', pendingWorkersRollouts: [{ name: 'a' }] },
+    ],
   ] as const)('releasing a pool causes nothing if %s', (_, certificateAuthorities) => {
     const status = { credentials: { rotation: { certificateAuthorities } } };
-    const impact = shootImpact(shootWith({ status }), shootWith({ status, operation: 'rotate-rollout-workers=a' }));
+    const impact = shootImpact(
+      shootWith({ status }),
+      shootWith({ status, operation: 'rotate-rollout-workers=a' }),
+    );
     expect(fatesOf(impact)).toEqual({ a: 'untouched' });
   });
 
@@ -184,15 +283,23 @@ describe('what forbids a change', () => {
       shootWith({ pools: [rollingPool(), poolWith()], version: '1.34.0' }),
     );
     expect(impact.allowed).toBe(false);
-    expect(impact.pools.map(({ blockedBy }) => blockedBy.map(({ rule }) => rule))).toEqual([[], ['V-SHOOT-11']]);
+    expect(impact.pools.map(({ blockedBy }) => blockedBy.map(({ rule }) => rule))).toEqual([
+      [],
+      ['V-SHOOT-11'],
+    ]);
     expect(rulesOf(impact)).toEqual(
-      expect.arrayContaining(['V-SHOOT-12 spec.kubernetes.version', 'V-SHOOT-11 spec.provider.workers[1].kubernetes.version']),
+      expect.arrayContaining([
+        'V-SHOOT-12 spec.kubernetes.version',
+        'V-SHOOT-11 spec.provider.workers[1].kubernetes.version',
+      ]),
     );
   });
 
   it('counts the status of the old Shoot where the new one has none', () => {
     const old = shootWith({ status: pendingStatus({ auto: ['a'] }) });
-    expect(rulesOf(shootImpact(old, shootWith({ pools: [withImage('1592.2.0')] })))).toEqual(['V-SHOOT-18 spec.provider.workers[0]']);
+    expect(rulesOf(shootImpact(old, shootWith({ pools: [withImage('1592.2.0')] })))).toEqual([
+      'V-SHOOT-18 spec.provider.workers[0]',
+    ]);
   });
 
   it('asks whether the CloudProfile offers the way', () => {
@@ -202,8 +309,16 @@ describe('what forbids a change', () => {
           {
             name: 'gardenlinux',
             versions: [
-              { version: '1592.1.0', architectures: ['amd64'], inPlaceUpdates: { supported: true } },
-              { version: '1592.2.0', architectures: ['amd64'], inPlaceUpdates: { supported: true, minVersionForUpdate } },
+              {
+                version: '1592.1.0',
+                architectures: ['amd64'],
+                inPlaceUpdates: { supported: true },
+              },
+              {
+                version: '1592.2.0',
+                architectures: ['amd64'],
+                inPlaceUpdates: { supported: true, minVersionForUpdate },
+              },
             ],
           },
         ],
@@ -211,8 +326,17 @@ describe('what forbids a change', () => {
       },
     });
     const ask = (minimum: string) =>
-      rulesOf(shootImpact(shootWith(), shootWith({ pools: [withImage('1592.2.0')] }), versionsWith(minimum)));
-    expect([ask('1592.0.0'), ask('1592.2.0')]).toEqual([[], ['V-ADM-03 spec.provider.workers[0].machine.image']]);
+      rulesOf(
+        shootImpact(
+          shootWith(),
+          shootWith({ pools: [withImage('1592.2.0')] }),
+          versionsWith(minimum),
+        ),
+      );
+    expect([ask('1592.0.0'), ask('1592.2.0')]).toEqual([
+      [],
+      ['V-ADM-03 spec.provider.workers[0].machine.image'],
+    ]);
   });
 });
 
@@ -236,7 +360,9 @@ describe('the fate of a pool and its machine class agree', () => {
   const classesOf = (shoot: Shoot) => {
     const worker = valueOf(buildWorker({ shoot, namespace: 'n' }));
     return worker.spec.pools.flatMap((built) =>
-      valueOf(buildMachineDeployments({ worker, pool: built, technicalID: 'n' })).machineClasses.map(({ metadata }) => metadata?.name),
+      valueOf(
+        buildMachineDeployments({ worker, pool: built, technicalID: 'n' }),
+      ).machineClasses.map(({ metadata }) => metadata?.name),
     );
   };
 

@@ -1,6 +1,12 @@
 import { describe, expect, it } from '@jest/globals';
 import type { CredentialRotation, Shoot, ShootWorker } from '@gardener-inplace/api';
-import { advanceRotations, generationChange, manualConstraint, normalizeOperations, operationsIn } from '@gardener-inplace/worker-pool';
+import {
+  advanceRotations,
+  generationChange,
+  manualConstraint,
+  normalizeOperations,
+  operationsIn,
+} from '@gardener-inplace/worker-pool';
 import { manualPool, pendingStatus, poolWith, rollingPool, shootWith } from '../shoots.js';
 
 const now = '2025-03-01T00:00:00Z';
@@ -15,26 +21,49 @@ describe('a credential rotation after a successful operation', () => {
   };
 
   it.each<[string, CredentialRotation, readonly string[], CredentialRotation]>([
-    ['is prepared', { phase: 'Preparing' }, [], { phase: 'Prepared', lastInitiationFinishedTime: now }],
+    [
+      'is prepared',
+      { phase: 'Preparing' },
+      [],
+      { phase: 'Prepared', lastInitiationFinishedTime: now },
+    ],
     ['waits for people', { phase: 'Preparing' }, ['m'], { phase: 'Preparing' }],
-    ['starts waiting for pools', { phase: 'PreparingWithoutWorkersRollout' }, ['m'], { phase: 'WaitingForWorkersRollout' }],
+    [
+      'starts waiting for pools',
+      { phase: 'PreparingWithoutWorkersRollout' },
+      ['m'],
+      { phase: 'WaitingForWorkersRollout' },
+    ],
     [
       'is prepared once no pool is parked',
       { phase: 'WaitingForWorkersRollout' },
       [],
       { phase: 'Prepared', lastInitiationFinishedTime: now },
     ],
-    ['waits for people with no pool parked', { phase: 'WaitingForWorkersRollout' }, ['m'], { phase: 'WaitingForWorkersRollout' }],
+    [
+      'waits for people with no pool parked',
+      { phase: 'WaitingForWorkersRollout' },
+      ['m'],
+      { phase: 'WaitingForWorkersRollout' },
+    ],
     [
       'waits for parked pools',
       { phase: 'WaitingForWorkersRollout', pendingWorkersRollouts: [{ name: 'a' }] },
       [],
       { phase: 'WaitingForWorkersRollout', pendingWorkersRollouts: [{ name: 'a' }] },
     ],
-    ['is completed, whoever waits', { phase: 'Completing' }, ['m'], { phase: 'Completed', lastCompletionTime: now }],
+    [
+      'is completed, whoever waits',
+      { phase: 'Completing' },
+      ['m'],
+      { phase: 'Completed', lastCompletionTime: now },
+    ],
     ['that rests, rests', { phase: 'Prepared' }, [], { phase: 'Prepared' }],
   ])('%s', (_, rotation, manual, expected) => {
-    expect(advance(rotation, manual)).toEqual({ certificateAuthorities: expected, serviceAccountKey: {} });
+    expect(advance(rotation, manual)).toEqual({
+      certificateAuthorities: expected,
+      serviceAccountKey: {},
+    });
   });
 
   it('is nothing to do without one', () => {
@@ -45,8 +74,13 @@ describe('a credential rotation after a successful operation', () => {
 
 describe('the constraint that asks people to select nodes', () => {
   const pools = [manualPool('m'), manualPool('n')];
-  const waiting = (status: Partial<NonNullable<Shoot['status']>>, spec: Partial<Shoot['spec']> = {}) =>
-    manualConstraint(shootWith({ pools, spec, status: { ...pendingStatus({ manual: ['n', 'm'] }), ...status } }));
+  const waiting = (
+    status: Partial<NonNullable<Shoot['status']>>,
+    spec: Partial<Shoot['spec']> = {},
+  ) =>
+    manualConstraint(
+      shootWith({ pools, spec, status: { ...pendingStatus({ manual: ['n', 'm'] }), ...status } }),
+    );
 
   it('names the pools in the order of the status', () => {
     expect(waiting({ lastOperation: { type: 'Reconcile', state: 'Succeeded' } })).toEqual({
@@ -72,21 +106,34 @@ describe('the constraint that asks people to select nodes', () => {
   it.each([
     ['hibernation is wanted', waiting({}, { hibernation: { enabled: true } })],
     ['the Shoot is hibernated', waiting({ hibernated: true })],
-    ['only automatic pools are pending', manualConstraint(shootWith({ status: pendingStatus({ auto: ['a'] }) }))],
-    ['there are no pools', manualConstraint(shootWith({ pools: [], status: pendingStatus({ manual: ['m'] }) }))],
+    [
+      'only automatic pools are pending',
+      manualConstraint(shootWith({ status: pendingStatus({ auto: ['a'] }) })),
+    ],
+    [
+      'there are no pools',
+      manualConstraint(shootWith({ pools: [], status: pendingStatus({ manual: ['m'] }) })),
+    ],
   ])('is not listed if %s', (_, constraint) => {
     expect(constraint).toBeUndefined();
   });
 
   it('reports a stale name too', () => {
-    expect(manualConstraint(shootWith({ pools: [rollingPool()], status: pendingStatus({ manual: ['gone'] }) }))?.pools).toEqual(['gone']);
+    expect(
+      manualConstraint(
+        shootWith({ pools: [rollingPool()], status: pendingStatus({ manual: ['gone'] }) }),
+      )?.pools,
+    ).toEqual(['gone']);
   });
 });
 
 describe('whether a write makes a Shoot reconcile', () => {
   const change = (shoot: Shoot, state = 'Succeeded') => {
     const old = shootWith({ status: { lastOperation: { type: 'Reconcile', state } } });
-    const { increased, shoot: stored } = generationChange(old, { ...shoot, status: old.status ?? {} });
+    const { increased, shoot: stored } = generationChange(old, {
+      ...shoot,
+      status: old.status ?? {},
+    });
     return [increased, stored.metadata?.annotations?.['gardener.cloud/operation']];
   };
 
@@ -125,20 +172,34 @@ describe('whether a write makes a Shoot reconcile', () => {
       false,
     ],
     ['an empty list where there was none does not', { taints: [] }, {}, false],
-    ['what a provider is told does, be it an empty list', { providerConfig: { a: 1 } }, { providerConfig: { a: 1, zones: [] } }, true],
+    [
+      'what a provider is told does, be it an empty list',
+      { providerConfig: { a: 1 } },
+      { providerConfig: { a: 1, zones: [] } },
+      true,
+    ],
   ])('%s', (_, before, after, increased) => {
-    const [old, shoot] = [shootWith({ pools: [poolWith(before)] }), shootWith({ pools: [poolWith(after)] })];
+    const [old, shoot] = [
+      shootWith({ pools: [poolWith(before)] }),
+      shootWith({ pools: [poolWith(after)] }),
+    ];
     expect(generationChange(old, shoot).increased).toBe(increased);
   });
 
   it('a changed spec and a deletion do', () => {
     expect(change(shootWith({ pools: [poolWith({ maximum: 9 })] }))).toEqual([true, undefined]);
-    expect(change({ ...shootWith(), metadata: { deletionTimestamp: now } })).toEqual([true, undefined]);
+    expect(change({ ...shootWith(), metadata: { deletionTimestamp: now } })).toEqual([
+      true,
+      undefined,
+    ]);
   });
 
   it('an unchanged one does not, nor a change of labels', () => {
     expect(change(shootWith())).toEqual([false, undefined]);
-    expect(change({ ...shootWith(), metadata: { labels: { team: 'blue' } } })).toEqual([false, undefined]);
+    expect(change({ ...shootWith(), metadata: { labels: { team: 'blue' } } })).toEqual([
+      false,
+      undefined,
+    ]);
   });
 });
 
@@ -149,8 +210,14 @@ describe('operations', () => {
   });
 
   it('are stored in that form under both keys, or not at all', () => {
-    const annotations = { 'gardener.cloud/operation': ' retry ; retry', 'maintenance.gardener.cloud/operation': ' ; ', other: ' x ' };
-    expect(normalizeOperations({ ...shootWith(), metadata: { annotations } }).metadata?.annotations).toEqual({
+    const annotations = {
+      'gardener.cloud/operation': ' retry ; retry',
+      'maintenance.gardener.cloud/operation': ' ; ',
+      other: ' x ',
+    };
+    expect(
+      normalizeOperations({ ...shootWith(), metadata: { annotations } }).metadata?.annotations,
+    ).toEqual({
       'gardener.cloud/operation': 'retry',
       other: ' x ',
     });

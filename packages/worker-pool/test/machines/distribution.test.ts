@@ -40,13 +40,23 @@ describe('a budget over zones', () => {
 
   it('never takes machines away from a zone by rounding', () => {
     fc.assert(
-      fc.property(fc.nat(100), fc.nat(200), fc.integer({ min: 1, max: 8 }), (percent, total, zones) => {
-        const allowed = zonesOf(zones).map((zone) => {
-          const share = Number.parseInt(String(shareOfBudget(`${percent}%`, total, zone, zones)), 10);
-          return (share * total) / zones;
-        });
-        expect(allowed.reduce((sum, machines) => sum + machines, 0) + 1e-6).toBeGreaterThanOrEqual(percent * total);
-      }),
+      fc.property(
+        fc.nat(100),
+        fc.nat(200),
+        fc.integer({ min: 1, max: 8 }),
+        (percent, total, zones) => {
+          const allowed = zonesOf(zones).map((zone) => {
+            const share = Number.parseInt(
+              String(shareOfBudget(`${percent}%`, total, zone, zones)),
+              10,
+            );
+            return (share * total) / zones;
+          });
+          expect(
+            allowed.reduce((sum, machines) => sum + machines, 0) + 1e-6,
+          ).toBeGreaterThanOrEqual(percent * total);
+        },
+      ),
     );
   });
 });

@@ -1,29 +1,44 @@
 import { describe, expect, it } from '@jest/globals';
 import type { ShootWorker } from '@gardener-inplace/api';
-import { buildMachineDeployments, buildWorker, workerPoolHash, type BuildMachineDeployments } from '@gardener-inplace/worker-pool';
+import {
+  buildMachineDeployments,
+  buildWorker,
+  workerPoolHash,
+  type BuildMachineDeployments,
+} from '@gardener-inplace/worker-pool';
 import { manualPool, poolWith, rollingPool, shootWith, valueOf } from '../shoots.js';
 
 const technicalID = 'shoot--dev--crazy-botany';
 
 function build(pool: ShootWorker, options: Partial<BuildMachineDeployments> = {}) {
-  const worker = valueOf(buildWorker({ shoot: shootWith({ pools: [pool] }), namespace: technicalID }));
+  const worker = valueOf(
+    buildWorker({ shoot: shootWith({ pools: [pool] }), namespace: technicalID }),
+  );
   const [built] = worker.spec.pools;
   if (built === undefined) throw new Error('the Worker lost its pool');
-  return { pool: built, worker, ...valueOf(buildMachineDeployments({ worker, pool: built, technicalID, ...options })) };
+  return {
+    pool: built,
+    worker,
+    ...valueOf(buildMachineDeployments({ worker, pool: built, technicalID, ...options })),
+  };
 }
 
 describe('what a provider extension makes of a pool', () => {
   it('is one deployment per zone, with its share of the machines', () => {
     const { machineDeployments } = build(poolWith({ zones: ['x', 'y'], minimum: 3 }));
-    expect(machineDeployments.map(({ metadata, spec }) => [metadata?.name, spec.replicas])).toEqual([
-      ['shoot--dev--crazy-botany-a-z1', 2],
-      ['shoot--dev--crazy-botany-a-z2', 1],
-    ]);
+    expect(machineDeployments.map(({ metadata, spec }) => [metadata?.name, spec.replicas])).toEqual(
+      [
+        ['shoot--dev--crazy-botany-a-z1', 2],
+        ['shoot--dev--crazy-botany-a-z2', 1],
+      ],
+    );
   });
 
   it('is one deployment for a pool without zones', () => {
     const { machineDeployments, machineClasses } = build(poolWith({ zones: [] }));
-    expect(machineDeployments.map(({ metadata }) => metadata?.name)).toEqual(['shoot--dev--crazy-botany-a-z1']);
+    expect(machineDeployments.map(({ metadata }) => metadata?.name)).toEqual([
+      'shoot--dev--crazy-botany-a-z1',
+    ]);
     expect(machineClasses).toHaveLength(1);
   });
 
@@ -33,12 +48,18 @@ describe('what a provider extension makes of a pool', () => {
       { cpu: '2', gpu: '0', memory: '8Gi' },
       { capacity: { cpu: '2', gpu: '0', memory: '8Gi' }, zone: '' },
     ],
-    ['no node template where no amounts are known: providers refuse one without', undefined, undefined],
+    [
+      'no node template where no amounts are known: providers refuse one without',
+      undefined,
+      undefined,
+    ],
     ['none of a machine type that states none', {}, undefined],
   ])('gives the class %s', (_, amounts, expected) => {
     const { worker, pool } = build(poolWith({ zones: [] }));
     const sized = amounts === undefined ? pool : { ...pool, nodeTemplate: { capacity: amounts } };
-    const [machineClass] = valueOf(buildMachineDeployments({ worker, pool: sized, technicalID })).machineClasses;
+    const [machineClass] = valueOf(
+      buildMachineDeployments({ worker, pool: sized, technicalID }),
+    ).machineClasses;
     if (expected === undefined) expect(machineClass).not.toHaveProperty('nodeTemplate');
     else expect(machineClass?.nodeTemplate).toMatchObject(expected);
   });
@@ -56,8 +77,16 @@ describe('what a provider extension makes of a pool', () => {
     );
     expect(pool.nodeAgentSecretName).toBe('gardener-node-agent-a');
     expect(machineDeployments.map(({ spec }) => spec.template.spec.class)).toEqual([
-      { apiGroup: 'machine.sapcloud.io', kind: 'MachineClass', name: `shoot--dev--crazy-botany-a-z1-${hash}` },
-      { apiGroup: 'machine.sapcloud.io', kind: 'MachineClass', name: `shoot--dev--crazy-botany-a-z2-${hash}` },
+      {
+        apiGroup: 'machine.sapcloud.io',
+        kind: 'MachineClass',
+        name: `shoot--dev--crazy-botany-a-z1-${hash}`,
+      },
+      {
+        apiGroup: 'machine.sapcloud.io',
+        kind: 'MachineClass',
+        name: `shoot--dev--crazy-botany-a-z2-${hash}`,
+      },
     ]);
     expect(machineClasses.map(({ metadata }) => metadata?.name)).toEqual(
       machineDeployments.map(({ spec }) => spec.template.spec.class.name),
@@ -65,9 +94,27 @@ describe('what a provider extension makes of a pool', () => {
   });
 
   it.each([
-    ['rolled', rollingPool(), { type: 'RollingUpdate', rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } }],
-    ['automatic', poolWith(), { type: 'InPlaceUpdate', inPlaceUpdate: { maxSurge: 0, maxUnavailable: 1, orchestrationType: 'Auto' } }],
-    ['manual', manualPool(), { type: 'InPlaceUpdate', inPlaceUpdate: { maxSurge: 0, maxUnavailable: 0, orchestrationType: 'Manual' } }],
+    [
+      'rolled',
+      rollingPool(),
+      { type: 'RollingUpdate', rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } },
+    ],
+    [
+      'automatic',
+      poolWith(),
+      {
+        type: 'InPlaceUpdate',
+        inPlaceUpdate: { maxSurge: 0, maxUnavailable: 1, orchestrationType: 'Auto' },
+      },
+    ],
+    [
+      'manual',
+      manualPool(),
+      {
+        type: 'InPlaceUpdate',
+        inPlaceUpdate: { maxSurge: 0, maxUnavailable: 0, orchestrationType: 'Manual' },
+      },
+    ],
   ])('has the strategy of a pool that is %s', (_, pool, strategy) => {
     expect(build(pool).machineDeployments[0]?.spec.strategy).toEqual(strategy);
   });
@@ -90,7 +137,9 @@ describe('what a provider extension makes of a pool', () => {
   });
 
   it('selects its machines by a part of their labels that never changes', () => {
-    expect(build(poolWith()).machineDeployments[0]?.spec.selector).toEqual({ matchLabels: { name: 'shoot--dev--crazy-botany-a-z1' } });
+    expect(build(poolWith()).machineDeployments[0]?.spec.selector).toEqual({
+      matchLabels: { name: 'shoot--dev--crazy-botany-a-z1' },
+    });
   });
 
   it('writes machine settings into the template, where a change starts no update', () => {
@@ -104,7 +153,9 @@ describe('what a provider extension makes of a pool', () => {
       nodeConditions: ['ReadonlyFilesystem', 'KernelDeadlock'],
       autoPreserveFailedMachineMax: 3,
     };
-    const [first, second] = build(poolWith({ machineControllerManager: settings })).machineDeployments;
+    const [first, second] = build(
+      poolWith({ machineControllerManager: settings }),
+    ).machineDeployments;
     expect(first?.spec.template.spec).toMatchObject({
       drainTimeout: '1h',
       healthTimeout: '15m',
@@ -114,7 +165,10 @@ describe('what a provider extension makes of a pool', () => {
       maxEvictRetries: 10,
       nodeConditions: 'ReadonlyFilesystem,KernelDeadlock',
     });
-    expect([first?.spec.autoPreserveFailedMachineMax, second?.spec.autoPreserveFailedMachineMax]).toEqual([2, 1]);
+    expect([
+      first?.spec.autoPreserveFailedMachineMax,
+      second?.spec.autoPreserveFailedMachineMax,
+    ]).toEqual([2, 1]);
   });
 
   it('puts labels, annotations and taints on nodes', () => {
@@ -134,24 +188,37 @@ describe('what a provider extension makes of a pool', () => {
   });
 
   it('keeps a size that the autoscaler chose, within the bounds', () => {
-    const existing = build(poolWith({ zones: ['x'], minimum: 2, maximum: 6 })).machineDeployments.map((deployment) => ({
+    const existing = build(
+      poolWith({ zones: ['x'], minimum: 2, maximum: 6 }),
+    ).machineDeployments.map((deployment) => ({
       ...deployment,
       spec: { ...deployment.spec, replicas: 5 },
     }));
     const sizeWith = (minimum: number, maximum: number) =>
-      build(poolWith({ zones: ['x'], minimum, maximum }), { existing }).machineDeployments[0]?.spec.replicas;
+      build(poolWith({ zones: ['x'], minimum, maximum }), { existing }).machineDeployments[0]?.spec
+        .replicas;
     expect([sizeWith(2, 6), sizeWith(2, 4), sizeWith(6, 8)]).toEqual([5, 4, 6]);
   });
 
   it('changes its class when a credential rotation starts, for pools that are updated in place', () => {
-    const credentials = { rotation: { certificateAuthorities: { lastInitiationTime: '2025-01-01T00:00:00Z' } } };
+    const credentials = {
+      rotation: { certificateAuthorities: { lastInitiationTime: '2025-01-01T00:00:00Z' } },
+    };
     const [before, after] = [build(poolWith()), build(poolWith(), { credentials })];
-    expect(after.machineClasses[0]?.metadata?.name).not.toBe(before.machineClasses[0]?.metadata?.name);
+    expect(after.machineClasses[0]?.metadata?.name).not.toBe(
+      before.machineClasses[0]?.metadata?.name,
+    );
   });
 
   it('passes on why a pool has no hash', () => {
     const { worker, pool } = build(poolWith());
-    expect(buildMachineDeployments({ worker, pool: { ...pool, kubernetesVersion: 'latest' }, technicalID })).toMatchObject({
+    expect(
+      buildMachineDeployments({
+        worker,
+        pool: { ...pool, kubernetesVersion: 'latest' },
+        technicalID,
+      }),
+    ).toMatchObject({
       ok: false,
       error: { code: 'VERSION_UNPARSABLE', value: 'latest' },
     });

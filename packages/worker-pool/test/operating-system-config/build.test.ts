@@ -16,12 +16,19 @@ const build = (options: Partial<BuildOperatingSystemConfig> = {}) =>
 
 describe('what the nodes of a pool must reach', () => {
   it('names the image version and the kubelet version with its patch', () => {
-    expect(build().spec.inPlaceUpdates).toEqual({ operatingSystemVersion: '1592.1.0', kubelet: '1.32.3' });
+    expect(build().spec.inPlaceUpdates).toEqual({
+      operatingSystemVersion: '1592.1.0',
+      kubelet: '1.32.3',
+    });
   });
 
   it('stands where the text of the proposal puts it, if asked to', () => {
     const { spec } = build({ vocabulary: 'gep' });
-    expect([spec.inPlaceUpdates, spec.osVersion, spec.kubeletVersion]).toEqual([undefined, '1592.1.0', '1.32.3']);
+    expect([spec.inPlaceUpdates, spec.osVersion, spec.kubeletVersion]).toEqual([
+      undefined,
+      '1592.1.0',
+      '1.32.3',
+    ]);
   });
 
   it.each([
@@ -44,20 +51,32 @@ describe('what the nodes of a pool must reach', () => {
   });
 
   it('names no credentials while a pool is parked out of the first rotation', () => {
-    const certificateAuthorities = { lastInitiationTime: '2025-02-01T00:00:00Z', pendingWorkersRollouts: [{ name: 'a' }] };
+    const certificateAuthorities = {
+      lastInitiationTime: '2025-02-01T00:00:00Z',
+      pendingWorkersRollouts: [{ name: 'a' }],
+    };
     const shoot = shootWith({ status: { credentials: { rotation: { certificateAuthorities } } } });
-    expect(build({ shoot }).spec.inPlaceUpdates).toEqual({ operatingSystemVersion: '1592.1.0', kubelet: '1.32.3' });
+    expect(build({ shoot }).spec.inPlaceUpdates).toEqual({
+      operatingSystemVersion: '1592.1.0',
+      kubelet: '1.32.3',
+    });
   });
 });
 
 describe('an OperatingSystemConfig', () => {
   it('is named by its key and its purpose', () => {
-    const nameOf = (purpose: 'reconcile' | 'provision') => build({ purpose, pool: manualPool() }).metadata?.name;
-    expect([nameOf('reconcile'), nameOf('provision')]).toEqual(['gardener-node-agent-m-original', 'gardener-node-agent-m-init']);
+    const nameOf = (purpose: 'reconcile' | 'provision') =>
+      build({ purpose, pool: manualPool() }).metadata?.name;
+    expect([nameOf('reconcile'), nameOf('provision')]).toEqual([
+      'gardener-node-agent-m-original',
+      'gardener-node-agent-m-init',
+    ]);
   });
 
   it('runs the kubelet with its configuration, and restarts it when a file of it changes', () => {
-    const { files = [], units = [] } = build({ kubeletImage: 'registry.example/hyperkube:v1.32.3' }).spec;
+    const { files = [], units = [] } = build({
+      kubeletImage: 'registry.example/hyperkube:v1.32.3',
+    }).spec;
     expect(files.map(({ path, permissions }) => [path, permissions])).toEqual([
       ['/var/lib/kubelet/config/kubelet', 0o644],
       ['/opt/bin/kubelet', 0o755],
@@ -75,7 +94,10 @@ describe('an OperatingSystemConfig', () => {
 
   it('takes the text of a kubelet configuration as it is', () => {
     const { files = [] } = build({ kubeletConfig: 'kind: KubeletConfiguration\n' }).spec;
-    expect(files[0]?.content.inline).toEqual({ encoding: '', data: 'kind: KubeletConfiguration\n' });
+    expect(files[0]?.content.inline).toEqual({
+      encoding: '',
+      data: 'kind: KubeletConfiguration\n',
+    });
   });
 });
 
@@ -104,7 +126,10 @@ describe('a rendered kubelet configuration', () => {
   });
 
   it('says which quantity cannot be read', () => {
-    expect(renderKubeletConfig({ kubeReserved: { cpu: 'much' } })).toMatchObject({ ok: false, error: { value: 'much' } });
+    expect(renderKubeletConfig({ kubeReserved: { cpu: 'much' } })).toMatchObject({
+      ok: false,
+      error: { value: 'much' },
+    });
   });
 });
 
@@ -114,8 +139,16 @@ describe('a pool that is drained for kubelet settings finds them changed on the 
     fc.record(members, { requiredKeys: [] }).filter((set) => Object.keys(set).length > 0);
   const kubelet = fc.record(
     {
-      kubeReserved: section({ cpu: quantity, memory: quantity, pid: quantity, ephemeralStorage: quantity }),
-      evictionHard: section({ memoryAvailable: fc.constantFrom('100Mi', '5%'), nodeFSAvailable: fc.constantFrom('10%', '5%') }),
+      kubeReserved: section({
+        cpu: quantity,
+        memory: quantity,
+        pid: quantity,
+        ephemeralStorage: quantity,
+      }),
+      evictionHard: section({
+        memoryAvailable: fc.constantFrom('100Mi', '5%'),
+        nodeFSAvailable: fc.constantFrom('10%', '5%'),
+      }),
       cpuManagerPolicy: fc.constantFrom('static', 'none'),
       maxPods: fc.integer({ min: 10, max: 12 }),
     },

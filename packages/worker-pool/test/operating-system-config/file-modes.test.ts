@@ -1,27 +1,48 @@
 import { describe, expect, it } from '@jest/globals';
-import { checkNodeConfig, nodeAgentSecretOf, type NodeConfigProblem } from '@gardener-inplace/worker-pool';
+import {
+  checkNodeConfig,
+  nodeAgentSecretOf,
+  type NodeConfigProblem,
+} from '@gardener-inplace/worker-pool';
 
-const fileWith = (permissions: number) => ({ path: '/etc/a', permissions, content: { inline: { data: 'a' } } });
+const fileWith = (permissions: number) => ({
+  path: '/etc/a',
+  permissions,
+  content: { inline: { data: 'a' } },
+});
 const configWith = (permissions: number) => ({ spec: { files: [fileWith(permissions)] } });
-const codesFor = (permissions: number) => checkNodeConfig(configWith(permissions)).warnings.map(({ code }) => code);
+const codesFor = (permissions: number) =>
+  checkNodeConfig(configWith(permissions)).warnings.map(({ code }) => code);
 
 describe('a file mode', () => {
-  it.each([400, 440, 444, 500, 540, 544, 600, 604, 640, 644, 660, 664, 700, 744, 777])('%i was probably meant as octal', (mode) => {
-    expect(codesFor(mode)).toEqual(['FILE_MODE_DECIMAL']);
-  });
+  it.each([400, 440, 444, 500, 540, 544, 600, 604, 640, 644, 660, 664, 700, 744, 777])(
+    '%i was probably meant as octal',
+    (mode) => {
+      expect(codesFor(mode)).toEqual(['FILE_MODE_DECIMAL']);
+    },
+  );
 
-  it.each([550, 555, 666, 711, 750, 755, 758, 770, 775, 1777, 2750, 2755, 2775, 4755])('%i is also unsafe', (mode) => {
-    expect(codesFor(mode)).toEqual(['FILE_MODE_UNSAFE']);
-  });
+  it.each([550, 555, 666, 711, 750, 755, 758, 770, 775, 1777, 2750, 2755, 2775, 4755])(
+    '%i is also unsafe',
+    (mode) => {
+      expect(codesFor(mode)).toEqual(['FILE_MODE_UNSAFE']);
+    },
+  );
 
   const usual =
     '0 111 400 440 444 500 540 544 550 555 600 604 622 640 644 660 664 666 700 704 705 711 740 744 750 751 754 755 770 774 775 777';
-  it.each(`${usual} 1755 1777 2750 2755 2775 4111 4711 4750 4754 4755 6755`.split(' '))('0%s causes no warning', (octal) => {
-    expect(codesFor(Number.parseInt(octal, 8))).toEqual([]);
-  });
+  it.each(`${usual} 1755 1777 2750 2755 2775 4111 4711 4750 4754 4755 6755`.split(' '))(
+    '0%s causes no warning',
+    (octal) => {
+      expect(codesFor(Number.parseInt(octal, 8))).toEqual([]);
+    },
+  );
 
   it('is checked in the files of the OS extension too', () => {
-    expect(checkNodeConfig({ spec: {}, status: { extensionFiles: [fileWith(420), fileWith(755)] } }).warnings).toEqual([
+    expect(
+      checkNodeConfig({ spec: {}, status: { extensionFiles: [fileWith(420), fileWith(755)] } })
+        .warnings,
+    ).toEqual([
       {
         code: 'FILE_MODE_UNSAFE',
         field: 'status.extensionFiles[1].permissions',
@@ -55,7 +76,11 @@ describe('nodeAgentSecretOf', () => {
     const warnings: NodeConfigProblem[] = [];
     let data = '';
     const onWarning = (warning: NodeConfigProblem) => void warnings.push(warning);
-    expect(printedBy(() => (data = nodeAgentSecretOf(configWith(755), { onWarning }).data?.['osc.yaml'] ?? ''))).toEqual([]);
+    expect(
+      printedBy(
+        () => (data = nodeAgentSecretOf(configWith(755), { onWarning }).data?.['osc.yaml'] ?? ''),
+      ),
+    ).toEqual([]);
     expect(warnings).toMatchObject([{ code: 'FILE_MODE_UNSAFE' }]);
     expect(Buffer.from(data, 'base64').toString()).toContain('"permissions":755');
   });

@@ -1,7 +1,15 @@
 import { describe, expect, it } from '@jest/globals';
-import { checkNodeConfig, kubeletConfigPath, reviewNodeConfig } from '@gardener-inplace/worker-pool';
+import {
+  checkNodeConfig,
+  kubeletConfigPath,
+  reviewNodeConfig,
+} from '@gardener-inplace/worker-pool';
 
-const file = (change: object = {}) => ({ path: '/etc/a', content: { inline: { data: 'a' } }, ...change });
+const file = (change: object = {}) => ({
+  path: '/etc/a',
+  content: { inline: { data: 'a' } },
+  ...change,
+});
 const withFiles = (...files: readonly object[]) => ({ spec: { files } });
 const kubelet = (data: string) => file({ path: kubeletConfigPath, content: { inline: { data } } });
 const versions = { operatingSystemVersion: '1592.4.0', kubelet: '1.36.2' };
@@ -17,8 +25,14 @@ describe('a config that a person wrote', () => {
     ['no kubelet config without in-place updates', withFiles(file())],
     ['the empty purpose that gardenlet writes', inPlace({ purpose: '', type: '' })],
     ['one path for two hosts', withFiles(file({ hostName: 'a' }), file({ hostName: 'b' }))],
-    ['a file that the extension replaces', { ...withFiles(file()), status: { extensionFiles: [file()], observedGeneration: 1 } }],
-    ['no OS version and no command', { spec: inPlace({ inPlaceUpdates: { ...versions, operatingSystemVersion: '' } }).spec }],
+    [
+      'a file that the extension replaces',
+      { ...withFiles(file()), status: { extensionFiles: [file()], observedGeneration: 1 } },
+    ],
+    [
+      'no OS version and no command',
+      { spec: inPlace({ inPlaceUpdates: { ...versions, operatingSystemVersion: '' } }).spec },
+    ],
   ])('is accepted: %s', (_, config) => {
     expect(reviewNodeConfig(config)).toEqual({ errors: [], warnings: [] });
   });
@@ -27,9 +41,21 @@ describe('a config that a person wrote', () => {
     ['spec.unit', 'did you mean units?', { spec: { unit: [] } }],
     ['spec.inPlaceUpdate', 'did you mean inPlaceUpdates?', { spec: { inPlaceUpdate: versions } }],
     ['spec.files[0].permisions', 'did you mean permissions?', withFiles(file({ permisions: 420 }))],
-    ['status.inPlaceUpdate', 'did you mean inPlaceUpdates?', { spec: {}, status: { inPlaceUpdate: {} } }],
-    ['status.inPlaceUpdates.osUpdate.arg', 'did you mean args?', updated({ command: '/a', arg: [] })],
-    ['status.inPlaceUpdates.osUpdate[0].arg', 'did you mean args?', updated([{ command: '/a', arg: [] }])],
+    [
+      'status.inPlaceUpdate',
+      'did you mean inPlaceUpdates?',
+      { spec: {}, status: { inPlaceUpdate: {} } },
+    ],
+    [
+      'status.inPlaceUpdates.osUpdate.arg',
+      'did you mean args?',
+      updated({ command: '/a', arg: [] }),
+    ],
+    [
+      'status.inPlaceUpdates.osUpdate[0].arg',
+      'did you mean args?',
+      updated([{ command: '/a', arg: [] }]),
+    ],
     [
       'spec.files[0].permissions',
       'write the mode in octal, with a leading zero and without quotes, such as 0644',
@@ -46,12 +72,28 @@ describe('a config that a person wrote', () => {
     ['FILE_MODE_UNSAFE', 'spec.files[0].permissions', withFiles(file({ permissions: 755 }))],
     ['CONFIG_INVALID', 'spec.criConfig.name', { spec: { criConfig: { name: 'containred' } } }],
     ['CONFIG_INVALID', 'spec.osVersion', inPlace({ osVersion: '2.0.0' })],
-    ['CONFIG_INVALID', 'status.inPlaceUpdates.osUpdate[1]', updated([{ command: '/a' }, { command: '/b' }])],
-    ['CONFIG_INVALID', 'spec.inPlaceUpdates.kubelet', inPlace({ inPlaceUpdates: { ...versions, kubelet: 'latest' } })],
-    ['CONFIG_INVALID', 'spec.osVersion', inPlace({ inPlaceUpdates: null, osVersion: 'latest', kubeletVersion: '1.36.2' })],
+    [
+      'CONFIG_INVALID',
+      'status.inPlaceUpdates.osUpdate[1]',
+      updated([{ command: '/a' }, { command: '/b' }]),
+    ],
+    [
+      'CONFIG_INVALID',
+      'spec.inPlaceUpdates.kubelet',
+      inPlace({ inPlaceUpdates: { ...versions, kubelet: 'latest' } }),
+    ],
+    [
+      'CONFIG_INVALID',
+      'spec.osVersion',
+      inPlace({ inPlaceUpdates: null, osVersion: 'latest', kubeletVersion: '1.36.2' }),
+    ],
     ['KUBELET_CONFIG_MISSING', 'spec.files', inPlace({ files: [] })],
     ['KUBELET_CONFIG_UNREADABLE', 'spec.files[1]', inPlace({ files: [file(), kubelet('[]')] })],
-    ['QUANTITY_UNPARSABLE', 'spec.files[0]', inPlace({ files: [kubelet('{"kubeReserved":{"memory":"1 GB"}}')] })],
+    [
+      'QUANTITY_UNPARSABLE',
+      'spec.files[0]',
+      inPlace({ files: [kubelet('{"kubeReserved":{"memory":"1 GB"}}')] }),
+    ],
   ])('is refused with %s at %s', (code, field, config) => {
     expect(reviewNodeConfig(config).errors).toMatchObject([{ code, field }]);
   });
@@ -65,7 +107,9 @@ describe('a config that a person wrote', () => {
 
   it('does not get the content of a file into an error, although JSON.parse quotes it', () => {
     const { errors } = reviewNodeConfig(inPlace({ files: [kubelet('hunter2')] }));
-    expect(errors).toMatchObject([{ code: 'KUBELET_CONFIG_UNREADABLE', detail: expect.not.stringContaining('hunter2') }]);
+    expect(errors).toMatchObject([
+      { code: 'KUBELET_CONFIG_UNREADABLE', detail: expect.not.stringContaining('hunter2') },
+    ]);
   });
 
   it.each([undefined, null, 'text', [], {}, { spec: { files: [null, 5] }, status: [] }])(
@@ -84,5 +128,7 @@ it.each([
   ['Y===', 1],
   ['YQ==YQ==', 1],
 ])('the base64 content %j has %i errors', (data, count) => {
-  expect(checkNodeConfig(withFiles(file({ content: { inline: { encoding: 'b64', data } } }))).errors).toHaveLength(count);
+  expect(
+    checkNodeConfig(withFiles(file({ content: { inline: { encoding: 'b64', data } } }))).errors,
+  ).toHaveLength(count);
 });

@@ -8,7 +8,9 @@ const features = forVersion('latest').names;
 const fleet = (count: number): readonly Node[] =>
   Array.from({ length: count }, (_, index) => ({
     metadata: { name: `node-${index}` },
-    status: { declaredFeatures: index % 2 === 0 ? features : features.slice(index % features.length) },
+    status: {
+      declaredFeatures: index % 2 === 0 ? features : features.slice(index % features.length),
+    },
   }));
 
 /** The nodes where a pod can run, from the index that a scheduler keeps, against looking at every node. */
@@ -21,6 +23,9 @@ export const feasibleNodes = (): Comparison => {
     input: `${nodes.length} nodes, ${index.signatures} different lists, ${required.length} features required`,
     goal: 0.5,
     ours: () => index.feasible(required).toArray(),
-    peer: () => nodes.filter(({ status }) => required.every((name) => status?.declaredFeatures?.includes(name))),
+    peer: () =>
+      nodes.filter(({ status }) =>
+        required.every((name) => status?.declaredFeatures?.includes(name)),
+      ),
   };
 };

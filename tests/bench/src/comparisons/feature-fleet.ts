@@ -13,7 +13,10 @@ export interface Fleet {
 
 /** @param signatures how many different lists there are: a power of two */
 export const fleetOf = (count: number, signatures: number): Fleet => {
-  const names = Array.from({ length: Math.log2(signatures) }, (_, position) => `FeatureOfKubernetesThatMayBeDeclared${position}`);
+  const names = Array.from(
+    { length: Math.log2(signatures) },
+    (_, position) => `FeatureOfKubernetesThatMayBeDeclared${position}`,
+  );
   const declaredBy = (node: number): readonly number[] =>
     names.flatMap((_, position) => (((node % signatures) >> position) & 1 ? [position] : []));
   const positions = Array.from({ length: count }, (_, node) => declaredBy(node));
@@ -24,6 +27,9 @@ export const fleetOf = (count: number, signatures: number): Fleet => {
       metadata: { name: `node-${node}` },
       status: { declaredFeatures: declared.map((position) => names[position] ?? '') },
     })),
-    required: names.flatMap((name, position) => [[name], ...names.slice(position + 1).map((other) => [name, other])]),
+    required: names.flatMap((name, position) => [
+      [name],
+      ...names.slice(position + 1).map((other) => [name, other]),
+    ]),
   };
 };

@@ -14,7 +14,13 @@ const pods: readonly Pod[] = Array.from({ length: 1_000 }, (_, index) => ({
       name,
       image: `example.org/shop/${name}:1.0.0`,
       volumeMounts: [{ name: 'data', mountPath: '/data' }],
-      ...(index % 5 === 0 ? { restartPolicyRules: [{ action: 'RestartAllContainers', exitCodes: { operator: 'In', values: [42] } }] } : {}),
+      ...(index % 5 === 0
+        ? {
+            restartPolicyRules: [
+              { action: 'RestartAllContainers', exitCodes: { operator: 'In', values: [42] } },
+            ],
+          }
+        : {}),
     })),
   },
 }));

@@ -19,7 +19,10 @@ export const everySize: readonly Size[] = [100, 5_000, 100_000].flatMap((nodes) 
 );
 export const goalSize: Size = { nodes: goalNodes, signatures: goalSignatures };
 
-const inTurn = (required: Fleet['required'], answer: (names: readonly string[]) => unknown): (() => unknown) => {
+const inTurn = (
+  required: Fleet['required'],
+  answer: (names: readonly string[]) => unknown,
+): (() => unknown) => {
   let turn = 0;
   return () => {
     turn = turn + 1 === required.length ? 0 : turn + 1;
@@ -28,16 +31,31 @@ const inTurn = (required: Fleet['required'], answer: (names: readonly string[]) 
 };
 
 /** What fits, asked in three ways, against upstream's loop over the nodes with their feature sets kept. */
-export function* featureMatching({ nodes: count, signatures }: Size, library: Library | undefined): Generator<Comparison> {
+export function* featureMatching(
+  { nodes: count, signatures }: Size,
+  library: Library | undefined,
+): Generator<Comparison> {
   const { nodes, names, positions, required } = fleetOf(count, signatures);
   const index = createNodeFeatureIndex(nodes);
-  const theirs = library?.({ names, nodes: positions, required, pods: [], rounds: 7, roundMs: 200 });
+  const theirs = library?.({
+    names,
+    nodes: positions,
+    required,
+    pods: [],
+    rounds: 7,
+    roundMs: 200,
+  });
   const found = required.reduce((sum, each) => sum + index.feasible(each).size, 0);
-  if (theirs && theirs.feasible !== found) throw new Error(`the library finds ${theirs.feasible} nodes, the index ${found}`);
+  if (theirs && theirs.feasible !== found)
+    throw new Error(`the library finds ${theirs.feasible} nodes, the index ${found}`);
 
   const input = `${count} nodes, ${signatures} different lists, ${required.length} requirements in turn`;
   const hasGoals = count === goalNodes && signatures === goalSignatures;
-  const row = (name: string, goal: number, answer: (names: readonly string[]) => unknown): Comparison => ({
+  const row = (
+    name: string,
+    goal: number,
+    answer: (names: readonly string[]) => unknown,
+  ): Comparison => ({
     name,
     input,
     ...(hasGoals ? { goal } : {}),
@@ -45,13 +63,16 @@ export function* featureMatching({ nodes: count, signatures }: Size, library: Li
     ...(theirs ? { peerTook: theirs.match } : {}),
   });
   yield row('which nodes fit: the index', 0.2, (each) => index.feasible(each).size);
-  yield row('which nodes fit: all of them in an array', 1.5, (each) => index.feasible(each).toArray());
+  yield row('which nodes fit: all of them in an array', 1.5, (each) =>
+    index.feasible(each).toArray(),
+  );
   yield row('which nodes fit: a loop over the nodes', 2, (each) => countMatching(nodes, each));
 }
 
 const countMatching = (nodes: Fleet['nodes'], required: readonly string[]): number => {
   let matching = 0;
-  for (const { status } of nodes) if (match(required, status?.declaredFeatures).isMatch) matching += 1;
+  for (const { status } of nodes)
+    if (match(required, status?.declaredFeatures).isMatch) matching += 1;
   return matching;
 };
 

@@ -18,15 +18,32 @@ interface Case {
 const schedule: PoolPolicy = { canary: 2, soak: '1h', window: { start: '22:00', end: '04:00' } };
 const cases: readonly Case[] = [
   { input: 'one at a time', policy: { maxUnavailable: 1 } },
-  { input: '10% at a time, pods and budgets', policy: { maxUnavailable: '10%' }, replicas: () => 5 },
-  { input: 'pods and budgets, canary, soak and windows', policy: { maxUnavailable: 3, ...schedule }, replicas: () => 5 },
-  { input: 'one budget on every node', policy: { maxUnavailable: '10%' }, replicas: (nodes) => nodes },
+  {
+    input: '10% at a time, pods and budgets',
+    policy: { maxUnavailable: '10%' },
+    replicas: () => 5,
+  },
+  {
+    input: 'pods and budgets, canary, soak and windows',
+    policy: { maxUnavailable: 3, ...schedule },
+    replicas: () => 5,
+  },
+  {
+    input: 'one budget on every node',
+    policy: { maxUnavailable: '10%' },
+    replicas: (nodes) => nodes,
+  },
 ];
 
 /** A tenth of the pods has a disruption budget that allows one eviction. */
 function workloads(nodes: number, replicas: number): Pick<PoolSnapshot, 'pods' | 'budgets'> {
   const pods = Array.from({ length: nodes * podsPerNode }, (_, index): Pod => ({
-    metadata: { name: `pod-${index}`, namespace: 'apps', uid: `pod-${index}`, labels: { app: `app-${Math.floor(index / replicas)}` } },
+    metadata: {
+      name: `pod-${index}`,
+      namespace: 'apps',
+      uid: `pod-${index}`,
+      labels: { app: `app-${Math.floor(index / replicas)}` },
+    },
     spec: { nodeName: `node-${(index * 7) % nodes}` },
     status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] },
   }));
@@ -46,7 +63,10 @@ function workloads(nodes: number, replicas: number): Pick<PoolSnapshot, 'pods' |
 
 const asCandidate = (node: Node): Node => ({
   ...node,
-  metadata: { ...node.metadata, labels: { ...node.metadata?.labels, [marks.pool]: 'pool', [marks.candidate]: 'true' } },
+  metadata: {
+    ...node.metadata,
+    labels: { ...node.metadata?.labels, [marks.pool]: 'pool', [marks.candidate]: 'true' },
+  },
 });
 
 /** A forecast that leaves nodes out would be fast for the wrong reason. */
@@ -58,11 +78,22 @@ const complete = (forecast: () => RolloutForecast) => (): RolloutForecast => {
 
 function forecastsOf(size: number, { policy, replicas }: Case) {
   const pool = poolOf(size);
-  const cluster = { nodes: pool.nodes.map(asCandidate), pods: [], budgets: [], ...(replicas && workloads(size, replicas(size))) };
-  const parsed = JSON.parse(JSON.stringify(cluster)) as { nodes: Node[]; pods: Pod[]; budgets: PodDisruptionBudget[] };
+  const cluster = {
+    nodes: pool.nodes.map(asCandidate),
+    pods: [],
+    budgets: [],
+    ...(replicas && workloads(size, replicas(size))),
+  };
+  const parsed = JSON.parse(JSON.stringify(cluster)) as {
+    nodes: Node[];
+    pods: Pod[];
+    budgets: PodDisruptionBudget[];
+  };
   return {
     withMachines: complete(() => planRollout({ ...pool, ...parsed }, policy, assumptions)),
-    fromNodes: complete(() => forecastConductor({ pool: 'pool', lease: undefined, ...parsed }, policy, assumptions)),
+    fromNodes: complete(() =>
+      forecastConductor({ pool: 'pool', lease: undefined, ...parsed }, policy, assumptions),
+    ),
   };
 }
 
@@ -72,6 +103,12 @@ export function* poolForecast(): Generator<Comparison> {
     const { withMachines: ours, fromNodes } = forecastsOf(1_000, each);
     const name = 'forecast of 1000 nodes';
     yield { name, input: `${each.input}, against nodes alone`, goal: 5, ours, floor: fromNodes };
-    yield { name, input: `${each.input}, against 100 nodes`, goal: 15, ours, floor: forecastsOf(100, each).withMachines };
+    yield {
+      name,
+      input: `${each.input}, against 100 nodes`,
+      goal: 15,
+      ours,
+      floor: forecastsOf(100, each).withMachines,
+    };
   }
 }

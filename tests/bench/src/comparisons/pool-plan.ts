@@ -5,7 +5,8 @@ import type { Comparison } from '../row.js';
 
 const size = 1_000;
 
-export const decisionsOn = (snapshot: PoolSnapshot) => (): unknown => planPool(snapshot, {}, '2026-11-30T12:00:00Z');
+export const decisionsOn = (snapshot: PoolSnapshot) => (): unknown =>
+  planPool(snapshot, {}, '2026-11-30T12:00:00Z');
 
 export const planRow = 'next decisions of a pool';
 
@@ -24,5 +25,11 @@ export function* poolPlan(): Generator<Comparison> {
     ours,
     floor: () => JSON.parse(json),
   };
-  yield { name: planRow, input: `${size} nodes, against reading every mark`, goal: 20, ours, floor: () => snapshot.nodes.map(readMarks) };
+  yield {
+    name: planRow,
+    input: `${size} nodes, against reading every mark`,
+    goal: 20,
+    ours,
+    floor: () => snapshot.nodes.map(readMarks),
+  };
 }

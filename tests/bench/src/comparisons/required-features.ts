@@ -8,8 +8,13 @@ const pod: Pod = {
     containers: ['web', 'proxy', 'log-shipper'].map((name) => ({
       name,
       image: `example.org/shop/${name}:1.0.0`,
-      resources: { requests: { cpu: '100m', memory: '128Mi' }, limits: { cpu: '1', memory: '256Mi' } },
-      restartPolicyRules: [{ action: 'RestartAllContainers', exitCodes: { operator: 'In', values: [42] } }],
+      resources: {
+        requests: { cpu: '100m', memory: '128Mi' },
+        limits: { cpu: '1', memory: '256Mi' },
+      },
+      restartPolicyRules: [
+        { action: 'RestartAllContainers', exitCodes: { operator: 'In', values: [42] } },
+      ],
     })),
   },
 };

@@ -10,5 +10,12 @@ export const shootStructure = (): Comparison => {
   const ours = () => checkStructure('Shoot', shoot);
   const peer = () => validateShootUpdate(old, shoot, options);
   if (ours().length + peer().length > 0) throw new Error('the update is meant to be allowed');
-  return { name: 'structure of a Shoot against its rules', input: 'an allowed update of 10 pools', goal: 1, warmUpMs: 1_000, ours, peer };
+  return {
+    name: 'structure of a Shoot against its rules',
+    input: 'an allowed update of 10 pools',
+    goal: 1,
+    warmUpMs: 1_000,
+    ours,
+    peer,
+  };
 };

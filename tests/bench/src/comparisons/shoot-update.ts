@@ -22,7 +22,11 @@ export const shootOf = (pools: number, kubernetes: string, image: string): Shoot
       type: 'metal',
       workers: Array.from({ length: pools }, (_, index) => ({
         name: `pool-${index}`,
-        machine: { type: 'm5.large', architecture: 'amd64', image: { name: imageNames[index % imageNames.length] ?? '', version: image } },
+        machine: {
+          type: 'm5.large',
+          architecture: 'amd64',
+          image: { name: imageNames[index % imageNames.length] ?? '', version: image },
+        },
         cri: { name: 'containerd' },
         volume: { type: 'gp3', size: '50Gi' },
         minimum: 3,
@@ -48,7 +52,10 @@ export const cloudProfile: CloudProfile = {
         version,
         architectures: ['amd64'],
         cri: [{ name: 'containerd' }],
-        inPlaceUpdates: { supported: true, minVersionForUpdate: imageVersions[Math.max(0, index - 3)] ?? version },
+        inPlaceUpdates: {
+          supported: true,
+          minVersionForUpdate: imageVersions[Math.max(0, index - 3)] ?? version,
+        },
       })),
     })),
     machineTypes: [],
@@ -75,10 +82,12 @@ export const shootUpdate = (isShort: boolean): Comparison => {
   const compile = (schema: JsonSchema) => ajv.compile(schema);
   const [isShoot, isCloudProfile] = [compile(schemas.Shoot), compile(schemas.CloudProfile)];
   const { errors } = reviewShoot({ old, shoot, cloudProfile }, options);
-  if (errors.length > 0 || !isShoot(shoot) || !isCloudProfile(cloudProfile)) throw new Error('the update is meant to be allowed');
+  if (errors.length > 0 || !isShoot(shoot) || !isCloudProfile(cloudProfile))
+    throw new Error('the update is meant to be allowed');
   return {
     name: 'verdict on a Shoot update',
-    input: 'an allowed update of 10 pools, against a CloudProfile of 5 images with 40 versions each',
+    input:
+      'an allowed update of 10 pools, against a CloudProfile of 5 images with 40 versions each',
     // The figure comes near its goal, for which a short run is too short: it tells only what is far off.
     goal: isShort ? 3 : 2,
     warmUpMs: 2_500,

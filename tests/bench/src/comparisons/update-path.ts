@@ -19,7 +19,10 @@ const cloudProfile: CloudProfile = {
         versions: images.map((version, index) => ({
           version,
           architectures: ['amd64'],
-          inPlaceUpdates: { supported: true, minVersionForUpdate: images[Math.max(0, index - 2)] ?? version },
+          inPlaceUpdates: {
+            supported: true,
+            minVersionForUpdate: images[Math.max(0, index - 2)] ?? version,
+          },
         })),
       },
     ],
@@ -35,7 +38,11 @@ const at = (kubernetesVersion: string, image: string) => ({
 
 /** The way over five minors and 199 images, against parsing the versions of every pair where the way could stop. */
 export const updatePath = (): Comparison => {
-  const request = { cloudProfile, current: at('1.30.0', '1877.0.0'), target: at('1.35.0', '1877.199.0') };
+  const request = {
+    cloudProfile,
+    current: at('1.30.0', '1877.0.0'),
+    target: at('1.35.0', '1877.199.0'),
+  };
   const stops = kubernetes.flatMap((version) => images.map((image) => [version, image] as const));
   const { possible, steps } = planUpdatePath(request);
   if (!possible) throw new Error('the way is meant to be allowed');

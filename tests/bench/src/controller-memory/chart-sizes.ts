@@ -27,10 +27,23 @@ const registration = {
 
 async function review(port: number, ca: string): Promise<void> {
   const object = { ...pool, apiVersion: `${group}/${version}`, kind };
-  const asked = { uid: '1', kind: { group, version, kind }, resource: { group, version, resource: plural }, operation: 'CREATE', object };
+  const asked = {
+    uid: '1',
+    kind: { group, version, kind },
+    resource: { group, version, resource: plural },
+    operation: 'CREATE',
+    object,
+  };
   const headers = { 'content-type': 'application/json' };
-  const call = request(`https://127.0.0.1:${port}/validate/${plural}`, { method: 'POST', headers, ca, servername: 'webhook.ops.svc' });
-  call.end(JSON.stringify({ apiVersion: 'admission.k8s.io/v1', kind: 'AdmissionReview', request: asked }));
+  const call = request(`https://127.0.0.1:${port}/validate/${plural}`, {
+    method: 'POST',
+    headers,
+    ca,
+    servername: 'webhook.ops.svc',
+  });
+  call.end(
+    JSON.stringify({ apiVersion: 'admission.k8s.io/v1', kind: 'AdmissionReview', request: asked }),
+  );
   const [response] = (await once(call, 'response')) as [IncomingMessage];
   const answer = await text(response);
   if (!answer.includes('"allowed":true')) throw new Error(`the webhook answered ${answer}`);
@@ -40,18 +53,38 @@ async function webhookSize(nodes: number): Promise<Row> {
   const cluster = await startLargeCluster(nodes, 0, 0, false);
   cluster.store.put(resources.validatingWebhookConfigurations, registration);
   const folder = mkdtempSync(join(tmpdir(), 'chart-sizes-'));
-  const [kubeconfig, config, [port = 0]] = [join(folder, 'kubeconfig'), join(folder, 'config.json'), await freePorts(1)];
-  const settings = { kubernetesVersion: '1.36.2', inPlacePools: true, selfSigned: true, probePort: 0, logLevel: 'error' };
+  const [kubeconfig, config, [port = 0]] = [
+    join(folder, 'kubeconfig'),
+    join(folder, 'config.json'),
+    await freePorts(1),
+  ];
+  const settings = {
+    kubernetesVersion: '1.36.2',
+    inPlacePools: true,
+    selfSigned: true,
+    probePort: 0,
+    logLevel: 'error',
+  };
   writeFileSync(kubeconfig, cluster.kubeconfig);
   writeFileSync(config, JSON.stringify({ ...settings, kubeconfig, port }));
-  const webhook = startLimitedProgram([programOf('admission'), '--config', config], nodeOptions(mebibytes), mebibytes);
-  const stored = (): string => JSON.stringify(cluster.store.get(resources.validatingWebhookConfigurations, registration.metadata));
+  const webhook = startLimitedProgram(
+    [programOf('admission'), '--config', config],
+    nodeOptions(mebibytes),
+    mebibytes,
+  );
+  const stored = (): string =>
+    JSON.stringify(
+      cluster.store.get(resources.validatingWebhookConfigurations, registration.metadata),
+    );
   const authority = (): string => atob(/"caBundle":"([^"]*)"/.exec(stored())?.[1] ?? '');
   try {
     await webhook.until('its registration', () => authority() !== '');
     await sleep(1000);
     for (let count = 0; count < reviews; count += 1) await review(port, authority());
-    return webhook.peak(`${chartRow} of the webhook`, `${nodes} nodes, after ${reviews} writes of a pool`);
+    return webhook.peak(
+      `${chartRow} of the webhook`,
+      `${nodes} nodes, after ${reviews} writes of a pool`,
+    );
   } finally {
     await webhook.stop();
     await cluster.stop();
@@ -63,6 +96,7 @@ export async function* chartSizes(): AsyncGenerator<Row> {
   for (const nodes of [100, 1000, 5000]) {
     yield await webhookSize(nodes);
     for await (const row of plainNodes(nodes, podsPerNode * nodes, mebibytes))
-      if (row.name === plainNodeRows.memory && row.input.includes('two rollouts')) yield { ...row, name: `${chartRow} of the controller` };
+      if (row.name === plainNodeRows.memory && row.input.includes('two rollouts'))
+        yield { ...row, name: `${chartRow} of the controller` };
   }
 }

@@ -13,7 +13,8 @@ export const conductorRows = {
   memory: 'peak memory of the conductor',
   requests: 'requests of the conductor while pods of other pools change',
 } as const;
-export const conductorTimeRow = 'processor time of the conductor for a change of a pod in another pool';
+export const conductorTimeRow =
+  'processor time of the conductor for a change of a pod in another pool';
 
 const [nodes, memoryMebibytes, maxUnavailable] = [1_000, 256, 5];
 /** Every tenth node, and so every tenth pod, is in this pool. */
@@ -26,7 +27,10 @@ export async function* conductorCost(): AsyncGenerator<Row> {
   const { cluster, conductor, isWaveSelected, finishWave, stop } = await startRollout(pods);
   const peakAfter = async (step: string, isDone: () => boolean): Promise<Row> => {
     await conductor.until(step, isDone);
-    return conductor.peak(conductorRows.memory, `${pods} pods of 8 kB on ${nodes} nodes, after ${step}`);
+    return conductor.peak(
+      conductorRows.memory,
+      `${pods} pods of 8 kB on ${nodes} nodes, after ${step}`,
+    );
   };
   try {
     yield await peakAfter('the first list and a wave', isWaveSelected);
@@ -35,7 +39,10 @@ export async function* conductorCost(): AsyncGenerator<Row> {
     yield await requestsDuringChanges(cluster);
     const watches = cluster.watches();
     cluster.expire();
-    yield await peakAfter('a second wave, pod changes and a list that expires', () => cluster.watches() > watches);
+    yield await peakAfter(
+      'a second wave, pod changes and a list that expires',
+      () => cluster.watches() > watches,
+    );
   } finally {
     await stop();
   }
@@ -95,7 +102,9 @@ export async function conductorTime(): Promise<Row> {
     await changeOtherPods(cluster, warmUpRounds * changesPerRound);
     const rounds = [];
     while (rounds.length < measuredRounds) rounds.push(await measureRound());
-    const { ours, floor, ratio } = rounds.toSorted((a, b) => a.ratio - b.ratio)[Math.floor(measuredRounds / 2)]!;
+    const { ours, floor, ratio } = rounds.toSorted((a, b) => a.ratio - b.ratio)[
+      Math.floor(measuredRounds / 2)
+    ]!;
     return {
       name: conductorTimeRow,
       input: `${pods} pods, median of ${measuredRounds} rounds of ${changesPerRound} changes, against a process that only parses them`,
@@ -113,7 +122,8 @@ export async function conductorTime(): Promise<Row> {
 
 /** The changes come one by one, so that none shares its cost with another. */
 async function changeOtherPods(cluster: LargeCluster, changes: number): Promise<void> {
-  for (let count = 0; count < changes; count += 1) await Promise.all([cluster.changePod(count * 10 + 1), sleep(10)]);
+  for (let count = 0; count < changes; count += 1)
+    await Promise.all([cluster.changePod(count * 10 + 1), sleep(10)]);
 }
 
 const startProgram = (words: readonly string[]): LimitedProgram =>
@@ -132,15 +142,27 @@ interface Rollout {
 async function startRollout(pods: number): Promise<Rollout> {
   const cluster = await startLargeCluster(nodes, pods, 8000);
   const withLabel = (key: string): readonly Node[] =>
-    (cluster.store.list(resources.nodes) as readonly Node[]).filter(({ metadata }) => metadata?.labels?.[key]);
+    (cluster.store.list(resources.nodes) as readonly Node[]).filter(
+      ({ metadata }) => metadata?.labels?.[key],
+    );
   const relabel = (node: Node, labels: object): unknown =>
-    cluster.store.put(resources.nodes, { ...node, metadata: { ...node.metadata, labels: { [marks.pool]: pool, ...labels } } });
-  for (const node of withLabel(marks.pool)) if (node.metadata?.labels?.[marks.pool] === pool) relabel(node, { [marks.candidate]: 'true' });
+    cluster.store.put(resources.nodes, {
+      ...node,
+      metadata: { ...node.metadata, labels: { [marks.pool]: pool, ...labels } },
+    });
+  for (const node of withLabel(marks.pool))
+    if (node.metadata?.labels?.[marks.pool] === pool) relabel(node, { [marks.candidate]: 'true' });
   const folder = mkdtempSync(join(tmpdir(), 'conductor-cost-'));
   const kubeconfig = join(folder, 'kubeconfig');
   writeFileSync(kubeconfig, cluster.kubeconfig);
   const program = fileURLToPath(new URL('bin.js', import.meta.resolve('@gardener-inplace/cli')));
-  const flags = ['--follow', '--yes', '--probe-port=0', `--max-unavailable=${maxUnavailable}`, `--kubeconfig=${kubeconfig}`];
+  const flags = [
+    '--follow',
+    '--yes',
+    '--probe-port=0',
+    `--max-unavailable=${maxUnavailable}`,
+    `--kubeconfig=${kubeconfig}`,
+  ];
   const conductor = startProgram([program, 'roll', pool, ...flags]);
   return {
     cluster,

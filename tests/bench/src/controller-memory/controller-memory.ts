@@ -15,7 +15,11 @@ const [nodes, pods, memoryMebibytes, maxUnavailable] = [1_000, 100_000, 256, 5];
 
 /** The heap limits that the manifests of every program set for a container of this size. */
 export function nodeOptions(mebibytes: number): string {
-  const manifests = controllerManifests({ image: 'controller:1', config: { namespace: 'shoot' }, memoryMebibytes: mebibytes });
+  const manifests = controllerManifests({
+    image: 'controller:1',
+    config: { namespace: 'shoot' },
+    memoryMebibytes: mebibytes,
+  });
   return /"NODE_OPTIONS","value":"([^"]*)"/.exec(JSON.stringify(manifests))![1]!;
 }
 
@@ -27,13 +31,29 @@ export async function* controllerMemory(): AsyncGenerator<Row> {
   writeFileSync(kubeconfig, cluster.kubeconfig);
   writeFileSync(
     config,
-    JSON.stringify({ namespace: 'shoot', kubeconfig, probePort: 0, leaderElection: false, logLevel: 'error', policy: { maxUnavailable } }),
+    JSON.stringify({
+      namespace: 'shoot',
+      kubeconfig,
+      probePort: 0,
+      leaderElection: false,
+      logLevel: 'error',
+      policy: { maxUnavailable },
+    }),
   );
-  const program = fileURLToPath(new URL('bin.js', import.meta.resolve('@gardener-inplace/controller')));
-  const controller = startLimitedProgram([program, '--config', config], nodeOptions(memoryMebibytes), memoryMebibytes);
+  const program = fileURLToPath(
+    new URL('bin.js', import.meta.resolve('@gardener-inplace/controller')),
+  );
+  const controller = startLimitedProgram(
+    [program, '--config', config],
+    nodeOptions(memoryMebibytes),
+    memoryMebibytes,
+  );
   const peakAfter = async (step: string, isDone: () => boolean): Promise<Row> => {
     await controller.until(step, isDone);
-    return controller.peak(controllerMemoryRow, `${pods} pods of 4.5 KB on ${nodes} nodes, after ${step}`);
+    return controller.peak(
+      controllerMemoryRow,
+      `${pods} pods of 4.5 KB on ${nodes} nodes, after ${step}`,
+    );
   };
   const changePods = async (): Promise<void> => {
     for (let index = 0; index < pods; index += 5) await cluster.changePod(index);
@@ -42,12 +62,17 @@ export async function* controllerMemory(): AsyncGenerator<Row> {
     yield await peakAfter('the first list', () => cluster.watches() > 0);
     yield await peakAfter(
       'a wave of drains',
-      () => cluster.store.list(resources.nodes).filter((node) => readiness(node).ready).length === maxUnavailable,
+      () =>
+        cluster.store.list(resources.nodes).filter((node) => readiness(node).ready).length ===
+        maxUnavailable,
     );
     await Promise.race([changePods(), controller.exited]);
     const watches = cluster.watches();
     cluster.expire();
-    yield await peakAfter('pod changes, a list that expires and a complete one', () => cluster.watches() > watches);
+    yield await peakAfter(
+      'pod changes, a list that expires and a complete one',
+      () => cluster.watches() > watches,
+    );
   } finally {
     await controller.stop();
     await cluster.stop();

@@ -25,21 +25,44 @@ export interface LargeCluster {
 }
 
 const watchCopyPath = '/watch-copy';
-const expired = { kind: 'Status', status: 'Failure', code: 410, reason: 'Expired', message: 'too old resource version' };
+const expired = {
+  kind: 'Status',
+  status: 'Failure',
+  code: 410,
+  reason: 'Expired',
+  message: 'too old resource version',
+};
 
 function paddedPod(index: number, nodes: number, podBytes: number): Pod {
   const pod = podAt(index, nodes) as Pod;
-  const annotations = { ...pod.metadata?.annotations, padding: String(index).padEnd(podBytes - JSON.stringify(pod).length, '.') };
-  return { ...pod, metadata: { ...pod.metadata, name: `app-5d59d67564-${index}`, namespace: 'applications', annotations } };
+  const annotations = {
+    ...pod.metadata?.annotations,
+    padding: String(index).padEnd(podBytes - JSON.stringify(pod).length, '.'),
+  };
+  return {
+    ...pod,
+    metadata: {
+      ...pod.metadata,
+      name: `app-5d59d67564-${index}`,
+      namespace: 'applications',
+      annotations,
+    },
+  };
 }
 
 /** @param hasMachines false for nodes alone */
-export async function startLargeCluster(nodes: number, pods: number, podBytes: number, hasMachines = true): Promise<LargeCluster> {
+export async function startLargeCluster(
+  nodes: number,
+  pods: number,
+  podBytes: number,
+  hasMachines = true,
+): Promise<LargeCluster> {
   const podOf = (index: number): Pod => paddedPod(index, nodes, podBytes);
   const cluster = await startTestCluster();
   const { store } = cluster;
   const { deployments, machineSets, machines } = poolOf(hasMachines ? nodes : 0);
-  for (const deployment of hasMachines ? deployments : []) store.put(resources.machineDeployments, deployment);
+  for (const deployment of hasMachines ? deployments : [])
+    store.put(resources.machineDeployments, deployment);
   for (const set of hasMachines ? machineSets : []) store.put(resources.machineSets, set);
   for (const machine of machines) store.put(resources.machines, machine);
   for (let index = 0; index < nodes; index += 1) store.put(resources.nodes, nodeAt(index));
@@ -56,13 +79,25 @@ export async function startLargeCluster(nodes: number, pods: number, podBytes: n
     return watches.at(-1)?.write(line);
   };
   const page = (from: number, limit: number): object => {
-    const indexes = Array.from({ length: Math.min(limit, pods - from) }, (_, offset) => from + offset);
+    const indexes = Array.from(
+      { length: Math.min(limit, pods - from) },
+      (_, offset) => from + offset,
+    );
     const items = indexes.filter((index) => !evicted.has(index)).map((index) => podOf(index));
-    return { metadata: { resourceVersion: '1000000', ...(from + limit < pods && { continue: String(from + limit) }) }, items };
+    return {
+      metadata: {
+        resourceVersion: '1000000',
+        ...(from + limit < pods && { continue: String(from + limit) }),
+      },
+      items,
+    };
   };
   const server = createServer((request, response) => {
     const { pathname, search, searchParams } = new URL(request.url ?? '/', cluster.url);
-    const [from, limit] = [Number(searchParams.get('continue')), Number(searchParams.get('limit') ?? pods)];
+    const [from, limit] = [
+      Number(searchParams.get('continue')),
+      Number(searchParams.get('limit') ?? pods),
+    ];
     const eviction = /-(\d+)\/eviction$/.exec(pathname);
     requests += 1;
     response.setHeader('content-type', 'application/json');
@@ -74,10 +109,14 @@ export async function startLargeCluster(nodes: number, pods: number, podBytes: n
       watchCopy = response;
       response.flushHeaders();
     } else if (pathname !== '/api/v1/pods' || searchParams.has('fieldSelector')) {
-      const onward = forward(cluster.url + pathname + search, { method: request.method, headers: request.headers }, (answer) => {
-        response.writeHead(answer.statusCode ?? 500, answer.headers).flushHeaders();
-        answer.pipe(response);
-      });
+      const onward = forward(
+        cluster.url + pathname + search,
+        { method: request.method, headers: request.headers },
+        (answer) => {
+          response.writeHead(answer.statusCode ?? 500, answer.headers).flushHeaders();
+          answer.pipe(response);
+        },
+      );
       request.pipe(onward.on('error', () => response.destroy()));
     } else if (searchParams.has('watch')) {
       watches.push(response);
@@ -100,8 +139,17 @@ export async function startLargeCluster(nodes: number, pods: number, podBytes: n
     changePod: async (index) => {
       if (evicted.has(index)) return;
       const pod = podOf(index);
-      const status = { ...pod.status, conditions: [{ type: 'Ready', status: 'False', lastTransitionTime: new Date().toISOString() }] };
-      const changed = { ...pod, metadata: { ...pod.metadata, resourceVersion: String((version += 1)) }, status };
+      const status = {
+        ...pod.status,
+        conditions: [
+          { type: 'Ready', status: 'False', lastTransitionTime: new Date().toISOString() },
+        ],
+      };
+      const changed = {
+        ...pod,
+        metadata: { ...pod.metadata, resourceVersion: String((version += 1)) },
+        status,
+      };
       if (send('MODIFIED', changed) === false) await once(watches.at(-1)!, 'drain');
     },
     expire: () => {

@@ -17,11 +17,18 @@ export interface LimitedProgram {
   stop(): Promise<void>;
 }
 
-export function startLimitedProgram(words: readonly string[], nodeOptions: string, mebibytes: number): LimitedProgram {
+export function startLimitedProgram(
+  words: readonly string[],
+  nodeOptions: string,
+  mebibytes: number,
+): LimitedProgram {
   const limit = mebibytes * 2 ** 20;
   const cgroup = createMemoryLimit(limit);
   const [command = '', ...args] = [...(cgroup?.prefix ?? []), process.execPath, ...words];
-  const child = spawn(command, args, { env: { NODE_OPTIONS: nodeOptions }, stdio: ['ignore', 'ignore', 'inherit'] });
+  const child = spawn(command, args, {
+    env: { NODE_OPTIONS: nodeOptions },
+    stdio: ['ignore', 'ignore', 'inherit'],
+  });
   const exited = once(child, 'exit');
   const read = (file: string): string => readFileSync(`/proc/${child.pid}/${file}`, 'utf8');
   return {
@@ -31,7 +38,8 @@ export function startLimitedProgram(words: readonly string[], nodeOptions: strin
       while (!isDone()) {
         const end = child.exitCode ?? child.signalCode;
         if (end !== null) throw new Error(`the program ended with ${end} during ${step}`);
-        if (Date.now() > deadline) throw new Error(`the program did not finish ${step} in ten minutes`);
+        if (Date.now() > deadline)
+          throw new Error(`the program did not finish ${step} in ten minutes`);
         await sleep(1000);
       }
     },
@@ -50,7 +58,9 @@ export function startLimitedProgram(words: readonly string[], nodeOptions: strin
     },
     cpuMicroseconds() {
       // `stat` has the sum of all threads, but only in steps of 10 ms.
-      const nanoseconds = readdirSync(`/proc/${child.pid}/task`).map((thread) => Number.parseInt(read(`task/${thread}/schedstat`), 10));
+      const nanoseconds = readdirSync(`/proc/${child.pid}/task`).map((thread) =>
+        Number.parseInt(read(`task/${thread}/schedstat`), 10),
+      );
       return nanoseconds.reduce((sum, each) => sum + each) / 1000;
     },
     async stop() {

@@ -37,7 +37,12 @@ const rollouts = [
 /** With `prepare`, a node costs three more writes than without. */
 export const pool: InPlacePool = {
   metadata: { name: 'all' },
-  spec: { nodeSelector: {}, upToDate: ['test', '!', '-e', '/run/reboot-required'], prepare: ['download'], reboot: 'Always' },
+  spec: {
+    nodeSelector: {},
+    upToDate: ['test', '!', '-e', '/run/reboot-required'],
+    prepare: ['download'],
+    reboot: 'Always',
+  },
 };
 
 /** Plays the agents in the store, and counts what they write beside the controller's writes. */
@@ -52,44 +57,71 @@ function startAgents({ store, onWrite }: LargeCluster) {
   };
   const notes = (annotations: object): object => ({ metadata: { annotations } });
   const stagingText = (node: Node, state: StagingReport['state']): string =>
-    JSON.stringify({ state, checksum: assignmentOf(node, [pool]).revision, os: state === 'waiting' ? 'wanted' : 'begun' });
+    JSON.stringify({
+      state,
+      checksum: assignmentOf(node, [pool]).revision,
+      os: state === 'waiting' ? 'wanted' : 'begun',
+    });
   const reportOf = (node: Node, state: HostReport['state']): object =>
     notes({
-      [marks.hostReport]: JSON.stringify({ revision: assignmentOf(node, [pool]).revision, state, at: new Date().toISOString() }),
+      [marks.hostReport]: JSON.stringify({
+        revision: assignmentOf(node, [pool]).revision,
+        state,
+        at: new Date().toISOString(),
+      }),
       [marks.staging]: state === 'outdated' ? stagingText(node, 'waiting') : null,
       [marks.stagingRequest]: null,
     });
-  const stage = (node: Node, state: StagingReport['state']): Node => patch(node, notes({ [marks.staging]: stagingText(node, state) }));
+  const stage = (node: Node, state: StagingReport['state']): Node =>
+    patch(node, notes({ [marks.staging]: stagingText(node, state) }));
   function update(name: string): void {
     const node = store.get(resources.nodes, { name }) as Node;
     const { request, report } = stagingOf(node);
-    if (request !== undefined && report?.state === 'waiting') stage(stage(node, 'staging'), 'staged');
+    if (request !== undefined && report?.state === 'waiting')
+      stage(stage(node, 'staging'), 'staged');
     const { ready, result, vocabulary, target = '' } = readiness(node);
     if (!ready || result !== undefined) return;
     const attempt = { target, bootID: 'boot', started: new Date().toISOString() };
     const begun = patch(node, attemptPatch(node, attempt));
-    const outcome = { result: 'successful', attempt: { ...attempt, ended: new Date().toISOString() } } as const;
+    const outcome = {
+      result: 'successful',
+      attempt: { ...attempt, ended: new Date().toISOString() },
+    } as const;
     patch(begun, resultPatch(begun, vocabulary, outcome), reportOf(begun, 'up-to-date'));
   }
   onWrite(({ resource, name }) => {
     if (resource.kind !== 'Event' && resource.kind !== 'Pod') writes += 1;
     if (resource.kind === 'Node') setImmediate(update, name);
   });
-  return { writes: () => writes, report: (node: Node, state: HostReport['state']) => patch(node, reportOf(node, state)) };
+  return {
+    writes: () => writes,
+    report: (node: Node, state: HostReport['state']) => patch(node, reportOf(node, state)),
+  };
 }
 
 /** Runs the real program over one pool of all nodes: a first list, two rollouts, and another list. Reads /proc, so it needs Linux. */
-export async function* plainNodes(nodes = 5000, pods = 100_000, memoryMebibytes = 256): AsyncGenerator<Row> {
+export async function* plainNodes(
+  nodes = 5000,
+  pods = 100_000,
+  memoryMebibytes = 256,
+): AsyncGenerator<Row> {
   const cluster = await startLargeCluster(nodes, pods, 4500, false);
   const { store } = cluster;
   const agents = startAgents(cluster);
   const all = (): readonly Node[] => store.list(resources.nodes) as readonly Node[];
-  const stored = (): InPlacePool => store.get(resources.inPlacePools, { name: nameOf(pool) }) as unknown as InPlacePool;
+  const stored = (): InPlacePool =>
+    store.get(resources.inPlacePools, { name: nameOf(pool) }) as unknown as InPlacePool;
   const isComplete = (): boolean => {
     const complete = findCondition(stored(), 'Complete');
-    return complete?.status === 'True' && complete.observedGeneration === stored().metadata?.generation;
+    return (
+      complete?.status === 'True' && complete.observedGeneration === stored().metadata?.generation
+    );
   };
-  for (const node of all()) agents.report(mergePatch(node, { metadata: { labels: { [marks.pool]: null } } }) as Node, 'up-to-date');
+  for (const node of all())
+    agents.report(
+      mergePatch(node, { metadata: { labels: { [marks.pool]: null } } }) as Node,
+      'up-to-date',
+    );
   store.put(resources.inPlacePools, { ...pool, metadata: { ...pool.metadata, generation: 1 } });
 
   const folder = mkdtempSync(join(tmpdir(), 'plain-nodes-'));
@@ -97,11 +129,28 @@ export async function* plainNodes(nodes = 5000, pods = 100_000, memoryMebibytes 
   writeFileSync(kubeconfig, cluster.kubeconfig);
   writeFileSync(
     config,
-    JSON.stringify({ namespace: 'ops', inPlacePools: true, kubeconfig, probePort: 0, leaderElection: false, logLevel: 'error' }),
+    JSON.stringify({
+      namespace: 'ops',
+      inPlacePools: true,
+      kubeconfig,
+      probePort: 0,
+      leaderElection: false,
+      logLevel: 'error',
+    }),
   );
-  const program = fileURLToPath(new URL('bin.js', import.meta.resolve('@gardener-inplace/controller')));
-  const controller = startLimitedProgram([program, '--config', config], nodeOptions(memoryMebibytes), memoryMebibytes);
-  const peakAfter = (step: string): Row => controller.peak(plainNodeRows.memory, `${pods} pods of 4.5 KB on ${nodes} nodes, after ${step}`);
+  const program = fileURLToPath(
+    new URL('bin.js', import.meta.resolve('@gardener-inplace/controller')),
+  );
+  const controller = startLimitedProgram(
+    [program, '--config', config],
+    nodeOptions(memoryMebibytes),
+    memoryMebibytes,
+  );
+  const peakAfter = (step: string): Row =>
+    controller.peak(
+      plainNodeRows.memory,
+      `${pods} pods of 4.5 KB on ${nodes} nodes, after ${step}`,
+    );
   try {
     await controller.until('the first list', isComplete);
     yield peakAfter('the first list');
@@ -116,11 +165,23 @@ export async function* plainNodes(nodes = 5000, pods = 100_000, memoryMebibytes 
         metadata: { ...metadata, generation },
         spec: { ...spec, policy: { maxUnavailable } },
       });
-      const isUpdated = (node: Node): boolean => node.metadata?.annotations?.[marks.lastUpdate] !== undefined;
-      await controller.until('a rollout', () => isComplete() && all().filter(isUpdated).length === first);
+      const isUpdated = (node: Node): boolean =>
+        node.metadata?.annotations?.[marks.lastUpdate] !== undefined;
+      await controller.until(
+        'a rollout',
+        () => isComplete() && all().filter(isUpdated).length === first,
+      );
       const ours = Number(((agents.writes() - before - writesPerRollout) / outdated).toFixed(1));
       const input = `${outdated} of ${nodes} nodes, ${maxUnavailable} at a time, by controller and agent`;
-      yield { name: plainNodeRows.writes, input, unit: 'requests', ours, informs: true, goal: mostWrites, met: ours <= mostWrites };
+      yield {
+        name: plainNodeRows.writes,
+        input,
+        unit: 'requests',
+        ours,
+        informs: true,
+        goal: mostWrites,
+        met: ours <= mostWrites,
+      };
     }
     const watches = cluster.watches();
     cluster.expire();

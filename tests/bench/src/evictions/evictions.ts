@@ -5,7 +5,10 @@ import { startTestCluster } from '@gardener-inplace/test-cluster';
 import type { Row } from '../row.js';
 import { evictionsPerPod, size, type Variant } from './rollout.js';
 
-export const evictionRows = { simulated: 'evictions per pod, simulated scheduler', real: 'evictions per pod, kube-scheduler' };
+export const evictionRows = {
+  simulated: 'evictions per pod, simulated scheduler',
+  real: 'evictions per pod, kube-scheduler',
+};
 
 const goal = 1.05;
 const input = `${size.nodes} nodes, one at a time, with ${size.deployments * size.replicas} pods that fill two thirds`;
@@ -16,22 +19,39 @@ const profiles = [
   {
     schedulerName: 'bin-packing',
     plugins: { score: { disabled: [{ name: 'NodeResourcesBalancedAllocation' }] } },
-    pluginConfig: [{ name: 'NodeResourcesFit', args: { scoringStrategy: { type: 'MostAllocated' } } }],
+    pluginConfig: [
+      { name: 'NodeResourcesFit', args: { scoringStrategy: { type: 'MostAllocated' } } },
+    ],
   },
 ];
 
 const rounded = (value: number): number => Number(value.toFixed(2));
 
 /** The floor is the same rollout with a taint that was put on beforehand. */
-async function rowOf(name: string, runs: number, rollOut: (variant: Variant) => Promise<number>): Promise<Row> {
+async function rowOf(
+  name: string,
+  runs: number,
+  rollOut: (variant: Variant) => Promise<number>,
+): Promise<Row> {
   const mean = async (variant: Variant): Promise<number> => {
     // The runs have pools of their own and mostly wait, so they go on at the same time.
     const results = await Promise.all(Array.from({ length: runs }, () => rollOut(variant)));
     return results.reduce((sum, each) => sum + each) / runs;
   };
-  const about = { input: runs === 1 ? input : `${input}; mean of ${runs} runs`, unit: 'evictions' } as const;
+  const about = {
+    input: runs === 1 ? input : `${input}; mean of ${runs} runs`,
+    unit: 'evictions',
+  } as const;
   const [ours, floor] = [await mean('ours'), await mean('anchor')];
-  return { name, ...about, ours: rounded(ours), floor: rounded(floor), ratio: rounded(ours / floor), goal, met: ours / floor <= goal };
+  return {
+    name,
+    ...about,
+    ours: rounded(ours),
+    floor: rounded(floor),
+    ratio: rounded(ours / floor),
+    goal,
+    met: ours / floor <= goal,
+  };
 }
 
 /** How often a rollout evicts each pod in the simulation, whose scheduler leaves nothing to chance. */
@@ -41,7 +61,10 @@ export const simulatedEvictions = (): Promise<Row> =>
     const client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'bench' });
     const stopping = new AbortController();
     const options = { client, log: silentLogger, features: { version: '1.36.2' } };
-    const actors = [startScheduler(options, stopping.signal), startWorkloads(options, stopping.signal)];
+    const actors = [
+      startScheduler(options, stopping.signal),
+      startWorkloads(options, stopping.signal),
+    ];
     try {
       return await evictionsPerPod(client, 'pool', variant, 'default-scheduler');
     } finally {
@@ -55,7 +78,9 @@ export const simulatedEvictions = (): Promise<Row> =>
 /** The same with kube-scheduler, which chooses between equal nodes at random. The profiles need a control plane of our own. */
 export async function* realEvictions(): AsyncGenerator<Row> {
   if (findControlPlane().from !== 'binaries') {
-    console.error(`skipped: ${evictionRows.real}; run \`npm run control-plane\`, and unset KUBECONFIG`);
+    console.error(
+      `skipped: ${evictionRows.real}; run \`npm run control-plane\`, and unset KUBECONFIG`,
+    );
     return;
   }
   const cluster = await startControlPlane({

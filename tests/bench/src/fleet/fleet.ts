@@ -9,7 +9,11 @@ const input = `${pools * nodesPerPool} nodes in ${pools} pools, in one process w
 
 /** How large a fleet one process carries. */
 export async function* fleet(): AsyncGenerator<Row> {
-  const child = fork(join(import.meta.dirname, 'fleet-probe.js'), [pools, nodesPerPool, wavePerPool].map(String), { stdio: 'inherit' });
+  const child = fork(
+    join(import.meta.dirname, 'fleet-probe.js'),
+    [pools, nodesPerPool, wavePerPool].map(String),
+    { stdio: 'inherit' },
+  );
   const found = await messageFrom<FleetFinding>(child);
   yield inform('until every node is ready', 's', found.startSeconds);
   yield inform(`until a wave of ${pools * wavePerPool} nodes is updated`, 's', found.stepSeconds);

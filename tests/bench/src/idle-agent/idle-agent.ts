@@ -20,25 +20,36 @@ export async function* idleAgent(): AsyncGenerator<Row> {
   const { cluster, root, config, stop } = await startMachine();
   // As on a node. The builder's own file may be cached in huge pages, of which the kernel maps far more than the agent uses.
   execFileSync(path, ['install', '--root', root, '--config', config]);
-  cluster.store.put(resources.nodes, { metadata: { name: nodeName, labels: { [marks.nodeAgentSecretName]: secretName } } });
+  cluster.store.put(resources.nodes, {
+    metadata: { name: nodeName, labels: { [marks.nodeAgentSecretName]: secretName } },
+  });
   cluster.store.put(resources.secrets, poolSecret('1.0.0', '1.34.0'));
-  const agent = spawn(join(root, 'opt/bin/gardener-inplace-node-agent'), ['--config', config], { stdio: ['ignore', 'ignore', 'inherit'] });
+  const agent = spawn(join(root, 'opt/bin/gardener-inplace-node-agent'), ['--config', config], {
+    stdio: ['ignore', 'ignore', 'inherit'],
+  });
   const exited = once(agent, 'exit');
   const node = (): Node => cluster.store.get(resources.nodes, { name: nodeName }) as Node;
   async function* after(step: string, isDone: () => boolean): AsyncGenerator<Row> {
     const deadline = Date.now() + 180_000;
     while (!isDone()) {
-      if ((agent.exitCode ?? agent.signalCode) !== null || Date.now() > deadline) throw new Error(`the agent did not finish ${step}`);
+      if ((agent.exitCode ?? agent.signalCode) !== null || Date.now() > deadline)
+        throw new Error(`the agent did not finish ${step}`);
       await sleep(200);
     }
     await sleep(settleSeconds * 1000);
     yield* whileIdle(cluster, agent.pid!, `${idleSeconds} s, after ${step}`);
   }
   try {
-    yield* after('the first config', () => node().metadata?.annotations?.[marks.appliedChecksum] !== undefined);
+    yield* after(
+      'the first config',
+      () => node().metadata?.annotations?.[marks.appliedChecksum] !== undefined,
+    );
     cluster.store.put(resources.secrets, poolSecret('1.1.0', '1.35.0'));
     cluster.store.put(resources.nodes, readyForUpdate(node()));
-    yield* after('an update of OS and kubelet', () => node().metadata?.labels?.[marks.updateResult] === 'successful');
+    yield* after(
+      'an update of OS and kubelet',
+      () => node().metadata?.labels?.[marks.updateResult] === 'successful',
+    );
   } finally {
     agent.kill('SIGKILL');
     await exited;
@@ -47,9 +58,17 @@ export async function* idleAgent(): AsyncGenerator<Row> {
 }
 
 const readyForUpdate = ({ metadata, status }: Node): Node => ({
-  metadata: { ...metadata, labels: { ...metadata?.labels, [marks.candidate]: 'true', [marks.selected]: 'true' } },
+  metadata: {
+    ...metadata,
+    labels: { ...metadata?.labels, [marks.candidate]: 'true', [marks.selected]: 'true' },
+  },
   spec: { unschedulable: true },
-  status: { conditions: [...(status?.conditions ?? []), { type: 'InPlaceUpdate', status: 'True', reason: 'ReadyForUpdate' }] },
+  status: {
+    conditions: [
+      ...(status?.conditions ?? []),
+      { type: 'InPlaceUpdate', status: 'True', reason: 'ReadyForUpdate' },
+    ],
+  },
 });
 
 async function* whileIdle(cluster: TestCluster, pid: number, input: string): AsyncGenerator<Row> {
@@ -60,7 +79,11 @@ async function* whileIdle(cluster: TestCluster, pid: number, input: string): Asy
   let megabytes = 0;
   for (let second = 0; second < idleSeconds; second += 1) {
     await sleep(1000);
-    megabytes = Math.max(megabytes, (Number(/VmRSS:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]) * 1024) / 1e6);
+    megabytes = Math.max(
+      megabytes,
+      (Number(/VmRSS:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]) * 1024) /
+        1e6,
+    );
   }
   stopCounting();
   yield {
@@ -86,8 +109,20 @@ async function* whileIdle(cluster: TestCluster, pid: number, input: string): Asy
   const renewals = requests.filter(({ resource }) => resource === 'leases').length;
   const watches = requests.filter(({ verb }) => verb === 'watch').length;
   if (renewals < 1 || renewals > 12 || watches < 2 || watches > 6)
-    throw new Error(`the agent was not idle and healthy: ${renewals} Lease requests and ${watches} watches in ${idleSeconds} s`);
+    throw new Error(
+      `the agent was not idle and healthy: ${renewals} Lease requests and ${watches} watches in ${idleSeconds} s`,
+    );
   // No certificate or token is due for renewal in so short a time.
-  const ours = requests.filter(({ verb, resource }) => verb !== 'watch' && resource !== 'leases').length;
-  yield { name: `${idleAgentRow}: all but watches and leases`, input, unit: 'requests', ours, informs: true, goal: 0, met: ours === 0 };
+  const ours = requests.filter(
+    ({ verb, resource }) => verb !== 'watch' && resource !== 'leases',
+  ).length;
+  yield {
+    name: `${idleAgentRow}: all but watches and leases`,
+    input,
+    unit: 'requests',
+    ours,
+    informs: true,
+    goal: 0,
+    met: ours === 0,
+  };
 }

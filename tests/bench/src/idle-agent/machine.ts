@@ -23,19 +23,36 @@ esac; done`,
 
 /** A config with 200 kB in 40 files, 10 units and a kubelet of 90 MB. Every file depends on the versions. */
 export function poolSecret(os: string, kubelet: string): Secret {
-  const file = (path: string, data: string) => ({ path, content: { inline: { encoding: '', data } } });
+  const file = (path: string, data: string) => ({
+    path,
+    content: { inline: { encoding: '', data } },
+  });
   return nodeAgentSecretOf({
     metadata: { name: secretName },
     spec: {
       inPlaceUpdates: { operatingSystemVersion: os, kubelet },
       files: [
         file('/var/lib/kubelet/config/kubelet', '{}'),
-        { path: '/opt/bin/kubelet', content: { imageRef: { image: `kubelet:${kubelet}`, filePathInImage: 'kubelet' } } },
-        ...Array.from({ length: 40 }, (_, index) => file(`/etc/settings/${index}`, os.repeat(1000))),
+        {
+          path: '/opt/bin/kubelet',
+          content: { imageRef: { image: `kubelet:${kubelet}`, filePathInImage: 'kubelet' } },
+        },
+        ...Array.from({ length: 40 }, (_, index) =>
+          file(`/etc/settings/${index}`, os.repeat(1000)),
+        ),
       ],
       units: [
-        { name: 'kubelet.service', enable: true, content: '[Service]', filePaths: ['/opt/bin/kubelet'] },
-        ...Array.from({ length: 9 }, (_, index) => ({ name: `other-${index}.service`, enable: true, content: '[Service]' })),
+        {
+          name: 'kubelet.service',
+          enable: true,
+          content: '[Service]',
+          filePaths: ['/opt/bin/kubelet'],
+        },
+        ...Array.from({ length: 9 }, (_, index) => ({
+          name: `other-${index}.service`,
+          enable: true,
+          content: '[Service]',
+        })),
       ],
     },
     status: { inPlaceUpdates: { osUpdate: { command: '/opt/update-os', args: [os] } } },
@@ -43,19 +60,28 @@ export function poolSecret(os: string, kubelet: string): Secret {
 }
 
 /** A folder that stands for a node, and its API server. That uses TLS, which accounts for several MB of the agent's memory. */
-export async function startMachine(): Promise<{ cluster: TestCluster; root: string; config: string; stop: () => Promise<void> }> {
+export async function startMachine(): Promise<{
+  cluster: TestCluster;
+  root: string;
+  config: string;
+  stop: () => Promise<void>;
+}> {
   const root = mkdtempSync(join(tmpdir(), 'idle-agent-'));
   const read = (path: string): string => readFileSync(join(root, path), 'utf8');
   const write = (path: string, text: string): void => {
     mkdirSync(dirname(join(root, path)), { recursive: true });
     writeFileSync(join(root, path), text, { mode: 0o700 });
   };
-  const request = 'req -x509 -newkey rsa:2048 -nodes -keyout key -out certificate -subj /CN=bench -addext subjectAltName=IP:127.0.0.1';
+  const request =
+    'req -x509 -newkey rsa:2048 -nodes -keyout key -out certificate -subj /CN=bench -addext subjectAltName=IP:127.0.0.1';
   execFileSync('openssl', request.split(' '), { cwd: root, stdio: 'pipe' });
-  const cluster = await startTestCluster({ tls: { certificate: read('certificate'), key: read('key') } });
+  const cluster = await startTestCluster({
+    tls: { certificate: read('certificate'), key: read('key') },
+  });
   const kubelet = createServer((_, response) => response.end('ok')).listen(0, '127.0.0.1');
   await once(kubelet, 'listening');
-  for (const [name, script] of Object.entries(programs)) write(`opt/${name}`, `#!/bin/sh\n${script}\n`);
+  for (const [name, script] of Object.entries(programs))
+    write(`opt/${name}`, `#!/bin/sh\n${script}\n`);
   write('etc/os-release', 'PRETTY_NAME="Linux 1.0.0"\n');
   write('run/boot-id', 'first\n');
   write('kubeconfig', cluster.kubeconfig());

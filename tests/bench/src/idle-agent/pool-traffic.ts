@@ -25,7 +25,12 @@ const measuredLists = 6;
 const nodeName = 'node-0';
 const pool: InPlacePool = {
   metadata: { name: 'all' },
-  spec: { nodeSelector: {}, upToDate: ['true'], reboot: 'Always', policy: { maxUnavailable: '10%', canary: 0 } },
+  spec: {
+    nodeSelector: {},
+    upToDate: ['true'],
+    reboot: 'Always',
+    policy: { maxUnavailable: '10%', canary: 0 },
+  },
 };
 
 /** What the agent of an updated node receives, headers included, while the other nodes of its pool are in a rollout. */
@@ -34,14 +39,27 @@ export async function poolTraffic(): Promise<Row> {
   const large = await measure(3000);
   const ratio = Number((large.bytes / small.bytes).toFixed(2));
   const input = `3000 nodes with a status of ${large.statusBytes} bytes, against 30 nodes with ${small.statusBytes}`;
-  return { name: poolTrafficRow, input, unit: 'bytes', ours: large.bytes, floor: small.bytes, ratio, goal, met: ratio <= goal };
+  return {
+    name: poolTrafficRow,
+    input,
+    unit: 'bytes',
+    ours: large.bytes,
+    floor: small.bytes,
+    ratio,
+    goal,
+    met: ratio <= goal,
+  };
 }
 
-async function measure(nodes: number): Promise<{ readonly bytes: number; readonly statusBytes: number }> {
+async function measure(
+  nodes: number,
+): Promise<{ readonly bytes: number; readonly statusBytes: number }> {
   const cluster = await startTestCluster();
   try {
     await beginRollout(cluster, nodes);
-    const { status } = cluster.store.get(resources.inPlacePools, { name: 'all' }) as unknown as InPlacePool;
+    const { status } = cluster.store.get(resources.inPlacePools, {
+      name: 'all',
+    }) as unknown as InPlacePool;
     return { bytes: await idleBytes(cluster), statusBytes: JSON.stringify(status).length };
   } finally {
     await cluster.stop();
@@ -60,16 +78,25 @@ async function until(what: string, isDone: () => boolean): Promise<void> {
 async function beginRollout({ store, url }: TestCluster, nodes: number): Promise<void> {
   const { revision } = assignmentOf({}, [pool]);
   for (let index = 0; index < nodes; index += 1) {
-    const report = JSON.stringify({ revision, state: index === 0 ? 'up-to-date' : 'outdated', at: new Date().toISOString() });
+    const report = JSON.stringify({
+      revision,
+      state: index === 0 ? 'up-to-date' : 'outdated',
+      at: new Date().toISOString(),
+    });
     const metadata = { name: `node-${index}`, annotations: { [marks.hostReport]: report } };
-    store.put(resources.nodes, { metadata, status: { conditions: [{ type: 'Ready', status: 'True' }] } });
+    store.put(resources.nodes, {
+      metadata,
+      status: { conditions: [{ type: 'Ready', status: 'True' }] },
+    });
   }
   const client = await createKubeClient({ server: { url }, userAgent: 'bench' });
   await client.create(resources.inPlacePools, pool);
   const stopping = new AbortController();
   const running = runInPlacePools({ client, namespace: 'ops', log: silentLogger }, stopping.signal);
   try {
-    await until('the first wave', () => (store.list(resources.nodes) as readonly Node[]).some(({ spec }) => spec?.unschedulable));
+    await until('the first wave', () =>
+      (store.list(resources.nodes) as readonly Node[]).some(({ spec }) => spec?.unschedulable),
+    );
   } finally {
     stopping.abort();
     await running;
@@ -80,7 +107,10 @@ async function beginRollout({ store, url }: TestCluster, nodes: number): Promise
 async function idleBytes(cluster: TestCluster): Promise<number> {
   let received = 0;
   const meter = createServer((socket) => {
-    const server = connect(Number(new URL(cluster.url).port), '127.0.0.1').on('data', ({ length }) => (received += length));
+    const server = connect(Number(new URL(cluster.url).port), '127.0.0.1').on(
+      'data',
+      ({ length }) => (received += length),
+    );
     pipeline(socket, server, socket, () => undefined);
   });
   await once(meter.listen(0, '127.0.0.1'), 'listening');
@@ -88,13 +118,20 @@ async function idleBytes(cluster: TestCluster): Promise<number> {
   const agent = startAgent(root, `http://127.0.0.1:${(meter.address() as AddressInfo).port}`);
   const exited = once(agent, 'exit');
   const receivedAtList: number[] = [];
-  cluster.onRequest(({ verb, resource }) => verb === 'list' && resource === 'inplacepools' && receivedAtList.push(received));
+  cluster.onRequest(
+    ({ verb, resource }) =>
+      verb === 'list' && resource === 'inplacepools' && receivedAtList.push(received),
+  );
   try {
     // The first lists belong to the start.
     await until('the lists of the agent', () => receivedAtList.length > measuredLists + 3);
     const node = cluster.store.get(resources.nodes, { name: nodeName }) as Node;
-    if (hostReportOf(node)?.state !== 'up-to-date') throw new Error('the agent was not idle and healthy');
-    return Math.round(((receivedAtList.at(-1)! - receivedAtList.at(-1 - measuredLists)!) / measuredLists) * listsPerMinute);
+    if (hostReportOf(node)?.state !== 'up-to-date')
+      throw new Error('the agent was not idle and healthy');
+    return Math.round(
+      ((receivedAtList.at(-1)! - receivedAtList.at(-1 - measuredLists)!) / measuredLists) *
+        listsPerMinute,
+    );
   } finally {
     agent.kill('SIGKILL');
     await exited;
@@ -106,9 +143,21 @@ async function idleBytes(cluster: TestCluster): Promise<number> {
 function startAgent(root: string, url: string) {
   mkdirSync(join(root, 'run'));
   writeFileSync(join(root, 'run/boot-id'), 'first\n');
-  const settings = { inPlacePools: true, nodeName, root, server: url, systemctl: ['false'], logLevel: 'error', timeouts: { poll } };
+  const settings = {
+    inPlacePools: true,
+    nodeName,
+    root,
+    server: url,
+    systemctl: ['false'],
+    logLevel: 'error',
+    timeouts: { poll },
+  };
   const config = join(root, 'agent.json');
   writeFileSync(config, JSON.stringify(settings));
-  const program = fileURLToPath(new URL('../../../../packages/node-agent/dist/bin.js', import.meta.url));
-  return spawn(process.execPath, [program, '--config', config], { stdio: ['ignore', 'ignore', 'inherit'] });
+  const program = fileURLToPath(
+    new URL('../../../../packages/node-agent/dist/bin.js', import.meta.url),
+  );
+  return spawn(process.execPath, [program, '--config', config], {
+    stdio: ['ignore', 'ignore', 'inherit'],
+  });
 }

@@ -9,7 +9,8 @@ const [nodes, pods] = [5_000, 100_000];
 const input = `${nodes} nodes, ${pods} pods`;
 const rounds = 3;
 
-const start = (file: string, args: readonly string[]): ChildProcess => fork(join(import.meta.dirname, file), args, { stdio: 'inherit' });
+const start = (file: string, args: readonly string[]): ChildProcess =>
+  fork(join(import.meta.dirname, file), args, { stdio: 'inherit' });
 
 /** What an informer costs beside the objects it holds, and beside parsing them. Each way runs in a process of its own. */
 export async function* informerCache(isShort: boolean): AsyncGenerator<Row> {
@@ -36,8 +37,18 @@ export async function* informerCache(isShort: boolean): AsyncGenerator<Row> {
       }
       return found;
     };
-    const [parse, array, informer] = [await best('parse'), await best('array'), await best('informer')];
-    yield compared('heap of the informer cache', 'MB', megabytes(informer.heapBytes), megabytes(array.heapBytes), 1.2);
+    const [parse, array, informer] = [
+      await best('parse'),
+      await best('array'),
+      await best('informer'),
+    ];
+    yield compared(
+      'heap of the informer cache',
+      'MB',
+      megabytes(informer.heapBytes),
+      megabytes(array.heapBytes),
+      1.2,
+    );
     yield compared(
       'sync of the informer cache',
       'ms',
@@ -46,9 +57,21 @@ export async function* informerCache(isShort: boolean): AsyncGenerator<Row> {
       isShort ? undefined : 2,
     );
     yield inform('sync of the informer cache, by the clock', 'ms', informer.wallMilliseconds);
-    yield inform('memory of the process with the informer cache', 'MB', megabytes(informer.rssBytes));
-    yield inform('from an event to its handler, half of them', 'µs', percentile(informer.latencies, 0.5) * 1000);
-    yield inform('from an event to its handler, 99 of 100', 'µs', percentile(informer.latencies, 0.99) * 1000);
+    yield inform(
+      'memory of the process with the informer cache',
+      'MB',
+      megabytes(informer.rssBytes),
+    );
+    yield inform(
+      'from an event to its handler, half of them',
+      'µs',
+      percentile(informer.latencies, 0.5) * 1000,
+    );
+    yield inform(
+      'from an event to its handler, 99 of 100',
+      'µs',
+      percentile(informer.latencies, 0.99) * 1000,
+    );
   } finally {
     server.kill();
   }
@@ -56,10 +79,17 @@ export async function* informerCache(isShort: boolean): AsyncGenerator<Row> {
 
 const megabytes = (bytes: number): number => bytes / 1_000_000;
 const rounded = (value: number): number => Number(value.toPrecision(4));
-const percentile = (sorted: readonly number[], share: number): number => sorted[Math.floor((sorted.length - 1) * share)] ?? 0;
+const percentile = (sorted: readonly number[], share: number): number =>
+  sorted[Math.floor((sorted.length - 1) * share)] ?? 0;
 
 /** One round of a short run tells too little about time to be held to a goal. */
-const compared = (name: string, unit: 'MB' | 'ms', ours: number, floor: number, goal: number | undefined): Row => ({
+const compared = (
+  name: string,
+  unit: 'MB' | 'ms',
+  ours: number,
+  floor: number,
+  goal: number | undefined,
+): Row => ({
   name,
   input,
   unit,
@@ -69,4 +99,10 @@ const compared = (name: string, unit: 'MB' | 'ms', ours: number, floor: number, 
   ...(goal !== undefined && { goal, met: ours / floor <= goal }),
 });
 
-const inform = (name: string, unit: 'MB' | 'ms' | 'µs', ours: number): Row => ({ name, input, unit, ours: rounded(ours), informs: true });
+const inform = (name: string, unit: 'MB' | 'ms' | 'µs', ours: number): Row => ({
+  name,
+  input,
+  unit,
+  ours: rounded(ours),
+  informs: true,
+});

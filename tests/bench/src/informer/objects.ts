@@ -11,7 +11,9 @@ const managedFields = (manager: string) => [
     fieldsV1: Object.fromEntries(
       ['metadata', 'spec', 'status'].map((part) => [
         `f:${part}`,
-        Object.fromEntries(Array.from({ length: 10 }, (_, index) => [`f:field${index}`, { '.': {}, 'f:name': {} }])),
+        Object.fromEntries(
+          Array.from({ length: 10 }, (_, index) => [`f:field${index}`, { '.': {}, 'f:name': {} }]),
+        ),
       ]),
     ),
   },
@@ -43,9 +45,16 @@ export const nodeAt = (index: number): object => ({
   status: {
     capacity: { cpu: '64', memory: '256Gi', pods: '110' },
     allocatable: { cpu: '63', memory: '250Gi', pods: '110' },
-    conditions: ['MemoryPressure', 'DiskPressure', 'PIDPressure', 'Ready'].map((type) => condition(type, `Kubelet${type}`)),
+    conditions: ['MemoryPressure', 'DiskPressure', 'PIDPressure', 'Ready'].map((type) =>
+      condition(type, `Kubelet${type}`),
+    ),
     addresses: [{ type: 'InternalIP', address: `10.0.${index >> 8}.${index & 255}` }],
-    nodeInfo: { bootID: `boot-${index}`, osImage: 'Garden Linux 1592.4.0', kubeletVersion: 'v1.36.2', architecture: 'amd64' },
+    nodeInfo: {
+      bootID: `boot-${index}`,
+      osImage: 'Garden Linux 1592.4.0',
+      kubeletVersion: 'v1.36.2',
+      architecture: 'amd64',
+    },
     declaredFeatures: ['GuaranteedQoSPodCPUResize', 'RestartAllContainersOnContainerExits'],
     images: Array.from({ length: 30 }, (_, image) => ({
       names: [`registry.example/library/image-${image}@sha256:${'0'.repeat(64)}`],
@@ -64,7 +73,13 @@ export const podAt = (index: number, nodes: number): object => ({
     labels: { app: `app-${index >> 3}`, 'pod-template-hash': '5d59d67564', tier: 'web' },
     annotations: { 'checksum/config': 'a'.repeat(64) },
     ownerReferences: [
-      { apiVersion: 'apps/v1', kind: 'ReplicaSet', name: `app-${index >> 3}-5d59d67564`, uid: `owner-${index >> 3}`, controller: true },
+      {
+        apiVersion: 'apps/v1',
+        kind: 'ReplicaSet',
+        name: `app-${index >> 3}-5d59d67564`,
+        uid: `owner-${index >> 3}`,
+        controller: true,
+      },
     ],
     managedFields: managedFields('kube-controller-manager'),
   },
@@ -76,28 +91,61 @@ export const podAt = (index: number, nodes: number): object => ({
       {
         name: 'main',
         image: `registry.example/app-${index >> 3}:1.2.3`,
-        env: Array.from({ length: 8 }, (_, variable) => ({ name: `VARIABLE_${variable}`, value: `value of ${variable}` })),
+        env: Array.from({ length: 8 }, (_, variable) => ({
+          name: `VARIABLE_${variable}`,
+          value: `value of ${variable}`,
+        })),
         resources: { requests: { cpu: '100m', memory: '128Mi' }, limits: { memory: '256Mi' } },
-        volumeMounts: [{ name: 'token', mountPath: '/var/run/secrets/kubernetes.io/serviceaccount', readOnly: true }],
+        volumeMounts: [
+          {
+            name: 'token',
+            mountPath: '/var/run/secrets/kubernetes.io/serviceaccount',
+            readOnly: true,
+          },
+        ],
       },
     ],
-    volumes: [{ name: 'token', projected: { sources: [{ serviceAccountToken: { expirationSeconds: 3607, path: 'token' } }] } }],
-    tolerations: [{ key: 'node.kubernetes.io/not-ready', operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 300 }],
+    volumes: [
+      {
+        name: 'token',
+        projected: {
+          sources: [{ serviceAccountToken: { expirationSeconds: 3607, path: 'token' } }],
+        },
+      },
+    ],
+    tolerations: [
+      {
+        key: 'node.kubernetes.io/not-ready',
+        operator: 'Exists',
+        effect: 'NoExecute',
+        tolerationSeconds: 300,
+      },
+    ],
   },
   status: {
     phase: 'Running',
     startTime: '2026-11-20T12:00:01Z',
     podIP: `100.64.${(index >> 8) & 255}.${index & 255}`,
-    conditions: ['Initialized', 'Ready', 'ContainersReady', 'PodScheduled'].map((type) => condition(type, `Pod${type}`)),
+    conditions: ['Initialized', 'Ready', 'ContainersReady', 'PodScheduled'].map((type) =>
+      condition(type, `Pod${type}`),
+    ),
     containerStatuses: [
-      { name: 'main', ready: true, restartCount: 0, image: `registry.example/app-${index >> 3}:1.2.3`, containerID: 'c'.repeat(64) },
+      {
+        name: 'main',
+        ready: true,
+        restartCount: 0,
+        image: `registry.example/app-${index >> 3}:1.2.3`,
+        containerID: 'c'.repeat(64),
+      },
     ],
   },
 });
 
 /** What a controller of nodes keeps of a node: everything but images. */
 export const slimNode = (node: Node): Node => {
-  const { images: _, ...status } = (node.status ?? {}) as Node['status'] & { readonly images?: unknown };
+  const { images: _, ...status } = (node.status ?? {}) as Node['status'] & {
+    readonly images?: unknown;
+  };
   return { ...node, status };
 };
 
@@ -114,5 +162,8 @@ export const slimPod = ({ apiVersion, kind, metadata, spec, status }: Pod): Pod 
     ownerReferences: metadata?.ownerReferences ?? [],
   },
   spec: { nodeName: spec?.nodeName ?? '', tolerations: spec?.tolerations ?? [] },
-  status: { ...(status?.phase === undefined ? {} : { phase: status.phase }), conditions: status?.conditions ?? [] },
+  status: {
+    ...(status?.phase === undefined ? {} : { phase: status.phase }),
+    conditions: status?.conditions ?? [],
+  },
 });

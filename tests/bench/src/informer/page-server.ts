@@ -7,11 +7,20 @@ import { nodeAt, podAt } from './objects.js';
 const [nodes = 0, pods = 0] = process.argv.slice(2).map(Number);
 const pageSize = 500;
 
-const pagesOf = (count: number, objectAt: (index: number) => object, kind: string): readonly Buffer[] =>
+const pagesOf = (
+  count: number,
+  objectAt: (index: number) => object,
+  kind: string,
+): readonly Buffer[] =>
   Array.from({ length: Math.ceil(count / pageSize) }, (_, page) => {
-    const items = Array.from({ length: Math.min(pageSize, count - page * pageSize) }, (__, index) => objectAt(page * pageSize + index));
+    const items = Array.from({ length: Math.min(pageSize, count - page * pageSize) }, (__, index) =>
+      objectAt(page * pageSize + index),
+    );
     const isLast = (page + 1) * pageSize >= count;
-    const metadata = { resourceVersion: '1000000', ...(isLast ? {} : { continue: String(page + 1) }) };
+    const metadata = {
+      resourceVersion: '1000000',
+      ...(isLast ? {} : { continue: String(page + 1) }),
+    };
     return Buffer.from(JSON.stringify({ kind, apiVersion: 'v1', metadata, items }));
   });
 
@@ -30,7 +39,10 @@ const touch = (index: number): void => {
   version += 1;
   for (const stream of streams) {
     const annotations = { written: String(preciseNow()) };
-    const object = { ...node, metadata: { ...node.metadata, resourceVersion: String(version), annotations } };
+    const object = {
+      ...node,
+      metadata: { ...node.metadata, resourceVersion: String(version), annotations },
+    };
     stream.write(`${JSON.stringify({ type: 'MODIFIED', object })}\n`);
   }
 };
@@ -47,7 +59,10 @@ const server = createServer((request, response) => {
     response.once('close', () => streams.delete(response));
   } else {
     const page = pages[pathname]?.[Number(searchParams.get('continue') ?? 0)];
-    response.writeHead(page === undefined ? 404 : 200, { 'content-type': 'application/json', 'content-length': page?.length ?? 0 });
+    response.writeHead(page === undefined ? 404 : 200, {
+      'content-type': 'application/json',
+      'content-length': page?.length ?? 0,
+    });
     response.end(page);
   }
 });

@@ -45,9 +45,14 @@ interface List {
 }
 
 /** Reads and parses every page, and keeps what the caller makes of each. */
-const parsePages = async (path: string, keep: (items: readonly object[]) => void): Promise<void> => {
+const parsePages = async (
+  path: string,
+  keep: (items: readonly object[]) => void,
+): Promise<void> => {
   for (let next: string | undefined = ''; next !== undefined;) {
-    const list = JSON.parse(await read(`${server}${path}?limit=500${next === '' ? '' : `&continue=${next}`}`)) as List;
+    const list = JSON.parse(
+      await read(`${server}${path}?limit=500${next === '' ? '' : `&continue=${next}`}`),
+    ) as List;
     keep(list.items);
     next = list.metadata.continue;
   }
@@ -57,12 +62,18 @@ const parsePages = async (path: string, keep: (items: readonly object[]) => void
 const asArray = async (): Promise<readonly object[]> => {
   const kept: object[] = [];
   const withoutManagedFields = (object: object): object => {
-    const { metadata, ...rest } = object as { readonly metadata: Readonly<Record<string, unknown>> };
+    const { metadata, ...rest } = object as {
+      readonly metadata: Readonly<Record<string, unknown>>;
+    };
     const { managedFields: _, ...others } = metadata;
     return { apiVersion: 'v1', kind: 'Kind', ...rest, metadata: others };
   };
-  await parsePages('/api/v1/nodes', (items) => items.forEach((item) => kept.push(slimNode(withoutManagedFields(item)))));
-  await parsePages('/api/v1/pods', (items) => items.forEach((item) => kept.push(slimPod(withoutManagedFields(item) as Pod))));
+  await parsePages('/api/v1/nodes', (items) =>
+    items.forEach((item) => kept.push(slimNode(withoutManagedFields(item)))),
+  );
+  await parsePages('/api/v1/pods', (items) =>
+    items.forEach((item) => kept.push(slimPod(withoutManagedFields(item) as Pod))),
+  );
   return kept;
 };
 
@@ -108,7 +119,9 @@ const measureLatencies = async ({ nodes }: Caches): Promise<readonly number[]> =
   let heard: () => void = () => undefined;
   nodes.onChange({
     updated: ({ metadata }) => {
-      latencies.push(performance.timeOrigin + performance.now() - Number(metadata?.annotations?.['written']));
+      latencies.push(
+        performance.timeOrigin + performance.now() - Number(metadata?.annotations?.['written']),
+      );
       heard();
     },
   });
@@ -129,7 +142,13 @@ const heapBytes = heap() - before;
 const rssBytes = process.memoryUsage().rss;
 const caches = kept !== undefined && 'nodes' in kept ? kept : undefined;
 const latencies = caches === undefined ? [] : await measureLatencies(caches);
-const finding: Finding = { processorMilliseconds: (user + system) / 1000, wallMilliseconds, heapBytes, rssBytes, latencies };
+const finding: Finding = {
+  processorMilliseconds: (user + system) / 1000,
+  wallMilliseconds,
+  heapBytes,
+  rssBytes,
+  latencies,
+};
 await caches?.stop();
 agent.destroy();
 process.send?.({ ...finding, kept: kept !== undefined });

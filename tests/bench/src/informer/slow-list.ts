@@ -18,7 +18,11 @@ const [pods, pageSize, pageSeconds, historySeconds] = [10_000, 50, 5, 300];
 const goal = 1.05;
 
 const podAt = (index: number, state = 'old') => ({
-  metadata: { namespace: 'default', name: `pod-${String(index).padStart(5, '0')}`, labels: { state } },
+  metadata: {
+    namespace: 'default',
+    name: `pod-${String(index).padStart(5, '0')}`,
+    labels: { state },
+  },
   spec: { containers: [{ name: 'main' }] },
 });
 
@@ -27,7 +31,16 @@ export async function slowList(): Promise<Row> {
   const [quick, slow] = [await requestsUntilCurrent(0), await requestsUntilCurrent(pageSeconds)];
   const input = `${pods / pageSize} pages of ${pageSeconds} s, a history of ${historySeconds} s, pods that change meanwhile`;
   const ratio = Number((slow / quick).toPrecision(3));
-  return { name: slowListRow, input, unit: 'requests', ours: slow, floor: quick, ratio, goal, met: ratio <= goal };
+  return {
+    name: slowListRow,
+    input,
+    unit: 'requests',
+    ours: slow,
+    floor: quick,
+    ratio,
+    goal,
+    met: ratio <= goal,
+  };
 }
 
 /** Infinity if the cache never gets there. The informer's clock is simulated. */
@@ -49,12 +62,17 @@ async function requestsUntilCurrent(secondsPerPage: number): Promise<number> {
   };
   const informer = createInformer({ ...client, list }, resources.pods, { pageSize, clock });
   const stopped = informer.start(stopping.signal);
-  const isCached = (pod: KubeObject): boolean => informer.get(keyOf(pod))?.metadata?.resourceVersion === pod.metadata?.resourceVersion;
+  const isCached = (pod: KubeObject): boolean =>
+    informer.get(keyOf(pod))?.metadata?.resourceVersion === pod.metadata?.resourceVersion;
   const isCurrent = (): boolean => store.list(resources.pods).every(isCached);
   const deadline = setTimeout(() => stopping.abort(), 60_000);
   try {
-    if (!(await waitForSync([informer], { clock, signal: stopping.signal }).catch(() => false))) return Infinity;
-    await until('a current cache', () => isCurrent() || stopping.signal.aborted, { seconds: Infinity, pauseMilliseconds: 20 });
+    if (!(await waitForSync([informer], { clock, signal: stopping.signal }).catch(() => false)))
+      return Infinity;
+    await until('a current cache', () => isCurrent() || stopping.signal.aborted, {
+      seconds: Infinity,
+      pauseMilliseconds: 20,
+    });
     return isCurrent() ? requests : Infinity;
   } finally {
     clearTimeout(deadline);

@@ -24,5 +24,8 @@ export interface PlanGrowthQuestion {
 
 const measuredApart = (question: PlanGrowthQuestion, execArgv: readonly string[]): Promise<Row> =>
   messageFrom<Row>(
-    fork(join(import.meta.dirname, 'plan-growth-probe.js'), [JSON.stringify(question)], { stdio: 'inherit', execArgv: [...execArgv] }),
+    fork(join(import.meta.dirname, 'plan-growth-probe.js'), [JSON.stringify(question)], {
+      stdio: 'inherit',
+      execArgv: [...execArgv],
+    }),
   );

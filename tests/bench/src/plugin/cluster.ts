@@ -7,33 +7,63 @@ import { nodeAt, podAt } from '../informer/objects.js';
 export const podsPerNode = 30;
 const [replicas, namespaces] = [5, 40];
 
-const hashOf = (text: string): string => `f${createHash('sha256').update(text).digest('hex').slice(1)}`;
+const hashOf = (text: string): string =>
+  `f${createHash('sha256').update(text).digest('hex').slice(1)}`;
 
 export const appOf = (pod: number): number => Math.floor(pod / replicas);
 export const namespaceOf = (app: number): string => `team-${app % namespaces}`;
 export const templateHashOf = (app: number): string => `f${app}`;
 /** Spreads the replicas of a workload over the nodes. */
-export const placeOf = (pod: number, nodes: number): number => (Math.imul(pod + 1, 0x9e3779b1) >>> 0) % nodes;
+export const placeOf = (pod: number, nodes: number): number =>
+  (Math.imul(pod + 1, 0x9e3779b1) >>> 0) % nodes;
 
 /** Every tenth node is in `pool-0`. */
 export function node(index: number, isRolling: boolean, isFull = false): Node {
   const { metadata, status, ...rest } = nodeAt(index) as Node;
-  const images = Array.from({ length: 30 }, (_, each) => (index * 7 + each * 13) % 400).map((image) => ({
-    names: [`registry.example/app-${image}@sha256:${hashOf(`image ${image}`)}`, `registry.example/app-${image}:1.2.3`],
-    sizeBytes: 123_456_789 + image,
-  }));
-  const labels = { ...metadata?.labels, ...(isRolling && index % 10 === 0 && { [marks.candidate]: 'true' }) };
+  const images = Array.from({ length: 30 }, (_, each) => (index * 7 + each * 13) % 400).map(
+    (image) => ({
+      names: [
+        `registry.example/app-${image}@sha256:${hashOf(`image ${image}`)}`,
+        `registry.example/app-${image}:1.2.3`,
+      ],
+      sizeBytes: 123_456_789 + image,
+    }),
+  );
+  const labels = {
+    ...metadata?.labels,
+    ...(isRolling && index % 10 === 0 && { [marks.candidate]: 'true' }),
+  };
   const allocatable = { ...status?.allocatable, ...(isFull && { cpu: '1' }) };
-  return { apiVersion: 'v1', kind: 'Node', ...rest, metadata: { ...metadata, labels }, status: { ...status, images, allocatable } } as Node;
+  return {
+    apiVersion: 'v1',
+    kind: 'Node',
+    ...rest,
+    metadata: { ...metadata, labels },
+    status: { ...status, images, allocatable },
+  } as Node;
 }
 
 export const budgets = (nodes: number): readonly object[] =>
-  Array.from({ length: (nodes * podsPerNode) / replicas / 10 }, (_, index) => index * 10 + (index % 10)).map((app) => ({
+  Array.from(
+    { length: (nodes * podsPerNode) / replicas / 10 },
+    (_, index) => index * 10 + (index % 10),
+  ).map((app) => ({
     apiVersion: 'policy/v1',
     kind: 'PodDisruptionBudget',
-    metadata: { name: `app-${app}`, namespace: namespaceOf(app), uid: hashOf(`budget ${app}`).slice(0, 36), generation: 1 },
+    metadata: {
+      name: `app-${app}`,
+      namespace: namespaceOf(app),
+      uid: hashOf(`budget ${app}`).slice(0, 36),
+      generation: 1,
+    },
     spec: { maxUnavailable: 1, selector: { matchLabels: { app: `app-${app}` } } },
-    status: { observedGeneration: 1, expectedPods: 5, currentHealthy: 5, desiredHealthy: 4, disruptionsAllowed: 1 },
+    status: {
+      observedGeneration: 1,
+      expectedPods: 5,
+      currentHealthy: 5,
+      desiredHealthy: 4,
+      disruptionsAllowed: 1,
+    },
   }));
 
 /** Each lets one pod of its namespace be away. */
@@ -42,7 +72,13 @@ export function namespaceBudgets(nodes: number): readonly object[] {
   return Array.from({ length: namespaces }, (_, index) => ({
     metadata: { name: 'all', namespace: namespaceOf(index), generation: 1 },
     spec: { maxUnavailable: 1, selector: {} },
-    status: { observedGeneration: 1, expectedPods: pods, currentHealthy: pods, desiredHealthy: pods - 1, disruptionsAllowed: 1 },
+    status: {
+      observedGeneration: 1,
+      expectedPods: pods,
+      currentHealthy: pods,
+      desiredHealthy: pods - 1,
+      disruptionsAllowed: 1,
+    },
   }));
 }
 
@@ -60,16 +96,34 @@ export const podTemplate = {
     uid: 'pod-NUMBER',
     labels: { app: 'APP', 'pod-template-hash': 'TEMPLATE' },
     annotations: { 'checksum/config': 'SHARED' },
-    ownerReferences: [{ apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'OWNER', uid: 'uid-OWNER', controller: true }],
+    ownerReferences: [
+      {
+        apiVersion: 'apps/v1',
+        kind: 'ReplicaSet',
+        name: 'OWNER',
+        uid: 'uid-OWNER',
+        controller: true,
+      },
+    ],
   },
   spec: {
     ...sample.spec,
     nodeName: 'HOST',
-    containers: containers.map((name) => ({ ...sample.spec?.containers?.[0], name, image: `registry.example/APP-${name}:1.2.3` })),
+    containers: containers.map((name) => ({
+      ...sample.spec?.containers?.[0],
+      name,
+      image: `registry.example/APP-${name}:1.2.3`,
+    })),
   },
   status: {
     ...sample.status,
-    containerStatuses: containers.map((name) => ({ name, ready: true, restartCount: 0, imageID: 'SHARED', containerID: 'RANDOM' })),
+    containerStatuses: containers.map((name) => ({
+      name,
+      ready: true,
+      restartCount: 0,
+      imageID: 'SHARED',
+      containerID: 'RANDOM',
+    })),
   },
 };
 

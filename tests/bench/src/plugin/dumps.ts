@@ -23,7 +23,8 @@ const formats = {
   },
   yaml: {
     start: 'apiVersion: v1\nitems:\n',
-    item: (object: object) => stringify([object], { indentSeq: false, lineWidth: 0, version: '1.1' }),
+    item: (object: object) =>
+      stringify([object], { indentSeq: false, lineWidth: 0, version: '1.1' }),
     between: '',
     end: 'kind: List\n',
   },
@@ -32,15 +33,22 @@ const formats = {
 const printed = (object: object): object =>
   JSON.parse(JSON.stringify(object, (key, value) => (key === 'managedFields' ? undefined : value)));
 
-function* dumpText({ start, item, between, end }: (typeof formats)['json'], nodes: number): Generator<string> {
+function* dumpText(
+  { start, item, between, end }: (typeof formats)['json'],
+  nodes: number,
+): Generator<string> {
   yield start;
   for (let index = 0; index < nodes; index += 1) yield item(printed(node(index, false))) + between;
   const template = item(printed(podTemplate));
-  for (let index = 0; index < nodes * podsPerNode; index += 1) yield podText(template, index, nodes) + between;
+  for (let index = 0; index < nodes * podsPerNode; index += 1)
+    yield podText(template, index, nodes) + between;
   yield budgets(nodes).map(item).join(between) + end;
 }
 
-async function checkDump(format: keyof typeof formats, nodes: number): Promise<Usage & { readonly input: string }> {
+async function checkDump(
+  format: keyof typeof formats,
+  nodes: number,
+): Promise<Usage & { readonly input: string }> {
   const folder = mkdtempSync(join(tmpdir(), 'bench-'));
   const file = join(folder, `dump.${format}`);
   try {
@@ -56,8 +64,22 @@ async function checkDump(format: keyof typeof formats, nodes: number): Promise<U
 export async function* dumps(isSmoke: boolean): AsyncGenerator<Row> {
   for (const nodes of isSmoke ? [50] : [500, 5000]) {
     const [json, yaml] = [await checkDump('json', nodes), await checkDump('yaml', nodes)];
-    yield rowOf(dumpRows.cpu, `${yaml.input}, against JSON`, 's', yaml.cpuSeconds, json.cpuSeconds, 3);
-    yield rowOf(dumpRows.memory, `${yaml.input}, against JSON`, 'MB', yaml.peakBytes, json.peakBytes, 2);
+    yield rowOf(
+      dumpRows.cpu,
+      `${yaml.input}, against JSON`,
+      's',
+      yaml.cpuSeconds,
+      json.cpuSeconds,
+      3,
+    );
+    yield rowOf(
+      dumpRows.memory,
+      `${yaml.input}, against JSON`,
+      'MB',
+      yaml.peakBytes,
+      json.peakBytes,
+      2,
+    );
     if (nodes < 5000) continue;
     for (const { input, peakBytes } of [json, yaml])
       yield rowOf(dumpRows.limit, `${input}, against 512 MiB`, 'MB', peakBytes, memoryLimit, 1);

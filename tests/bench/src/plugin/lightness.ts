@@ -4,19 +4,40 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Row } from '../row.js';
 
-export const lightnessRows = { size: 'plugin: installed size', start: 'plugin: start of validate' } as const;
+export const lightnessRows = {
+  size: 'plugin: installed size',
+  start: 'plugin: start of validate',
+} as const;
 
-const plugin = fileURLToPath(new URL('.', import.meta.resolve('@gardener-inplace/cli/package.json')));
+const plugin = fileURLToPath(
+  new URL('.', import.meta.resolve('@gardener-inplace/cli/package.json')),
+);
 const quickstart = fileURLToPath(new URL('../../../../examples/quickstart/', import.meta.url));
 
 /** The built plugin is all that npm installs. scripts/check-packages.mjs weighs a real installation. */
 export function installedSize(): Row {
-  const { dependencies } = JSON.parse(readFileSync(join(plugin, 'package.json'), 'utf8')) as { readonly dependencies?: object };
-  if (dependencies !== undefined) throw new Error('the plugin has dependencies, which this row does not count');
-  const files = readdirSync(join(plugin, 'dist'), { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
-  const bytes = files.reduce((sum, { parentPath, name }) => sum + statSync(join(parentPath, name)).size, 0);
+  const { dependencies } = JSON.parse(readFileSync(join(plugin, 'package.json'), 'utf8')) as {
+    readonly dependencies?: object;
+  };
+  if (dependencies !== undefined)
+    throw new Error('the plugin has dependencies, which this row does not count');
+  const files = readdirSync(join(plugin, 'dist'), { recursive: true, withFileTypes: true }).filter(
+    (entry) => entry.isFile(),
+  );
+  const bytes = files.reduce(
+    (sum, { parentPath, name }) => sum + statSync(join(parentPath, name)).size,
+    0,
+  );
   const [ours, goal] = [Number((bytes / 1e6).toFixed(1)), 20];
-  return { name: lightnessRows.size, input: `${files.length} files`, unit: 'MB', ours, goal, informs: true, met: ours <= goal };
+  return {
+    name: lightnessRows.size,
+    input: `${files.length} files`,
+    unit: 'MB',
+    ours,
+    goal,
+    informs: true,
+    met: ours <= goal,
+  };
 }
 
 /** Milliseconds. */
@@ -25,22 +46,36 @@ type Times = Readonly<Record<'wall' | 'processor', number>>;
 /** Node cannot tell the processor time of a child, but bash can. */
 function timesOf(args: readonly string[]): Times {
   const script = 'TIMEFORMAT="%3R %3U %3S"; time "$@" &> /dev/null';
-  const { status, stderr } = spawnSync('bash', ['-c', script, 'bash', process.execPath, ...args], { encoding: 'utf8' });
+  const { status, stderr } = spawnSync('bash', ['-c', script, 'bash', process.execPath, ...args], {
+    encoding: 'utf8',
+  });
   if (status !== 0) throw new Error(`node ${args.join(' ')} exited with ${status}`);
   // The locale decides between a point and a comma.
-  const [wall = NaN, user = NaN, system = NaN] = stderr.replace(/[.,]/g, '').trim().split(' ').map(Number);
+  const [wall = NaN, user = NaN, system = NaN] = stderr
+    .replace(/[.,]/g, '')
+    .trim()
+    .split(' ')
+    .map(Number);
   return { wall, processor: user + system };
 }
 
 /** `validate` against a Node that does nothing. The best of 20 runs counts, in wall or processor time, whichever compares worse. */
 export function validateStart(): Row {
-  const files = ['-f', join(quickstart, 'shoot.yaml'), '--cloudprofile', join(quickstart, 'cloudprofile.yaml')];
+  const files = [
+    '-f',
+    join(quickstart, 'shoot.yaml'),
+    '--cloudprofile',
+    join(quickstart, 'cloudprofile.yaml'),
+  ];
   const runs = Array.from({ length: 20 }, () => ({
     ours: timesOf([join(plugin, 'dist/bin.js'), 'validate', ...files]),
     floor: timesOf(['-e', '0']),
   }));
   const best = (clock: keyof Times) => {
-    const [ours, floor] = [Math.min(...runs.map((run) => run.ours[clock])), Math.min(...runs.map((run) => run.floor[clock]))];
+    const [ours, floor] = [
+      Math.min(...runs.map((run) => run.ours[clock])),
+      Math.min(...runs.map((run) => run.floor[clock])),
+    ];
     return { clock, ours, floor, ratio: Number((ours / floor).toFixed(2)) };
   };
   const [wall, processor] = [best('wall'), best('processor')];

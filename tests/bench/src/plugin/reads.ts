@@ -30,7 +30,14 @@ export async function* downloadedBytes(): AsyncGenerator<Row> {
         const before = server.bytes();
         await runPlugin(command, server.url);
         const input = `${command}, ${sizeOf(nodes)}, ${isRolling ? 'a tenth of them in a rollout' : 'no rollout'}, against what is necessary`;
-        yield rowOf(readRows.bytes, input, 'MB', server.bytes() - before, server.necessaryBytes(isAsked), 3);
+        yield rowOf(
+          readRows.bytes,
+          input,
+          'MB',
+          server.bytes() - before,
+          server.necessaryBytes(isAsked),
+          3,
+        );
       }
     } finally {
       server.stop();
@@ -55,7 +62,14 @@ export async function* serverMemory(): AsyncGenerator<Row> {
   try {
     for (const command of longReads) {
       const { peakBytes } = await runPlugin(command, server.url);
-      yield rowOf(readRows.memory, `${command}, ${sizeOf(nodes)}, against 512 MiB`, 'MB', peakBytes, memoryLimit, 1);
+      yield rowOf(
+        readRows.memory,
+        `${command}, ${sizeOf(nodes)}, against 512 MiB`,
+        'MB',
+        peakBytes,
+        memoryLimit,
+        1,
+      );
     }
   } finally {
     server.stop();
@@ -72,8 +86,22 @@ export async function* drainCheckTime(): AsyncGenerator<Row> {
       const reading = await runPlugin('features --kubelet-version 1.37.0', server.url);
       for (const command of ['drain-check node-10', 'drain-check']) {
         const { cpuSeconds, peakBytes } = await runPlugin(command, server.url);
-        yield rowOf(readRows.time, `${command}, ${cluster}, against reading them`, 's', cpuSeconds, reading.cpuSeconds, 1.5);
-        yield rowOf(readRows.memory, `${command}, ${cluster}, against 512 MiB`, 'MB', peakBytes, memoryLimit, 1);
+        yield rowOf(
+          readRows.time,
+          `${command}, ${cluster}, against reading them`,
+          's',
+          cpuSeconds,
+          reading.cpuSeconds,
+          1.5,
+        );
+        yield rowOf(
+          readRows.memory,
+          `${command}, ${cluster}, against 512 MiB`,
+          'MB',
+          peakBytes,
+          memoryLimit,
+          1,
+        );
       }
     } finally {
       server.stop();

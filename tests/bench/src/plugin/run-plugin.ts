@@ -13,28 +13,57 @@ export interface Usage {
   readonly peakBytes: number;
 }
 
-const program = fileURLToPath(new URL('dist/bin.js', import.meta.resolve('@gardener-inplace/cli/package.json')));
+const program = fileURLToPath(
+  new URL('dist/bin.js', import.meta.resolve('@gardener-inplace/cli/package.json')),
+);
 
 /** Runs the built plugin, against a server if its address is given. A watch is interrupted after its first answer. */
 export async function runPlugin(command: string, server?: string): Promise<Usage> {
   const folder = mkdtempSync(join(tmpdir(), 'bench-'));
   const kubeconfig = join(folder, 'kubeconfig');
   const contexts = [{ name: 'bench', context: { cluster: 'bench' } }];
-  writeFileSync(kubeconfig, JSON.stringify({ 'current-context': 'bench', contexts, clusters: [{ name: 'bench', cluster: { server } }] }));
-  const words = ['--import', new URL('report-usage.js', import.meta.url).href, program, ...command.split(' ')];
-  const child = spawn(process.execPath, words, { env: { KUBECONFIG: kubeconfig }, stdio: ['ignore', 'pipe', 'pipe', 'pipe'] });
+  writeFileSync(
+    kubeconfig,
+    JSON.stringify({
+      'current-context': 'bench',
+      contexts,
+      clusters: [{ name: 'bench', cluster: { server } }],
+    }),
+  );
+  const words = [
+    '--import',
+    new URL('report-usage.js', import.meta.url).href,
+    program,
+    ...command.split(' '),
+  ];
+  const child = spawn(process.execPath, words, {
+    env: { KUBECONFIG: kubeconfig },
+    stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
+  });
   const isWatch = words.includes('--watch');
   child.stdout?.resume().once('data', () => isWatch && child.kill('SIGINT'));
-  const [[code], errors, report] = await Promise.all([once(child, 'close'), text(child.stderr!), text(child.stdio[3] as Readable)]);
+  const [[code], errors, report] = await Promise.all([
+    once(child, 'close'),
+    text(child.stderr!),
+    text(child.stdio[3] as Readable),
+  ]);
   rmSync(folder, { recursive: true });
-  if (code !== (isWatch ? 130 : 0)) throw new Error(`kubectl inplace ${command} exited with ${code}: ${errors.slice(-2000)}`);
+  if (code !== (isWatch ? 130 : 0))
+    throw new Error(`kubectl inplace ${command} exited with ${code}: ${errors.slice(-2000)}`);
   const { userCPUTime, systemCPUTime, maxRSS } = JSON.parse(report) as NodeJS.ResourceUsage;
   return { cpuSeconds: (userCPUTime + systemCPUTime) / 1e6, peakBytes: maxRSS * 1024 };
 }
 
 const rounded = (value: number): number => Number(value.toPrecision(3));
 
-export const rowOf = (name: string, input: string, unit: 'MB' | 's', ours: number, floor: number, goal: number): Row => {
+export const rowOf = (
+  name: string,
+  input: string,
+  unit: 'MB' | 's',
+  ours: number,
+  floor: number,
+  goal: number,
+): Row => {
   const scale = unit === 'MB' ? 1e6 : 1;
   return {
     name,

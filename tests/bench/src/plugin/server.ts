@@ -39,12 +39,19 @@ function holds(term: string, fields: Readonly<Record<string, string>>): boolean 
 
 /** Nothing changes, but a client takes a watch without bookmarks for broken after some minutes. */
 function keepWatchOpen(response: ServerResponse): void {
-  const bookmark = JSON.stringify({ type: 'BOOKMARK', object: { metadata: { resourceVersion: '1' } } });
+  const bookmark = JSON.stringify({
+    type: 'BOOKMARK',
+    object: { metadata: { resourceVersion: '1' } },
+  });
   const timer = setInterval(() => response.write(`${bookmark}\n`), 60_000);
   response.on('close', () => clearInterval(timer)).flushHeaders();
 }
 
-export async function startServer(nodes: number, isRolling: boolean, isFull = false): Promise<Server> {
+export async function startServer(
+  nodes: number,
+  isRolling: boolean,
+  isFull = false,
+): Promise<Server> {
   const { deployments, machineSets, machines } = poolOf(nodes);
   const stored: Readonly<Record<string, readonly object[]>> = {
     nodes: Array.from({ length: nodes }, (_, index) => node(index, isRolling, isFull)),
@@ -52,7 +59,11 @@ export async function startServer(nodes: number, isRolling: boolean, isFull = fa
     persistentvolumes: [],
     leases: [],
   };
-  const ofMachines: typeof stored = { machinedeployments: deployments, machinesets: machineSets, machines };
+  const ofMachines: typeof stored = {
+    machinedeployments: deployments,
+    machinesets: machineSets,
+    machines,
+  };
   const template = JSON.stringify(podTemplate);
   const pods = Array.from({ length: nodes * podsPerNode }, (_, index) => ({
     text: () => podText(template, index, nodes),
@@ -68,19 +79,37 @@ export async function startServer(nodes: number, isRolling: boolean, isFull = fa
   function itemsOf(plural: string, namespace: string | undefined, selectors: string) {
     const terms = selectors.match(/(?:[^,(]|\([^)]*\))+/g) ?? [];
     if (plural === 'pods')
-      return pods.filter((pod) => pod.namespace === (namespace ?? pod.namespace) && terms.every((term) => holds(term, pod.fields)));
-    const objects = stored[plural] ?? (namespace === machineNamespace ? ofMachines[plural] : undefined);
+      return pods.filter(
+        (pod) =>
+          pod.namespace === (namespace ?? pod.namespace) &&
+          terms.every((term) => holds(term, pod.fields)),
+      );
+    const objects =
+      stored[plural] ?? (namespace === machineNamespace ? ofMachines[plural] : undefined);
     return objects?.map((object) => ({ text: () => JSON.stringify(object) }));
   }
 
-  function answer({ pathname, searchParams: query }: URL, isCompressible: boolean): { code: number; body: Buffer; isGzip?: boolean } {
-    const [, namespace, plural = ''] = /^\/(?:api\/v1|apis\/[^/]+\/[^/]+)(?:\/namespaces\/([^/]+))?\/([^/]+)$/.exec(pathname) ?? [];
-    if (plural === 'selfsubjectaccessreviews') return { code: 201, body: Buffer.from('{"status":{"allowed":true}}') };
-    const items = itemsOf(plural, namespace, [query.get('labelSelector'), query.get('fieldSelector')].join());
-    if (items === undefined) return { code: 404, body: Buffer.from('{"kind":"Status","code":404,"reason":"NotFound"}') };
+  function answer(
+    { pathname, searchParams: query }: URL,
+    isCompressible: boolean,
+  ): { code: number; body: Buffer; isGzip?: boolean } {
+    const [, namespace, plural = ''] =
+      /^\/(?:api\/v1|apis\/[^/]+\/[^/]+)(?:\/namespaces\/([^/]+))?\/([^/]+)$/.exec(pathname) ?? [];
+    if (plural === 'selfsubjectaccessreviews')
+      return { code: 201, body: Buffer.from('{"status":{"allowed":true}}') };
+    const items = itemsOf(
+      plural,
+      namespace,
+      [query.get('labelSelector'), query.get('fieldSelector')].join(),
+    );
+    if (items === undefined)
+      return { code: 404, body: Buffer.from('{"kind":"Status","code":404,"reason":"NotFound"}') };
     const from = Number(query.get('continue'));
     const to = from + Number(query.get('limit') ?? Infinity);
-    const metadata = JSON.stringify({ resourceVersion: '1', ...(to < items.length && { continue: String(to) }) });
+    const metadata = JSON.stringify({
+      resourceVersion: '1',
+      ...(to < items.length && { continue: String(to) }),
+    });
     const text = `{"metadata":${metadata},"items":[${items
       .slice(from, to)
       .map((item) => item.text())
@@ -95,10 +124,14 @@ export async function startServer(nodes: number, isRolling: boolean, isFull = fa
     const url = new URL(request.url ?? '/', 'http://localhost');
     response.setHeader('content-type', 'application/json');
     if (url.searchParams.has('watch')) return keepWatchOpen(response);
-    const found = answers.get(url.href) ?? answer(url, request.headers['accept-encoding']?.includes('gzip') === true);
+    const found =
+      answers.get(url.href) ??
+      answer(url, request.headers['accept-encoding']?.includes('gzip') === true);
     if (found.isGzip) answers.set(url.href, found);
     bytes += found.body.length;
-    response.writeHead(found.code, found.isGzip ? { 'content-encoding': 'gzip' } : {}).end(found.body);
+    response
+      .writeHead(found.code, found.isGzip ? { 'content-encoding': 'gzip' } : {})
+      .end(found.body);
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
 
@@ -108,8 +141,14 @@ export async function startServer(nodes: number, isRolling: boolean, isFull = fa
     necessaryBytes(isAsked) {
       const isOnNode = (index: number): boolean => isAsked(placeOf(index, nodes));
       const apps = new Set(pods.flatMap((_, index) => (isOnNode(index) ? appOf(index) : [])));
-      const needed = pods.filter((_, index) => isOnNode(index) || apps.has(appOf(index))).map((pod) => pod.text());
-      const lists = [JSON.stringify(stored['nodes']), JSON.stringify(stored['poddisruptionbudgets']), needed.join()];
+      const needed = pods
+        .filter((_, index) => isOnNode(index) || apps.has(appOf(index)))
+        .map((pod) => pod.text());
+      const lists = [
+        JSON.stringify(stored['nodes']),
+        JSON.stringify(stored['poddisruptionbudgets']),
+        needed.join(),
+      ];
       return lists.reduce((sum, list) => sum + compressed(list).length, 0);
     },
     stop: () => server.close().closeAllConnections(),

@@ -3,7 +3,14 @@ export class ControlPlaneProblem extends Error {
   override readonly name = 'ControlPlaneProblem';
 
   constructor(
-    readonly code: 'BINARIES_MISSING' | 'BUILD_FAILED' | 'NO_GO' | 'KUBECONFIG_UNREADABLE' | 'NOT_STARTED' | 'NOT_READY' | 'NOT_OURS',
+    readonly code:
+      | 'BINARIES_MISSING'
+      | 'BUILD_FAILED'
+      | 'NO_GO'
+      | 'KUBECONFIG_UNREADABLE'
+      | 'NOT_STARTED'
+      | 'NOT_READY'
+      | 'NOT_OURS',
     readonly facts: { readonly where: string; readonly detail: string; readonly help: string },
     options?: ErrorOptions,
   ) {

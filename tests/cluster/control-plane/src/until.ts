@@ -22,7 +22,11 @@ export class TimedOut extends Error {
  * Asks again and again until the condition holds. Every tool that waits for a state does it with this function.
  * @throws TimedOut naming `what`
  */
-export async function until(what: string, holds: () => boolean | Promise<boolean>, patience: Patience = {}): Promise<void> {
+export async function until(
+  what: string,
+  holds: () => boolean | Promise<boolean>,
+  patience: Patience = {},
+): Promise<void> {
   const { seconds = 300, pauseMilliseconds = 50, mayThrow = false, wakeUp, signal } = patience;
   const end = performance.now() + seconds * 1_000;
   for (;;) {
@@ -33,7 +37,8 @@ export async function until(what: string, holds: () => boolean | Promise<boolean
       if (!mayThrow) throw cause;
       failure = { cause };
     }
-    if (performance.now() > end) throw new TimedOut(`waited ${seconds} s in vain: ${what}`, failure);
+    if (performance.now() > end)
+      throw new TimedOut(`waited ${seconds} s in vain: ${what}`, failure);
     const pause = sleep(pauseMilliseconds, undefined, { signal });
     await (wakeUp ? Promise.race([pause, wakeUp()]) : pause);
   }

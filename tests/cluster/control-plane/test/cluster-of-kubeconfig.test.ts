@@ -3,7 +3,10 @@ import { expect, it } from '@jest/globals';
 import { clusterOf, clusterOfFile } from '../src/server/cluster-of-kubeconfig.js';
 import { kubeconfigOf } from '../src/server/kubeconfig.js';
 
-const text = kubeconfigOf('https://127.0.0.1:6443', 'authority', { certificate: 'certificate', key: 'key' });
+const text = kubeconfigOf('https://127.0.0.1:6443', 'authority', {
+  certificate: 'certificate',
+  key: 'key',
+});
 
 it('uses the cluster of a kubeconfig, and harms it never', async () => {
   const cluster = clusterOf('config', text);
@@ -19,7 +22,9 @@ it('uses the cluster of a kubeconfig, and harms it never', async () => {
 });
 
 it('refuses a kubeconfig that leads nowhere', () => {
-  expect(() => clusterOf('config', 'kind: Config')).toThrow('config: its current context leads to no server');
+  expect(() => clusterOf('config', 'kind: Config')).toThrow(
+    'config: its current context leads to no server',
+  );
 });
 
 it.each([

@@ -14,24 +14,31 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true }));
 
 const withBinaries = (...left: readonly string[]) => {
-  binaries.filter((name) => !left.includes(name)).forEach((name) => writeFileSync(join(folder, name), ''));
+  binaries
+    .filter((name) => !left.includes(name))
+    .forEach((name) => writeFileSync(join(folder, name), ''));
   return folder;
 };
 const go = () => judgeGo('go1.26.8');
 const noGo = () => judgeGo(undefined);
 
 it('takes the binaries of KUBEBUILDER_ASSETS before anything else', () => {
-  expect(findControlPlane({ KUBEBUILDER_ASSETS: withBinaries(), KUBECONFIG: 'config' }, go)).toEqual({ from: 'binaries', folder });
+  expect(
+    findControlPlane({ KUBEBUILDER_ASSETS: withBinaries(), KUBECONFIG: 'config' }, go),
+  ).toEqual({ from: 'binaries', folder });
 });
 
 it('says which binary KUBEBUILDER_ASSETS lacks', () => {
-  expect(() => findControlPlane({ KUBEBUILDER_ASSETS: withBinaries('kube-scheduler') }, go)).toThrow(
-    `KUBEBUILDER_ASSETS=${folder}: there is no kube-scheduler`,
-  );
+  expect(() =>
+    findControlPlane({ KUBEBUILDER_ASSETS: withBinaries('kube-scheduler') }, go),
+  ).toThrow(`KUBEBUILDER_ASSETS=${folder}: there is no kube-scheduler`);
 });
 
 it('takes the cluster of KUBECONFIG before it builds', () => {
-  expect(findControlPlane({ KUBECONFIG: 'config', XDG_CACHE_HOME: folder }, go)).toEqual({ from: 'kubeconfig', file: 'config' });
+  expect(findControlPlane({ KUBECONFIG: 'config', XDG_CACHE_HOME: folder }, go)).toEqual({
+    from: 'kubeconfig',
+    file: 'config',
+  });
 });
 
 it('builds into the cache where there is nothing yet and Go is there', () => {

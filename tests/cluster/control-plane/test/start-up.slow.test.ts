@@ -22,13 +22,24 @@ describe('a control plane that does not start', () => {
     ['etcd', 'bind: address already in use', 3],
     ['kube-apiserver', 'bind: address already in use', 3],
     ['etcd', 'no space left on device', 1],
-  ])('because %s ends with "%s" is tried %i times, and leaves its logs', async (broken, words, attempts) => {
-    for (const name of ['etcd', 'kube-apiserver'])
-      writeFileSync(join(folder, name), `#!/bin/sh\n${name === broken ? `echo ${words}; exit 1` : 'exec sleep 600'}\n`, { mode: 0o755 });
-    await expect(startComponents(folder, {})).rejects.toThrow(`${broken}: ended (code 1): ${words}`);
-    const kept = readdirSync(logs).map((attempt) => readFileSync(join(logs, attempt, `${broken}.log`), 'utf8'));
-    expect(kept).toEqual(Array.from({ length: attempts }, () => `${words}\n`));
-  });
+  ])(
+    'because %s ends with "%s" is tried %i times, and leaves its logs',
+    async (broken, words, attempts) => {
+      for (const name of ['etcd', 'kube-apiserver'])
+        writeFileSync(
+          join(folder, name),
+          `#!/bin/sh\n${name === broken ? `echo ${words}; exit 1` : 'exec sleep 600'}\n`,
+          { mode: 0o755 },
+        );
+      await expect(startComponents(folder, {})).rejects.toThrow(
+        `${broken}: ended (code 1): ${words}`,
+      );
+      const kept = readdirSync(logs).map((attempt) =>
+        readFileSync(join(logs, attempt, `${broken}.log`), 'utf8'),
+      );
+      expect(kept).toEqual(Array.from({ length: attempts }, () => `${words}\n`));
+    },
+  );
 });
 
 it('of parts that run side by side, only the failed one keeps its logs', async () => {

@@ -47,7 +47,9 @@ it('tells how a program ended, until it is started again', async () => {
 
 it('says when a file can not be started', async () => {
   const supervised = await startSupervisor();
-  await expect(supervised.start('program', join(supervised.folder, 'nothing'), [])).rejects.toThrow('ENOENT');
+  await expect(supervised.start('program', join(supervised.folder, 'nothing'), [])).rejects.toThrow(
+    'ENOENT',
+  );
   await supervised.end();
 });
 
@@ -70,13 +72,21 @@ it('has left nothing when its end is over, also when it was killed before', asyn
 
 it('leaves nothing when the process that called it is killed', async () => {
   const supervisor = join(import.meta.dirname, '../supervisor.mjs');
-  const order = JSON.stringify({ id: 1, order: 'start', name: 'program', file: process.execPath, args: endless });
+  const order = JSON.stringify({
+    id: 1,
+    order: 'start',
+    name: 'program',
+    file: process.execPath,
+    args: endless,
+  });
   const caller = `
     const { fork } = await import('node:child_process');
     const child = fork(${JSON.stringify(supervisor)}, { detached: true, execArgv: [], stdio: ['ignore', 'ignore', 'ignore', 'ipc'] });
     child.on('message', ({ folder }) => folder && (console.log(folder), child.send(${order})));
   `;
-  const child = spawn(process.execPath, ['--input-type=module', '-e', caller], { stdio: ['ignore', 'pipe', 'inherit'] });
+  const child = spawn(process.execPath, ['--input-type=module', '-e', caller], {
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
   const [folder] = (await once(createInterface({ input: child.stdout }), 'line')) as [string];
   const pid = await pidIn(folder);
   child.kill('SIGKILL');

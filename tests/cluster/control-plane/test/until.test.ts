@@ -12,8 +12,18 @@ it.each<[string, readonly (boolean | Error)[], Patience, object]>([
   ['gives up when the time is over', [false, false, false, true], {}, { asked: 3, message: late }],
   ['passes an error on', [down, true], {}, { asked: 1, message: 'down' }],
   ['asks again after an error with mayThrow', [down, true], { mayThrow: true }, { asked: 2 }],
-  ['names the last error as the cause', [false, false, down], { mayThrow: true }, { asked: 3, message: late, cause: down }],
-  ['forgets an error that went away', [down, false, false], { mayThrow: true }, { asked: 3, message: late }],
+  [
+    'names the last error as the cause',
+    [false, false, down],
+    { mayThrow: true },
+    { asked: 3, message: late, cause: down },
+  ],
+  [
+    'forgets an error that went away',
+    [down, false, false],
+    { mayThrow: true },
+    { asked: 3, message: late },
+  ],
   [
     'stops at a signal',
     [false, true],
@@ -30,14 +40,22 @@ it.each<[string, readonly (boolean | Error)[], Patience, object]>([
     if (answer instanceof Error) throw answer;
     return answer === true;
   };
-  const failure = await until('the node', holds, { seconds: 2, pauseMilliseconds: 0, ...patience }).catch((error: Error) => error);
+  const failure = await until('the node', holds, {
+    seconds: 2,
+    pauseMilliseconds: 0,
+    ...patience,
+  }).catch((error: Error) => error);
   expect({ asked, message: failure?.message, cause: failure?.cause }).toEqual(expected);
 });
 
 it('until ends a pause when it is woken up', async () => {
   const answers = [false, true];
   const over = new AbortController();
-  await until('the node', () => answers.shift()!, { pauseMilliseconds: 3_600_000, wakeUp: async () => undefined, signal: over.signal });
+  await until('the node', () => answers.shift()!, {
+    pauseMilliseconds: 3_600_000,
+    wakeUp: async () => undefined,
+    signal: over.signal,
+  });
   over.abort();
   expect(answers).toEqual([]);
 });

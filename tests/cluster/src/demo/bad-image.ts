@@ -9,17 +9,30 @@ import type { Stage } from './stage.js';
 /** The same Shoot with the bad image in its manual pool. */
 export const withBadImage = (shoot: Shoot): Shoot => {
   const workers = (shoot.spec.provider.workers ?? []).map((pool) =>
-    pool.name === manual ? { ...pool, machine: { ...pool.machine, image: { ...pool.machine.image, version: badImage } } } : pool,
+    pool.name === manual
+      ? {
+          ...pool,
+          machine: { ...pool.machine, image: { ...pool.machine.image, version: badImage } },
+        }
+      : pool,
   );
   return { ...shoot, spec: { ...shoot.spec, provider: { ...shoot.spec.provider, workers } } };
 };
 
 /** Why manifests other than the example's cannot show a bad image, if they cannot. */
-export function whyNoBadImage(shoot: Shoot, nodes: readonly Node[], cloudProfile: CloudProfile): string | undefined {
+export function whyNoBadImage(
+  shoot: Shoot,
+  nodes: readonly Node[],
+  cloudProfile: CloudProfile,
+): string | undefined {
   if (nodes.length < 2 || !nodes.every((node) => gpusOf(node) > 0))
     return `pool ${manual} needs two or more nodes, all with ${gpuResource} in status.allocatable`;
-  const { allowed, pools } = reviewShoot({ old: shoot, shoot: withBadImage(shoot), cloudProfile }, { now: new Date() }).impact();
-  const isInPlace = allowed && pools.some(({ pool, fate }) => pool === manual && fate === 'inPlaceManual');
+  const { allowed, pools } = reviewShoot(
+    { old: shoot, shoot: withBadImage(shoot), cloudProfile },
+    { now: new Date() },
+  ).impact();
+  const isInPlace =
+    allowed && pools.some(({ pool, fate }) => pool === manual && fate === 'inPlaceManual');
   return isInPlace ? undefined : `pool ${manual} cannot be updated in place to image ${badImage}`;
 }
 
@@ -27,7 +40,8 @@ export function whyNoBadImage(shoot: Shoot, nodes: readonly Node[], cloudProfile
 export function recordCordons(cluster: TestCluster): ReadonlySet<string> {
   const cordoned = new Set<string>();
   cluster.onWrite(({ resource, name, after }) => {
-    if (resource.kind === resources.nodes.kind && (after as Node | undefined)?.spec?.unschedulable) cordoned.add(name);
+    if (resource.kind === resources.nodes.kind && (after as Node | undefined)?.spec?.unschedulable)
+      cordoned.add(name);
   });
   return cordoned;
 }
@@ -48,13 +62,34 @@ export function checkStopped(
 ): { readonly canary: string; readonly spared: readonly Node[] } {
   const where = `pool ${manual}`;
   const [canary = ''] = cordoned;
-  check(cordoned.size === 1, where, `the bad image was started on ${cordoned.size} nodes, not on one`);
+  check(
+    cordoned.size === 1,
+    where,
+    `the bad image was started on ${cordoned.size} nodes, not on one`,
+  );
   check(code === 1, where, `kubectl inplace roll exited with ${code}, not with 1`);
-  check(errors.includes(canary) && errors.includes(gpuResource), where, `kubectl inplace roll did not name ${canary} and ${gpuResource}`);
-  const runs = (image: string) => views.nodes(manual).filter(({ status }) => status?.nodeInfo?.osImage?.includes(image));
+  check(
+    errors.includes(canary) && errors.includes(gpuResource),
+    where,
+    `kubectl inplace roll did not name ${canary} and ${gpuResource}`,
+  );
+  const runs = (image: string) =>
+    views.nodes(manual).filter(({ status }) => status?.nodeInfo?.osImage?.includes(image));
   const [broken, spared] = [runs(badImage), runs(wanted.image)];
-  check(broken.length === 1 && gpusOf(broken[0]!) === 0, where, `${canary} did not come back without its GPUs`);
-  check(spared.length === before.length - 1 && spared.every((node) => gpusOf(node) > 0), where, 'another node was changed too');
-  check(observer.violations.length === 0, where, `an invariant was violated: ${observer.violations[0]?.detail}`);
+  check(
+    broken.length === 1 && gpusOf(broken[0]!) === 0,
+    where,
+    `${canary} did not come back without its GPUs`,
+  );
+  check(
+    spared.length === before.length - 1 && spared.every((node) => gpusOf(node) > 0),
+    where,
+    'another node was changed too',
+  );
+  check(
+    observer.violations.length === 0,
+    where,
+    `an invariant was violated: ${observer.violations[0]?.detail}`,
+  );
   return { canary, spared };
 }

@@ -34,7 +34,11 @@ export function checkNoCrash(crash: Crash | undefined, directory: string): void 
   const { log, end, output } = crash;
   const lastLines = output.split('\n').slice(-quotedLines);
   const detail = [`${basename(log, '.log')} ended with ${end}`, ...lastLines].join('\n    ');
-  throw new ClusterProblem('PROCESS_FAILED', { where: relative(directory, log), detail, help: keepLogs });
+  throw new ClusterProblem('PROCESS_FAILED', {
+    where: relative(directory, log),
+    detail,
+    help: keepLogs,
+  });
 }
 
 /** A program must have exited with 0. */
@@ -43,16 +47,28 @@ export function checkExit(
   command: string,
   { directory }: Pick<Landscape, 'directory'>,
 ): void {
-  if (code !== 0) throw new ClusterProblem('PROCESS_FAILED', { where: command, detail: output, help: `see the logs in ${directory}` });
+  if (code !== 0)
+    throw new ClusterProblem('PROCESS_FAILED', {
+      where: command,
+      detail: output,
+      help: `see the logs in ${directory}`,
+    });
 }
 
 /** The rule that the webhook names at the end of a cause. */
-const ruleOf = ({ message = '' }: KubeError['causes'][number]): string | undefined => / \(rule (V-[A-Z]+-\d+)\)$/.exec(message)?.[1];
+const ruleOf = ({ message = '' }: KubeError['causes'][number]): string | undefined =>
+  / \(rule (V-[A-Z]+-\d+)\)$/.exec(message)?.[1];
 
 /** Every cause of a refusal must name a rule, and one of them this field with this rule. */
 export function checkRules(causes: KubeError['causes'], field: string, rule: string): void {
-  const withoutRule = causes.filter((cause) => ruleOf(cause) === undefined).map((cause) => cause.field ?? '');
-  check(withoutRule.length === 0, 'Shoot/demo', `the refusal names no rule for ${withoutRule.join(', ')}`);
+  const withoutRule = causes
+    .filter((cause) => ruleOf(cause) === undefined)
+    .map((cause) => cause.field ?? '');
+  check(
+    withoutRule.length === 0,
+    'Shoot/demo',
+    `the refusal names no rule for ${withoutRule.join(', ')}`,
+  );
   const isNamed = causes.some((cause) => cause.field === field && ruleOf(cause) === rule);
   check(isNamed, 'Shoot/demo', `the refusal does not name ${field} with rule ${rule}`);
 }
@@ -60,8 +76,12 @@ export function checkRules(causes: KubeError['causes'], field: string, rule: str
 /** The nodes must run these versions, with nothing left of the update. */
 export function checkUpdated(nodes: readonly Node[], { kubernetes, image }: Versions): void {
   const isClean = ({ metadata, spec }: Node): boolean =>
-    spec?.unschedulable !== true && metadata?.labels?.[marks.candidate] === undefined && metadata?.labels?.[marks.selected] === undefined;
-  const isCurrent = ({ status }: Node) => status?.nodeInfo?.kubeletVersion === `v${kubernetes}` && status.nodeInfo.osImage?.includes(image);
+    spec?.unschedulable !== true &&
+    metadata?.labels?.[marks.candidate] === undefined &&
+    metadata?.labels?.[marks.selected] === undefined;
+  const isCurrent = ({ status }: Node) =>
+    status?.nodeInfo?.kubeletVersion === `v${kubernetes}` &&
+    status.nodeInfo.osImage?.includes(image);
   check(nodes.every(isClean), 'nodes', 'marks or cordons are left on nodes');
   check(nodes.every(isCurrent), 'nodes', 'a node does not run the requested versions');
 }

@@ -14,7 +14,11 @@ Changes a Shoot and updates its nodes in place, on an in-memory API server. Then
   --keep       keep the machines' files and the logs`;
 
 type Story = (context: {
-  readonly options: { readonly manifests?: string; readonly timeline?: string; readonly keep: boolean };
+  readonly options: {
+    readonly manifests?: string;
+    readonly timeline?: string;
+    readonly keep: boolean;
+  };
   readonly screen: Screen;
   readonly undo: Undo;
 }) => Promise<void>;
@@ -47,7 +51,8 @@ async function play(story: Story): Promise<number> {
 
 /** Prints three lines and no stack. Returns the exit code. */
 function report(error: unknown): number {
-  const { code, facts } = error instanceof ClusterProblem ? error : { code: 'QUICKSTART_FAILED', facts: factsOf(error) };
+  const { code, facts } =
+    error instanceof ClusterProblem ? error : { code: 'QUICKSTART_FAILED', facts: factsOf(error) };
   console.error(`${code}: ${facts.detail}\n  where: ${facts.where}\n  help:  ${facts.help}`);
   return 1;
 }

@@ -22,7 +22,8 @@ export function createScreen(output: NodeJS.WriteStream): Screen {
   const settle = (): void => {
     shown = [];
   };
-  const bold = (text: string): string => (isTerminal && process.env['NO_COLOR'] === undefined ? `\u001b[1m${text}\u001b[0m` : text);
+  const bold = (text: string): string =>
+    isTerminal && process.env['NO_COLOR'] === undefined ? `\u001b[1m${text}\u001b[0m` : text;
   return {
     act: (title) => {
       settle();
@@ -38,7 +39,9 @@ export function createScreen(output: NodeJS.WriteStream): Screen {
         erase();
         lines.forEach((line) => write(`  ${line}`));
       } else {
-        lines.filter((line, index) => line !== shown[index]).forEach((line) => write(`  ${stamp()} ${line}`));
+        lines
+          .filter((line, index) => line !== shown[index])
+          .forEach((line) => write(`  ${stamp()} ${line}`));
       }
       shown = lines;
     },
@@ -48,7 +51,9 @@ export function createScreen(output: NodeJS.WriteStream): Screen {
 
 /** Columns as wide as their widest cell. */
 export function table(rows: readonly (readonly string[])[]): readonly string[] {
-  const widths = (rows[0] ?? []).map((_, column) => Math.max(...rows.map((row) => (row[column] ?? '').length)));
+  const widths = (rows[0] ?? []).map((_, column) =>
+    Math.max(...rows.map((row) => (row[column] ?? '').length)),
+  );
   return rows.map((row) =>
     row
       .map((cell, column) => cell.padEnd(widths[column] ?? 0))

@@ -22,18 +22,44 @@ export interface Stage {
   readonly wait: Waits;
 }
 
-type StageOptions = Omit<Stage, 'landscape' | 'views' | 'wait'> & { readonly keep: boolean; readonly undo: Undo };
+type StageOptions = Omit<Stage, 'landscape' | 'views' | 'wait'> & {
+  readonly keep: boolean;
+  readonly undo: Undo;
+};
 
 /** Starts a landscape on the in-memory cluster. */
-export async function startStage({ cluster, observer, manifests, screen, keep, undo }: StageOptions): Promise<Stage> {
+export async function startStage({
+  cluster,
+  observer,
+  manifests,
+  screen,
+  keep,
+  undo,
+}: StageOptions): Promise<Stage> {
   const ground = { server: cluster.url, kubeconfig: () => cluster.kubeconfig() };
   // CI names a folder, and keeps it if the run fails.
   const logs = process.env['GARDENER_INPLACE_LOGS'] || undefined;
   const onLogLine = showErrors(screen);
-  const landscape = await startLandscape({ ground, manifests, keep, logs, onLogLine, imageWithoutGPUs: badImage, undo });
+  const landscape = await startLandscape({
+    ground,
+    manifests,
+    keep,
+    logs,
+    onLogLine,
+    imageWithoutGPUs: badImage,
+    undo,
+  });
   if (keep) screen.line(`files and logs are in ${landscape.directory}`);
   const views = createViews((resource) => cluster.store.list(resource));
-  return { cluster, observer, manifests, screen, landscape, views, wait: createWaits(cluster, manifests, views, screen, landscape) };
+  return {
+    cluster,
+    observer,
+    manifests,
+    screen,
+    landscape,
+    views,
+    wait: createWaits(cluster, manifests, views, screen, landscape),
+  };
 }
 
 /** A machine that cannot join has no Node to fail, and its agent retries for ever. So each logged error is shown, once. */
@@ -42,7 +68,9 @@ function showErrors(screen: Screen): (log: string, line: string) => void {
   return (log, line) => {
     const entry = parseJson(line);
     if (!isRecord(entry) || entry['level'] !== 'error') return;
-    const error = [entry['msg'], entry['detail']].filter((part) => typeof part === 'string').join(': ');
+    const error = [entry['msg'], entry['detail']]
+      .filter((part) => typeof part === 'string')
+      .join(': ');
     if (!shown.has(error)) screen.line(`error in ${log}: ${error}`);
     shown.add(error);
   };

@@ -8,13 +8,22 @@ import type { Stage } from './stage.js';
 const controllerProgram = 'gardener-inplace-controller';
 const agentProgram = 'gardener-inplace-node-agent';
 
-const perNode = (writes: number, nodes: number): string => (nodes === 0 ? '-' : (writes / nodes).toFixed(1));
+const perNode = (writes: number, nodes: number): string =>
+  nodes === 0 ? '-' : (writes / nodes).toFixed(1);
 
 /** Prints the figures of the run and the observer's verdicts. Fails if an invariant was violated. */
-export function showSummary({ observer, landscape: { controller }, manifests, screen }: Stage): void {
+export function showSummary({
+  observer,
+  landscape: { controller },
+  manifests,
+  screen,
+}: Stage): void {
   screen.act('Summary from an independent observer');
   const now = new Date().toISOString();
-  const pools = poolsOf(manifests).map(({ name }) => ({ name, figures: observer.figures(name, now) }));
+  const pools = poolsOf(manifests).map(({ name }) => ({
+    name,
+    figures: observer.figures(name, now),
+  }));
   const rows = pools.map(({ name, figures }) => rowOf(name, figures));
   const head = [
     'POOL',
@@ -35,9 +44,13 @@ export function showSummary({ observer, landscape: { controller }, manifests, sc
   screen.line('');
   const { verdicts, violations } = observer.conclude(now);
   verdicts.forEach(({ number, title, broken }) =>
-    screen.line(`${broken === 0 ? 'ok    ' : 'FAILED'} ${number === 0 ? ' F' : String(number).padStart(2)}  ${title}`),
+    screen.line(
+      `${broken === 0 ? 'ok    ' : 'FAILED'} ${number === 0 ? ' F' : String(number).padStart(2)}  ${title}`,
+    ),
   );
-  screen.line(`checked ${observer.writes} API writes across ${controller.starts} controller processes; the first was killed mid-rollout`);
+  screen.line(
+    `checked ${observer.writes} API writes across ${controller.starts} controller processes; the first was killed mid-rollout`,
+  );
   const [first] = violations;
   if (first !== undefined) {
     throw new ClusterProblem('NOT_OBSERVED', {
@@ -49,13 +62,25 @@ export function showSummary({ observer, landscape: { controller }, manifests, sc
   // An observer that missed the updates would find no violation either.
   for (const { name, figures } of pools.filter((pool) => [automatic, manual].includes(pool.name))) {
     const { updated, nodes } = figures;
-    check(updated >= Math.max(1, nodes), `pool ${name}`, `the observer saw ${updated} of ${nodes} nodes updated`);
+    check(
+      updated >= Math.max(1, nodes),
+      `pool ${name}`,
+      `the observer saw ${updated} of ${nodes} nodes updated`,
+    );
   }
 }
 
 const rowOf = (
   pool: string,
-  { nodes, updated, waves, mostAtOnce, longestUnavailableMilliseconds, evictionsPerPod, writes }: PoolFigures,
+  {
+    nodes,
+    updated,
+    waves,
+    mostAtOnce,
+    longestUnavailableMilliseconds,
+    evictionsPerPod,
+    writes,
+  }: PoolFigures,
 ): readonly string[] => [
   pool,
   String(nodes),

@@ -13,20 +13,32 @@ interface Change {
 }
 
 /** Records from now on when each node changes its phase. `limit` is how many nodes of the pool may be unavailable. */
-export function recordPhases(cluster: TestCluster): { timeline(pool: string, limit?: number): Timeline } {
-  const seen = new Map<string, { readonly labels: Readonly<Record<string, string>>; readonly changes: readonly Change[] }>();
+export function recordPhases(cluster: TestCluster): {
+  timeline(pool: string, limit?: number): Timeline;
+} {
+  const seen = new Map<
+    string,
+    { readonly labels: Readonly<Record<string, string>>; readonly changes: readonly Change[] }
+  >();
   cluster.onWrite(({ resource, after, at: from }) => {
     if (resource.kind !== resources.nodes.kind || after === undefined) return;
     const { name = '', labels = {} } = (after as Node).metadata ?? {};
     const { phase } = decodeNode(after as Node);
     const changes = seen.get(name)?.changes ?? [];
-    seen.set(name, { labels, changes: changes.at(-1)?.phase === phase ? changes : [...changes, { phase, from }] });
+    seen.set(name, {
+      labels,
+      changes: changes.at(-1)?.phase === phase ? changes : [...changes, { phase, from }],
+    });
   });
   return {
     timeline(pool, limit) {
       const nodes = [...seen]
         .filter(([, { labels }]) => labels[marks.pool] === pool)
-        .map(([name, { labels, changes }]) => ({ name, zone: labels[marks.zone] ?? '', phases: phasesOf(changes) }));
+        .map(([name, { labels, changes }]) => ({
+          name,
+          zone: labels[marks.zone] ?? '',
+          phases: phasesOf(changes),
+        }));
       return { pool, limit, nodes, bands: [] };
     },
   };
@@ -34,7 +46,9 @@ export function recordPhases(cluster: TestCluster): { timeline(pool: string, lim
 
 const phasesOf = (changes: readonly Change[]): readonly TimelinePhase[] =>
   changes.flatMap(({ phase, from }, index) =>
-    phase === 'Idle' || phase === 'Candidate' || phase === 'Selected' ? [] : [{ phase, from, to: changes[index + 1]?.from ?? from }],
+    phase === 'Idle' || phase === 'Candidate' || phase === 'Selected'
+      ? []
+      : [{ phase, from, to: changes[index + 1]?.from ?? from }],
   );
 
 /** The user's cache folder, so that each run replaces the last page. A user without a writable home gets a temporary folder. */
@@ -47,10 +61,18 @@ function defaultFolder(env: NodeJS.ProcessEnv): Promise<string> {
 }
 
 /** Writes the page and returns its path. */
-export async function writeTimeline(page: string, file: string | undefined, env = process.env): Promise<string> {
+export async function writeTimeline(
+  page: string,
+  file: string | undefined,
+  env = process.env,
+): Promise<string> {
   const path = resolve(file ?? join(await defaultFolder(env), 'timeline.html'));
   await writeFile(path, page).catch((error: Error) => {
-    throw new ClusterProblem('TIMELINE_NOT_WRITTEN', { where: path, detail: error.message, help: 'pass a writable file to --timeline' });
+    throw new ClusterProblem('TIMELINE_NOT_WRITTEN', {
+      where: path,
+      detail: error.message,
+      help: 'pass a writable file to --timeline',
+    });
   });
   return path;
 }

@@ -46,11 +46,16 @@ export async function waitUntil(
     return holds || isNew;
   };
   const advancesWithin = (seconds: number): Promise<boolean> =>
-    until(what, hasAdvanced, { seconds, pauseMilliseconds: 200, wakeUp }).then(() => true, falseIfLate);
+    until(what, hasAdvanced, { seconds, pauseMilliseconds: 200, wakeUp }).then(
+      () => true,
+      falseIfLate,
+    );
   try {
     while (!holds) {
       if (await advancesWithin(slowSeconds)) continue;
-      line(`still waiting for ${what}, for up to ${hungSeconds / 60} minutes; while this runs, the logs are in ${logs}`);
+      line(
+        `still waiting for ${what}, for up to ${hungSeconds / 60} minutes; while this runs, the logs are in ${logs}`,
+      );
       if (await advancesWithin(hungSeconds - slowSeconds)) continue;
       throw new ClusterProblem('NOT_OBSERVED', {
         where: what,
@@ -66,48 +71,79 @@ export async function waitUntil(
 /** Each wait fails at once if a node fails or a program crashes, and after ten minutes without progress. */
 export interface Waits {
   /** `show` names the pools whose progress is shown meanwhile. */
-  until(what: string, condition: () => boolean, options?: { readonly show: readonly string[] }): Promise<void>;
+  until(
+    what: string,
+    condition: () => boolean,
+    options?: { readonly show: readonly string[] },
+  ): Promise<void>;
   /** Until every pool has its minimum of nodes. Resolves with their number. */
   forNodes(): Promise<number>;
   /** Until every workload has all its pods running. */
   forWorkloads(): Promise<void>;
   /** Until a command of the plugin ends. Its output counts as progress, and it is interrupted if the wait fails. */
-  forCommand(name: string, start: (io: Parameters<typeof run>[1]) => Promise<number>): Promise<{ code: number; errors: string }>;
+  forCommand(
+    name: string,
+    start: (io: Parameters<typeof run>[1]) => Promise<number>,
+  ): Promise<{ code: number; errors: string }>;
 }
 
-const countRunning = (pods: readonly Pod[]): number => pods.filter(({ status }) => status?.phase === 'Running').length;
+const countRunning = (pods: readonly Pod[]): number =>
+  pods.filter(({ status }) => status?.phase === 'Running').length;
 
-export function createWaits(cluster: TestCluster, manifests: Manifests, views: Views, screen: Screen, landscape: Landscape): Waits {
+export function createWaits(
+  cluster: TestCluster,
+  manifests: Manifests,
+  views: Views,
+  screen: Screen,
+  landscape: Landscape,
+): Waits {
   const pools = poolsOf(manifests);
-  const countNodes = (): number => pools.reduce((sum, { name }) => sum + views.nodes(name).length, 0);
+  const countNodes = (): number =>
+    pools.reduce((sum, { name }) => sum + views.nodes(name).length, 0);
   const isServed = ({ kind = '', metadata, spec }: Workload): boolean =>
-    countRunning(views.podsOf(kind, metadata?.name ?? '')) === (kind === 'DaemonSet' ? countNodes() : (spec?.replicas ?? 1));
+    countRunning(views.podsOf(kind, metadata?.name ?? '')) ===
+    (kind === 'DaemonSet' ? countNodes() : (spec?.replicas ?? 1));
   const live = (lines: readonly string[]): string => {
     screen.live(lines);
     return lines.join('\n');
   };
-  const wait = (what: string, condition: () => boolean, showProgress?: () => string): Promise<void> => {
+  const wait = (
+    what: string,
+    condition: () => boolean,
+    showProgress?: () => string,
+  ): Promise<void> => {
     const holds = (): boolean => {
       checkNoFailure(views.nodes());
       checkNoCrash(landscape.programs.firstCrash(), landscape.directory);
       return condition();
     };
-    return waitUntil(cluster, what, holds, { showProgress, line: screen.line, logs: landscape.directory });
+    return waitUntil(cluster, what, holds, {
+      showProgress,
+      line: screen.line,
+      logs: landscape.directory,
+    });
   };
   return {
     until: (what, condition, options) => {
-      const progress = options && (() => live(options.show.map((pool) => progressLine(pool, views.report(pool)))));
+      const progress =
+        options && (() => live(options.show.map((pool) => progressLine(pool, views.report(pool)))));
       return wait(what, condition, progress);
     },
     forNodes: async () => {
       const total = pools.reduce((sum, { minimum = 0 }) => sum + minimum, 0);
-      const haveJoined = (): boolean => views.shoot()?.status?.lastOperation?.state === 'Succeeded' && countNodes() === total;
-      await wait('nodes of both pools', haveJoined, () => live([`${countNodes()} of ${total} nodes have joined`]));
+      const haveJoined = (): boolean =>
+        views.shoot()?.status?.lastOperation?.state === 'Succeeded' && countNodes() === total;
+      await wait('nodes of both pools', haveJoined, () =>
+        live([`${countNodes()} of ${total} nodes have joined`]),
+      );
       return total;
     },
     forWorkloads: () => {
-      const workloads = (manifests.workloads as readonly Workload[]).filter(({ kind }) => kind !== 'PodDisruptionBudget');
-      const progress = (): string => String(countRunning(cluster.store.list(resources.pods) as readonly Pod[]));
+      const workloads = (manifests.workloads as readonly Workload[]).filter(
+        ({ kind }) => kind !== 'PodDisruptionBudget',
+      );
+      const progress = (): string =>
+        String(countRunning(cluster.store.list(resources.pods) as readonly Pod[]));
       return wait('running workloads', () => workloads.every(isServed), progress);
     },
     forCommand: async (name, start) => {

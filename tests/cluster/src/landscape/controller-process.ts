@@ -16,13 +16,14 @@ export async function startController(
   namespace: string,
   programs: Programs,
 ): Promise<ControllerProcess> {
-  const [config, access, log] = ['controller.yaml', 'controller.kubeconfig', 'controller.log'].map((name) => join(directory, name)) as [
-    string,
-    string,
-    string,
-  ];
+  const [config, access, log] = ['controller.yaml', 'controller.kubeconfig', 'controller.log'].map(
+    (name) => join(directory, name),
+  ) as [string, string, string];
   await writeFile(access, kubeconfig, { mode: 0o600 });
-  await writeFile(config, stringify({ namespace, kubeconfig: access, probePort: 0, leaderElection: false }));
+  await writeFile(
+    config,
+    stringify({ namespace, kubeconfig: access, probePort: 0, leaderElection: false }),
+  );
   const start = () => programs.start(programOf('controller'), ['--config', config], log);
   let running = start();
   let starts = 1;

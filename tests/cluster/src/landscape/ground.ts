@@ -10,12 +10,19 @@ export interface Ground {
 
 /** How a client of this process gets there. */
 export const clientOf = (ground: Ground): Pick<KubeClientOptions, 'server' | 'kubeconfig'> =>
-  ground.server === undefined ? { kubeconfig: ground.kubeconfig() } : { server: { url: ground.server } };
+  ground.server === undefined
+    ? { kubeconfig: ground.kubeconfig() }
+    : { server: { url: ground.server } };
 
 /** How a program is told in its config file, and what else has to be written where it says. */
 export const settingOf = (
   { server }: Ground,
   path: string,
   kubeconfig: () => string,
-): { readonly setting: { readonly server: string } | { readonly kubeconfig: string }; readonly file?: string } =>
-  server === undefined ? { setting: { kubeconfig: path }, file: kubeconfig() } : { setting: { server } };
+): {
+  readonly setting: { readonly server: string } | { readonly kubeconfig: string };
+  readonly file?: string;
+} =>
+  server === undefined
+    ? { setting: { kubeconfig: path }, file: kubeconfig() }
+    : { setting: { server } };

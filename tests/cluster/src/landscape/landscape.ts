@@ -3,7 +3,13 @@ import { rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { marks, resources } from '@gardener-inplace/api';
-import { type ClosableKubeClient, createKubeClient, createLogger, type KubeClient, type KubeObject } from '@gardener-inplace/kube-runtime';
+import {
+  type ClosableKubeClient,
+  createKubeClient,
+  createLogger,
+  type KubeClient,
+  type KubeObject,
+} from '@gardener-inplace/kube-runtime';
 import {
   type OperatingSystemExtension,
   startGardenlet,
@@ -61,12 +67,24 @@ export const operatingSystem: OperatingSystemExtension = (osc, pool, shoot) => (
     {
       path: '/opt/bin/kubelet',
       permissions: 0o755,
-      content: { inline: { encoding: '', data: `${pool.kubernetes?.version ?? shoot.spec.kubernetes.version}\n` } },
+      content: {
+        inline: {
+          encoding: '',
+          data: `${pool.kubernetes?.version ?? shoot.spec.kubernetes.version}\n`,
+        },
+      },
     },
   ],
   extensionUnits: [{ name: 'kubelet.service', filePaths: ['/opt/bin/kubelet'] }],
   ...(osc.spec.purpose === 'reconcile'
-    ? { inPlaceUpdates: { osUpdate: { command: join(machinePrograms, 'update-os'), args: [pool.machine.image?.version ?? ''] } } }
+    ? {
+        inPlaceUpdates: {
+          osUpdate: {
+            command: join(machinePrograms, 'update-os'),
+            args: [pool.machine.image?.version ?? ''],
+          },
+        },
+      }
     : {}),
 });
 
@@ -83,12 +101,26 @@ export async function startLandscape(options: LandscapeOptions): Promise<Landsca
   }
 }
 
-async function startAll({ ground, manifests, keep, logs, onLogLine, imageWithoutGPUs, undo }: LandscapeOptions): Promise<Landscape> {
+async function startAll({
+  ground,
+  manifests,
+  keep,
+  logs,
+  onLogLine,
+  imageWithoutGPUs,
+  undo,
+}: LandscapeOptions): Promise<Landscape> {
   // Made at once: an interruption finds either no directory, or one that is undone.
   const directory = mkdtempSync(join(tmpdir(), 'gardener-inplace-'));
-  await undo.add(() => (keep ? undefined : rm(directory, { recursive: true, force: true, maxRetries: 5 })));
+  await undo.add(() =>
+    keep ? undefined : rm(directory, { recursive: true, force: true, maxRetries: 5 }),
+  );
   await undo.add(() => copyLogs(directory, logs));
-  const client = await createKubeClient({ ...clientOf(ground), userAgent: 'quickstart', fieldManager: 'quickstart' });
+  const client = await createKubeClient({
+    ...clientOf(ground),
+    userAgent: 'quickstart',
+    fieldManager: 'quickstart',
+  });
   await undo.add(() => client.close());
   const actors = await createKubeClient({
     ...clientOf(ground),
@@ -105,9 +137,16 @@ async function startAll({ ground, manifests, keep, logs, onLogLine, imageWithout
   await undo.add(() => programs.stop());
   const stopping = new AbortController();
   const kubelets = startKubelets({ client: actors, log }, stopping.signal);
-  const agent = ownAgent({ ground, healthURL: health.url, systemctl: join(machinePrograms, 'systemctl') });
+  const agent = ownAgent({
+    ground,
+    healthURL: health.url,
+    systemctl: join(machinePrograms, 'systemctl'),
+  });
   const fixed = { kubelets, programs, agent, imageWithoutGPUs };
-  for (const machine of machinesOf(manifests, directory, { ...fixed, onFailure: (error) => log.error({ err: error }, 'Machine failed') }))
+  for (const machine of machinesOf(manifests, directory, {
+    ...fixed,
+    onFailure: (error) => log.error({ err: error }, 'Machine failed'),
+  }))
     machines.set(machine.node.metadata?.name ?? '', machine);
   const standIns: { readonly stopped: Promise<void> }[] = [kubelets];
   await undo.add(() => Promise.all([...machines.values()].map((machine) => machine.stop())));
@@ -119,15 +158,26 @@ async function startAll({ ground, manifests, keep, logs, onLogLine, imageWithout
   await client.create<KubeObject>(resources.cloudProfiles, manifests.cloudProfile);
   const kubernetesVersion = manifests.shoot.spec.kubernetes.version;
   await startWebhook(client, { directory, ground, kubernetesVersion, programs });
-  const controller = await startController(directory, ground.kubeconfig('controller'), technicalID, programs);
+  const controller = await startController(
+    directory,
+    ground.kubeconfig('controller'),
+    technicalID,
+    programs,
+  );
   const features = { version: kubernetesVersion, featureGates: { NodeDeclaredFeatures: true } };
   const landscape = { control: actors, target: actors, log };
   if (stopping.signal.aborted) throw new Error('The quickstart is being stopped');
   standIns.push(
     startScheduler({ client: actors, log, features }, stopping.signal),
     startWorkloads({ client: actors, log }, stopping.signal),
-    startMachineProvider({ ...landscape, namespace: technicalID, inventory: [...machines.values()] }, stopping.signal),
-    startGardenlet({ ...landscape, technicalID, minReadySeconds, operatingSystem }, stopping.signal),
+    startMachineProvider(
+      { ...landscape, namespace: technicalID, inventory: [...machines.values()] },
+      stopping.signal,
+    ),
+    startGardenlet(
+      { ...landscape, technicalID, minReadySeconds, operatingSystem },
+      stopping.signal,
+    ),
   );
   const kubeconfig = join(directory, 'kubeconfig');
   await writeFile(kubeconfig, ground.kubeconfig(), { mode: 0o600 });
@@ -139,7 +189,9 @@ function machinesOf(
   directory: string,
   fixed: Omit<MachineOptions, 'node' | 'root' | 'osVersion'>,
 ): readonly Machine[] {
-  const osVersions = new Map(poolsOf(manifests).map((pool) => [pool.name, pool.machine.image?.version ?? '']));
+  const osVersions = new Map(
+    poolsOf(manifests).map((pool) => [pool.name, pool.machine.image?.version ?? '']),
+  );
   return manifests.nodes.map((node) => {
     const { name = '', labels } = node.metadata ?? {};
     const osVersion = osVersions.get(labels?.[marks.pool] ?? '') ?? '';
@@ -148,6 +200,9 @@ function machinesOf(
 }
 
 /** The workloads of the example, created once the cluster has nodes. */
-export async function createWorkloads({ workloads }: Pick<Manifests, 'workloads'>, client: KubeClient): Promise<void> {
+export async function createWorkloads(
+  { workloads }: Pick<Manifests, 'workloads'>,
+  client: KubeClient,
+): Promise<void> {
   for (const object of workloads) await client.create(resourceOf(object), object);
 }

@@ -7,7 +7,8 @@ import { basename, join } from 'node:path';
  */
 export function copyLogs(temporary: string, target: string | undefined): void {
   if (target === undefined) return;
-  for (const file of logsBelow(temporary)) cpSync(join(temporary, file), join(target, basename(temporary), file.replaceAll('/', '-')));
+  for (const file of logsBelow(temporary))
+    cpSync(join(temporary, file), join(target, basename(temporary), file.replaceAll('/', '-')));
 }
 
 /** Follows no links, since those of a machine may lead anywhere. A script that outlives its agent may still remove a directory. */

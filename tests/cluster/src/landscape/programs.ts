@@ -40,9 +40,17 @@ export interface Programs {
    * @param plannedEnds the exit codes and signals after which the caller starts it again
    * @throws ClusterProblem after `stop`
    */
-  start(program: string, args: readonly string[], log: string, plannedEnds?: readonly Crash['end'][]): Program;
+  start(
+    program: string,
+    args: readonly string[],
+    log: string,
+    plannedEnds?: readonly Crash['end'][],
+  ): Program;
   /** Runs a program to its end. Code null: it was killed or could not be started. */
-  run(program: string, args: readonly string[]): Promise<{ readonly code: number | null; readonly output: string }>;
+  run(
+    program: string,
+    args: readonly string[],
+  ): Promise<{ readonly code: number | null; readonly output: string }>;
   /** The first crash of a program from `start`. An end that we asked for with `kill` does not count. */
   firstCrash(): Crash | undefined;
   /** Kills what is left and lets nothing start any more. */
@@ -54,7 +62,8 @@ const mostOutput = 65_536;
 /** Returns a function that gives the end of the output so far. */
 function recordOutput(child: ChildProcess): () => string {
   let output = '';
-  const keep = (chunk: Buffer): void => void (output = (output + chunk.toString('utf8')).slice(-mostOutput));
+  const keep = (chunk: Buffer): void =>
+    void (output = (output + chunk.toString('utf8')).slice(-mostOutput));
   child.stdout?.on('data', keep);
   child.stderr?.on('data', keep);
   child.on('error', ({ message }) => keep(Buffer.from(message)));
@@ -62,7 +71,8 @@ function recordOutput(child: ChildProcess): () => string {
 }
 
 /** SIGKILL leaves no time to end others. The pipe to each breaks then, and what is loaded before the program ends it. */
-const untilPipeBreaks = 'data:text/javascript,process.stdin.once("close",()=>process.exit(1)).resume().unref()';
+const untilPipeBreaks =
+  'data:text/javascript,process.stdin.once("close",()=>process.exit(1)).resume().unref()';
 
 /** @param onLine gets each line that a program writes to its log */
 export function createPrograms(onLine?: (log: string, line: string) => void): Programs {
@@ -72,7 +82,10 @@ export function createPrograms(onLine?: (log: string, line: string) => void): Pr
   const killAll = (): void => running.forEach((program) => program.kill());
   process.once('exit', killAll);
 
-  const launch = (file: string, args: readonly string[]): { readonly child: ChildProcess; readonly program: Program } => {
+  const launch = (
+    file: string,
+    args: readonly string[],
+  ): { readonly child: ChildProcess; readonly program: Program } => {
     if (isStopped) {
       throw new ClusterProblem('PROCESS_FAILED', {
         where: file,
@@ -90,7 +103,11 @@ export function createPrograms(onLine?: (log: string, line: string) => void): Pr
       // Also told when a kill fails; then the process is still there.
       child.on('error', () => child.pid === undefined && resolve());
     });
-    const program: Program = { pid: child.pid, ended, kill: (signal = 'SIGKILL') => void child.kill(signal) };
+    const program: Program = {
+      pid: child.pid,
+      ended,
+      kill: (signal = 'SIGKILL') => void child.kill(signal),
+    };
     running.add(program);
     void ended.then(() => running.delete(program));
     return { child, program };
@@ -104,11 +121,13 @@ export function createPrograms(onLine?: (log: string, line: string) => void): Pr
       streams.forEach((stream) => stream?.pipe(output, { end: false }));
       // A log that cannot be written must not hold up who writes it.
       output.on('error', () => streams.forEach((stream) => stream?.unpipe(output).resume()));
-      for (const input of streams) if (input && onLine) createInterface({ input }).on('line', (line) => onLine(log, line));
+      for (const input of streams)
+        if (input && onLine) createInterface({ input }).on('line', (line) => onLine(log, line));
       const printed = recordOutput(child);
       child.once('close', (code, signal) => {
         const end = code ?? signal ?? 0;
-        if (!child.killed && !plannedEnds.includes(end)) firstCrash ??= { log, end, output: printed() };
+        if (!child.killed && !plannedEnds.includes(end))
+          firstCrash ??= { log, end, output: printed() };
       });
       const ended = program.ended.then(() => finished(output.end())).catch(() => undefined);
       return { ...program, ended };

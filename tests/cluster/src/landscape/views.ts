@@ -37,8 +37,10 @@ export interface Views {
 /** Views of what `list` answers whenever they are asked: all objects of one of the kinds. */
 export function createViews(list: (resource: ResourceType) => readonly object[]): Views {
   const all = <T>(resource: ResourceType): readonly T[] => list(resource) as readonly T[];
-  const inPool = (pool: string) => (object: { readonly metadata?: { readonly labels?: Readonly<Record<string, string>> } }) =>
-    object.metadata?.labels?.[marks.pool] === pool;
+  const inPool =
+    (pool: string) =>
+    (object: { readonly metadata?: { readonly labels?: Readonly<Record<string, string>> } }) =>
+      object.metadata?.labels?.[marks.pool] === pool;
   const machines = (): readonly Machine[] => all(resources.machines);
   return {
     report: (pool) =>
@@ -55,7 +57,8 @@ export function createViews(list: (resource: ResourceType) => readonly object[])
         new Date().toISOString(),
       ),
     machines,
-    nodes: (pool) => all<Node>(resources.nodes).filter((node) => pool === undefined || inPool(pool)(node)),
+    nodes: (pool) =>
+      all<Node>(resources.nodes).filter((node) => pool === undefined || inPool(pool)(node)),
     podsOf: (kind, name) =>
       all<Pod>(resources.pods).filter(({ metadata }) =>
         metadata?.ownerReferences?.some((owner) => owner.kind === kind && owner.name === name),
@@ -64,7 +67,8 @@ export function createViews(list: (resource: ResourceType) => readonly object[])
   };
 }
 
-const bar = (done: number, all: number): string => '█'.repeat(done) + '░'.repeat(Math.max(0, all - done));
+const bar = (done: number, all: number): string =>
+  '█'.repeat(done) + '░'.repeat(Math.max(0, all - done));
 
 /** One pool in one line. */
 export function progressLine(pool: string, { budget, updated, nodes, failed }: PoolReport): string {
@@ -73,6 +77,10 @@ export function progressLine(pool: string, { budget, updated, nodes, failed }: P
     const count = nodes.filter((node) => node.phase === phase).length;
     return count === 0 ? [] : [`${count} ${phase.toLowerCase()}`];
   });
-  const parts = [`${updated}/${budget.replicas} updated`, ...moving, ...(failed > 0 ? [`${failed} failed`] : [])];
+  const parts = [
+    `${updated}/${budget.replicas} updated`,
+    ...moving,
+    ...(failed > 0 ? [`${failed} failed`] : []),
+  ];
   return `${pool.padEnd(8)} ${bar(updated, budget.replicas)} ${parts.join(', ')}`;
 }

@@ -18,18 +18,43 @@ export async function startWebhook(
     ground,
     kubernetesVersion,
     programs,
-  }: { readonly directory: string; readonly ground: Ground; readonly kubernetesVersion: string; readonly programs: Programs },
+  }: {
+    readonly directory: string;
+    readonly ground: Ground;
+    readonly kubernetesVersion: string;
+    readonly programs: Programs;
+  },
 ): Promise<void> {
   const { authority, certificateFile, keyFile } = await makeCertificates(directory);
   const config = join(directory, 'admission.yaml');
   const log = join(directory, 'admission.log');
-  const { setting, file } = settingOf(ground, join(directory, 'admission.kubeconfig'), () => ground.kubeconfig());
-  if (file !== undefined) await writeFile(join(directory, 'admission.kubeconfig'), file, { mode: 0o600 });
+  const { setting, file } = settingOf(ground, join(directory, 'admission.kubeconfig'), () =>
+    ground.kubeconfig(),
+  );
+  if (file !== undefined)
+    await writeFile(join(directory, 'admission.kubeconfig'), file, { mode: 0o600 });
   const featureGates = { InPlaceNodeUpdates: true, NodeDeclaredFeatures: true };
-  await writeFile(config, stringify({ kubernetesVersion, ...setting, port: 0, probePort: 0, certificateFile, keyFile, featureGates }));
-  const url = await startedURL(programs.start(programOf('admission'), ['--config', config], log), log);
+  await writeFile(
+    config,
+    stringify({
+      kubernetesVersion,
+      ...setting,
+      port: 0,
+      probePort: 0,
+      certificateFile,
+      keyFile,
+      featureGates,
+    }),
+  );
+  const url = await startedURL(
+    programs.start(programOf('admission'), ['--config', config], log),
+    log,
+  );
   const configuration = webhookConfiguration({ at: { url }, authority });
-  await client.create<KubeObject>(resources.validatingWebhookConfigurations, configuration as KubeObject);
+  await client.create<KubeObject>(
+    resources.validatingWebhookConfigurations,
+    configuration as KubeObject,
+  );
 }
 
 /** The address that the process logs once it listens. */
@@ -45,7 +70,9 @@ async function startedURL({ ended }: Program, log: string): Promise<string> {
   if (url !== undefined && !hasEnded) return url;
   throw new ClusterProblem('PROCESS_FAILED', {
     where: log,
-    detail: hasEnded ? 'the admission webhook ended before it listened' : 'the admission webhook did not start to listen',
+    detail: hasEnded
+      ? 'the admission webhook ended before it listened'
+      : 'the admission webhook did not start to listen',
     help: '`npm start -- --keep` keeps its log',
   });
 }

@@ -16,7 +16,9 @@ interface AgentPlace {
 /** The program on a machine that updates it. */
 export interface MachineAgent {
   /** Writes what the program reads and the machine lacks; called before each start. */
-  prepare(place: AgentPlace): Promise<{ readonly program: string; readonly args: readonly string[] }>;
+  prepare(
+    place: AgentPlace,
+  ): Promise<{ readonly program: string; readonly args: readonly string[] }>;
 }
 
 interface OwnAgentOptions {
@@ -32,13 +34,20 @@ const configFile = 'etc/node-agent.yaml';
 const kubeconfigFile = '/etc/node-agent.kubeconfig';
 
 /** Our node agent, as its package publishes it. */
-export const ownAgent = ({ ground, systemctl, containerd, healthURL }: OwnAgentOptions): MachineAgent => ({
+export const ownAgent = ({
+  ground,
+  systemctl,
+  containerd,
+  healthURL,
+}: OwnAgentOptions): MachineAgent => ({
   prepare: async ({ node, root }) => {
     const config = join(root, configFile);
     const start = { program: programOf('node-agent'), args: ['--config', config] };
     // The agent itself may have renewed its access since.
     if (existsSync(config)) return start;
-    const { setting, file } = settingOf(ground, kubeconfigFile, () => ground.kubeconfig('node-agent'));
+    const { setting, file } = settingOf(ground, kubeconfigFile, () =>
+      ground.kubeconfig('node-agent'),
+    );
     if (file !== undefined) await writeFile(join(root, kubeconfigFile), file, { mode: 0o600 });
     const nodeName = node.metadata?.name ?? '';
     const text = stringify({

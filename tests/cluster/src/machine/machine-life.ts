@@ -58,10 +58,19 @@ export function startLife(options: LifeOptions): Life {
 
   /** What a kubelet finds when it starts. */
   const startKubelet = async (): Promise<void> => {
-    const paths = ['opt/bin/kubelet', 'run/boot-id', 'etc/os-release', 'var/lib/kubelet/config/kubelet'];
-    const [kubelet = '', bootID = '', release = '', config = ''] = await Promise.all(paths.map(text));
+    const paths = [
+      'opt/bin/kubelet',
+      'run/boot-id',
+      'etc/os-release',
+      'var/lib/kubelet/config/kubelet',
+    ];
+    const [kubelet = '', bootID = '', release = '', config = ''] = await Promise.all(
+      paths.map(text),
+    );
     if (isOver || kubelet.trim() === '') return;
-    const losesGPUs = gpusOf(node) > 0 && release.split('\n').some((line) => line === `VERSION_ID=${options.imageWithoutGPUs}`);
+    const losesGPUs =
+      gpusOf(node) > 0 &&
+      release.split('\n').some((line) => line === `VERSION_ID=${options.imageWithoutGPUs}`);
     facts = {
       isUp: true,
       bootID: bootID.trim(),
@@ -155,7 +164,10 @@ const osRelease = (version: string): string =>
 
 function gatesIn(config: string): Readonly<Record<string, boolean>> {
   try {
-    return (JSON.parse(config) as { readonly featureGates?: Readonly<Record<string, boolean>> }).featureGates ?? {};
+    return (
+      (JSON.parse(config) as { readonly featureGates?: Readonly<Record<string, boolean>> })
+        .featureGates ?? {}
+    );
   } catch {
     return {};
   }

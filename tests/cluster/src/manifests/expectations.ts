@@ -18,7 +18,9 @@ export const expectationsOf = (manifests: Pick<Manifests, 'shoot'>): readonly Po
 
 /** @throws ClusterProblem MANIFEST_MISSING where a pool that is updated automatically states no budget */
 export function checkBudgets(manifests: Pick<Manifests, 'shoot'>, where: string): void {
-  const lacking = expectationsOf(manifests).find(({ isManual, budget }) => !isManual && !(Number.isInteger(budget) && budget > 0));
+  const lacking = expectationsOf(manifests).find(
+    ({ isManual, budget }) => !isManual && !(Number.isInteger(budget) && budget > 0),
+  );
   if (lacking === undefined) return;
   throw new ClusterProblem('MANIFEST_MISSING', {
     where: `${where} Shoot/${manifests.shoot.metadata?.name ?? ''}`,

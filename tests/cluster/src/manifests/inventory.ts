@@ -8,7 +8,10 @@ import { poolsOf } from './pools.js';
  * Every machine that a pool wants must stand in a rack of its zone.
  * @throws ClusterProblem MANIFEST_MISSING
  */
-export function checkInventory({ shoot, nodes }: Pick<Manifests, 'shoot' | 'nodes'>, where: string): void {
+export function checkInventory(
+  { shoot, nodes }: Pick<Manifests, 'shoot' | 'nodes'>,
+  where: string,
+): void {
   for (const { name, minimum = 0, zones = [] } of poolsOf({ shoot })) {
     const inPool = nodes.filter(({ metadata }) => metadata?.labels?.[marks.pool] === name);
     const shares =
@@ -16,9 +19,15 @@ export function checkInventory({ shoot, nodes }: Pick<Manifests, 'shoot' | 'node
         ? [{ zone: undefined, wanted: minimum }]
         : zones.map((zone, index) => ({ zone, wanted: shareOf(minimum, index, zones.length) }));
     for (const { zone, wanted } of shares) {
-      const standing = zone === undefined ? inPool : inPool.filter(({ metadata }) => metadata?.labels?.[marks.zone] === zone);
+      const standing =
+        zone === undefined
+          ? inPool
+          : inPool.filter(({ metadata }) => metadata?.labels?.[marks.zone] === zone);
       if (standing.length >= wanted) continue;
-      const labels = [`${marks.pool}: ${name}`, ...(zone === undefined ? [] : [`${marks.zone}: ${zone}`])];
+      const labels = [
+        `${marks.pool}: ${name}`,
+        ...(zone === undefined ? [] : [`${marks.zone}: ${zone}`]),
+      ];
       throw new ClusterProblem('MANIFEST_MISSING', {
         where,
         detail: `pool ${name} wants ${wanted} nodes${zone === undefined ? '' : ` in zone ${zone}`}, ${standing.length} are there`,

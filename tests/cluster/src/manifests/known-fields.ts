@@ -28,7 +28,9 @@ const podSpec: Table = {
 };
 
 const below = (path: string, table: Table): Table =>
-  Object.fromEntries(Object.entries(table).map(([key, fields]) => [key === '' ? path : `${path}.${key}`, fields]));
+  Object.fromEntries(
+    Object.entries(table).map(([key, fields]) => [key === '' ? path : `${path}.${key}`, fields]),
+  );
 
 const workload = (fields: string): Table => ({
   '': 'apiVersion kind metadata spec status',
@@ -69,12 +71,17 @@ const placesAt = (object: Mapping, path: string): readonly Place[] =>
   path
     .split('.')
     .filter((step) => step !== '')
-    .reduce<readonly Place[]>((places, step) => places.flatMap((place) => stepInto(place, step)), [{ at: '', value: object }]);
+    .reduce<readonly Place[]>(
+      (places, step) => places.flatMap((place) => stepInto(place, step)),
+      [{ at: '', value: object }],
+    );
 
 function stepInto({ at, value }: Place, step: string): readonly Place[] {
   const name = step.replace('[]', '');
   const here = at === '' ? name : `${at}.${name}`;
   const next = child(value, name);
   if (!step.endsWith('[]')) return isMapping(next) ? [{ at: here, value: next }] : [];
-  return elements(next).flatMap((element, index) => (isMapping(element) ? [{ at: `${here}[${index}]`, value: element }] : []));
+  return elements(next).flatMap((element, index) =>
+    isMapping(element) ? [{ at: `${here}[${index}]`, value: element }] : [],
+  );
 }

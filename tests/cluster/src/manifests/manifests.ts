@@ -1,5 +1,11 @@
 import { join } from 'node:path';
-import { type CloudProfile, type Node, resources, type ResourceType, type Shoot } from '@gardener-inplace/api';
+import {
+  type CloudProfile,
+  type Node,
+  resources,
+  type ResourceType,
+  type Shoot,
+} from '@gardener-inplace/api';
 import type { KubeObject } from '@gardener-inplace/kube-runtime';
 import { ClusterProblem } from '../problem.js';
 import { checkBudgets } from './expectations.js';
@@ -13,9 +19,12 @@ import type { Manifests } from './contents.js';
  * @throws ClusterProblem with file, line and field
  */
 export async function readManifests(directory: string): Promise<Manifests> {
-  const [profileFile, shootFile, nodesFile, workloadsFile] = ['cloudprofile', 'shoot', 'nodes', 'workloads'].map((name) =>
-    join(directory, `${name}.yaml`),
-  ) as [string, string, string, string];
+  const [profileFile, shootFile, nodesFile, workloadsFile] = [
+    'cloudprofile',
+    'shoot',
+    'nodes',
+    'workloads',
+  ].map((name) => join(directory, `${name}.yaml`)) as [string, string, string, string];
   const [profiles, shoots, nodes, workloads] = await Promise.all([
     readObjects(profileFile, ['CloudProfile']),
     readObjects(shootFile, ['Shoot']),

@@ -12,11 +12,13 @@ export const gpuResource = 'nvidia.com/gpu';
 export const gpusOf = ({ status }: Node): number => Number(status?.allocatable?.[gpuResource] ?? 0);
 
 /** The pools of the example's Shoot. */
-export const poolsOf = ({ shoot }: { readonly shoot: Shoot }): readonly ShootWorker[] => shoot.spec.provider.workers ?? [];
+export const poolsOf = ({ shoot }: { readonly shoot: Shoot }): readonly ShootWorker[] =>
+  shoot.spec.provider.workers ?? [];
 
 /** @throws ClusterProblem MANIFEST_MISSING if the Shoot lacks the pool that the run waits for */
 export function checkPools(manifests: { readonly shoot: Shoot }, where: string): void {
-  const { updateStrategy, minimum = 0 } = poolsOf(manifests).find(({ name }) => name === automatic) ?? {};
+  const { updateStrategy, minimum = 0 } =
+    poolsOf(manifests).find(({ name }) => name === automatic) ?? {};
   if (updateStrategy === 'AutoInPlaceUpdate' && minimum >= restartAfter) return;
   throw new ClusterProblem('MANIFEST_MISSING', {
     where: `${where} Shoot/${manifests.shoot.metadata?.name ?? ''}`,

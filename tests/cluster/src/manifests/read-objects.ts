@@ -6,7 +6,12 @@ import { unknownFieldsOf } from './known-fields.js';
 import type { Mapping } from './mapping.js';
 import { checkWorkload } from './workload.js';
 
-const structured: readonly string[] = ['CloudProfile', 'Shoot', 'Node', 'PodDisruptionBudget'] satisfies readonly StructureKind[];
+const structured: readonly string[] = [
+  'CloudProfile',
+  'Shoot',
+  'Node',
+  'PodDisruptionBudget',
+] satisfies readonly StructureKind[];
 
 const codes: Readonly<Record<string, ClusterProblem['code']>> = {
   FILE_UNREADABLE: 'MANIFEST_UNREADABLE',
@@ -16,10 +21,17 @@ const codes: Readonly<Record<string, ClusterProblem['code']>> = {
 };
 
 /** The objects of a file: at least one, each of one of the kinds, well-formed, and none of a name twice. */
-export async function readObjects(path: string, kinds: readonly string[]): Promise<readonly KubeObject[]> {
-  const objects = await readManifests(path).catch((error: Error & { code?: string; facts?: ClusterProblem['facts'] }) => {
-    throw error.facts ? new ClusterProblem(codes[error.code ?? ''] ?? 'MANIFEST_INVALID', error.facts) : error;
-  });
+export async function readObjects(
+  path: string,
+  kinds: readonly string[],
+): Promise<readonly KubeObject[]> {
+  const objects = await readManifests(path).catch(
+    (error: Error & { code?: string; facts?: ClusterProblem['facts'] }) => {
+      throw error.facts
+        ? new ClusterProblem(codes[error.code ?? ''] ?? 'MANIFEST_INVALID', error.facts)
+        : error;
+    },
+  );
   const seen = new Set<string>();
   return objects.map((found) => {
     const where = found.where();
@@ -39,16 +51,25 @@ export async function readObjects(path: string, kinds: readonly string[]): Promi
 }
 
 function checked(value: unknown, kinds: readonly string[], where: string): KubeObject {
-  const { kind, metadata } = (typeof value === 'object' && value !== null ? value : {}) as KubeObject;
+  const { kind, metadata } = (
+    typeof value === 'object' && value !== null ? value : {}
+  ) as KubeObject;
   if (kind === undefined || !kinds.includes(kind)) {
     throw new ClusterProblem('MANIFEST_INVALID', {
       where,
-      detail: kind === undefined ? 'an object has no kind' : `kind ${JSON.stringify(kind)} does not belong here`,
+      detail:
+        kind === undefined
+          ? 'an object has no kind'
+          : `kind ${JSON.stringify(kind)} does not belong here`,
       help: `this file holds objects of kind ${kinds.join(', ')}`,
     });
   }
   if (typeof metadata?.name !== 'string' || metadata.name === '') {
-    throw new ClusterProblem('MANIFEST_INVALID', { where, detail: `a ${kind} has no metadata.name`, help: 'give it a name' });
+    throw new ClusterProblem('MANIFEST_INVALID', {
+      where,
+      detail: `a ${kind} has no metadata.name`,
+      help: 'give it a name',
+    });
   }
   const structure = structured.includes(kind)
     ? checkStructure(kind as StructureKind, value, { unknownFields: 'error' })

@@ -14,15 +14,19 @@ export function checkWorkload({ spec }: Mapping): readonly FieldProblem[] {
 }
 
 function checkReplicas(replicas: unknown): readonly FieldProblem[] {
-  const isFine = replicas === undefined || (typeof replicas === 'number' && Number.isInteger(replicas) && replicas >= 0);
+  const isFine =
+    replicas === undefined ||
+    (typeof replicas === 'number' && Number.isInteger(replicas) && replicas >= 0);
   return isFine ? [] : [{ field: 'spec.replicas', detail: 'must be a whole number, 0 or more' }];
 }
 
 function checkTemplate(template: unknown): readonly FieldProblem[] {
   if (!isMapping(template)) return [{ field: 'spec.template', detail: 'is missing' }];
   const { metadata = {}, spec } = template;
-  return checkStructure('Pod', { metadata, spec }, { unknownFields: 'error' }).map(({ field, detail }) => ({
-    field: `spec.template.${field}`,
-    detail,
-  }));
+  return checkStructure('Pod', { metadata, spec }, { unknownFields: 'error' }).map(
+    ({ field, detail }) => ({
+      field: `spec.template.${field}`,
+      detail,
+    }),
+  );
 }

@@ -20,7 +20,12 @@ describe('the act with the bad image', () => {
     ['no GPU pool', updated, [], needsGPUs],
     ['one GPU node', updated, gpuNodes.slice(0, 1), needsGPUs],
     ['a node without GPUs', updated, [...gpuNodes, plain], needsGPUs],
-    ['an image that cannot be reached', shoot, gpuNodes, 'pool gpu cannot be updated in place to image 1877.2.0'],
+    [
+      'an image that cannot be reached',
+      shoot,
+      gpuNodes,
+      'pool gpu cannot be updated in place to image 1877.2.0',
+    ],
   ])('is skipped with %s', (_, given, members, reason) => {
     expect(whyNoBadImage(given, members, cloudProfile)).toBe(reason);
   });

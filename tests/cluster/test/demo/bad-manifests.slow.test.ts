@@ -21,11 +21,19 @@ afterEach(async () => {
   rmSync(directory, { recursive: true, force: true });
 });
 
-const nodeDocument = /---\napiVersion: v1\nkind: Node\nmetadata:\n {2}name: worker-12\n(?:(?!---).*\n)*/;
+const nodeDocument =
+  /---\napiVersion: v1\nkind: Node\nmetadata:\n {2}name: worker-12\n(?:(?!---).*\n)*/;
 
 describe('a bad manifest is told in three lines, and nothing is started', () => {
   it.each<readonly [string, string, Change, string, string, RegExp]>([
-    ['broken YAML', 'shoot.yaml', replaced('spec:', 'spec: ['), 'MANIFEST_NOT_YAML', '', /shoot\.yaml:\d+:\d+$/],
+    [
+      'broken YAML',
+      'shoot.yaml',
+      replaced('spec:', 'spec: ['),
+      'MANIFEST_NOT_YAML',
+      '',
+      /shoot\.yaml:\d+:\d+$/,
+    ],
     [
       'an unknown field of a Shoot',
       'shoot.yaml',
@@ -90,7 +98,14 @@ describe('a bad manifest is told in three lines, and nothing is started', () => 
       'another Node before it has this name',
       /nodes\.yaml:22 Node\/worker-01$/,
     ],
-    ['an empty file', 'nodes.yaml', () => '', 'MANIFEST_MISSING', 'the file contains no objects', /nodes\.yaml$/],
+    [
+      'an empty file',
+      'nodes.yaml',
+      () => '',
+      'MANIFEST_MISSING',
+      'the file contains no objects',
+      /nodes\.yaml$/,
+    ],
     [
       'a Shoot that states no budget',
       'shoot.yaml',
@@ -102,12 +117,22 @@ describe('a bad manifest is told in three lines, and nothing is started', () => 
     ...(
       [
         ['a renamed automatic pool', replaced(/(- name: |budget-)workers/g, '$1cpu')],
-        ['an automatic pool that is too small to kill the controller in', replaced('minimum: 12', 'minimum: 3')],
+        [
+          'an automatic pool that is too small to kill the controller in',
+          replaced('minimum: 12', 'minimum: 3'),
+        ],
         ['no automatic pool', replaced('AutoInPlaceUpdate\n', 'ManualInPlaceUpdate\n')],
       ] as const
     ).map(
       ([title, change]) =>
-        [title, 'shoot.yaml', change, 'MANIFEST_MISSING', 'the run needs a pool named workers', /shoot\.yaml Shoot\/demo$/] as const,
+        [
+          title,
+          'shoot.yaml',
+          change,
+          'MANIFEST_MISSING',
+          'the run needs a pool named workers',
+          /shoot\.yaml Shoot\/demo$/,
+        ] as const,
     ),
   ])('%s', async (_, file, change, code, detail, where) => {
     directory = mkdtempSync(join(tmpdir(), 'manifests-test-'));

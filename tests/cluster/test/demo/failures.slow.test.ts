@@ -8,7 +8,11 @@ let quickstart: QuickstartProcess;
 afterEach(() => quickstart.dispose());
 
 it.each([
-  ['an update fails', 'run/refuse-update', /^NODE_FAILED: the update of (\S+) failed: .*the disk is full[^]*where: Node\/\1\n/],
+  [
+    'an update fails',
+    'run/refuse-update',
+    /^NODE_FAILED: the update of (\S+) failed: .*the disk is full[^]*where: Node\/\1\n/,
+  ],
   [
     'an agent does not start after the reboot',
     'etc/node-agent.yaml',
@@ -17,7 +21,8 @@ it.each([
 ])('the quickstart names the node and the cause if %s', async (_, file, message) => {
   quickstart = startSmallQuickstart();
   await quickstart.said(`${nodeCount} nodes are ready`);
-  for (const machine of quickstart.machines()) writeFileSync(join(machine, file), 'nonsense: true\n');
+  for (const machine of quickstart.machines())
+    writeFileSync(join(machine, file), 'nonsense: true\n');
   const { code, errors } = await quickstart.ended;
   expect([code, errors]).toEqual([1, expect.stringMatching(message)]);
 });
@@ -33,5 +38,7 @@ it('the quickstart shows an error that an agent retries', async () => {
   }
   await quickstart.said('systemctl');
   quickstart.child.kill();
-  expect((await quickstart.ended).output).toMatch(/error in machines\/\S+\/node-agent.log: .*retr.*systemctl/);
+  expect((await quickstart.ended).output).toMatch(
+    /error in machines\/\S+\/node-agent.log: .*retr.*systemctl/,
+  );
 });

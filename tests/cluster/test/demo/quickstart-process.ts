@@ -13,7 +13,11 @@ export interface QuickstartProcess {
   readonly child: ChildProcess;
   /** Resolves once the output holds the text. Rejects with what the process said if it ends without it. */
   said(text: string): Promise<void>;
-  readonly ended: Promise<{ readonly code: number | null; readonly output: string; readonly errors: string }>;
+  readonly ended: Promise<{
+    readonly code: number | null;
+    readonly output: string;
+    readonly errors: string;
+  }>;
   /** The folders of its machines. */
   machines(): readonly string[];
   /** Files in the directory and processes that were started with a path in it. */
@@ -42,11 +46,15 @@ export function startQuickstart(...args: readonly string[]): QuickstartProcess {
     child,
     ended,
     said: async (text) => {
-      await until(`the words "${text}"`, () => hasEnded || output.includes(text), { pauseMilliseconds: 10 });
-      if (!output.includes(text)) throw new Error(`the quickstart ended without saying "${text}":\n${output}${errors}`);
+      await until(`the words "${text}"`, () => hasEnded || output.includes(text), {
+        pauseMilliseconds: 10,
+      });
+      if (!output.includes(text))
+        throw new Error(`the quickstart ended without saying "${text}":\n${output}${errors}`);
     },
     machines: () => {
-      const landscape = readdirSync(directory).find((name) => name.startsWith('gardener-inplace-')) ?? '';
+      const landscape =
+        readdirSync(directory).find((name) => name.startsWith('gardener-inplace-')) ?? '';
       const machines = join(directory, landscape, 'machines');
       return readdirSync(machines).map((name) => join(machines, name));
     },
@@ -56,13 +64,19 @@ export function startQuickstart(...args: readonly string[]): QuickstartProcess {
       child.kill('SIGKILL');
       await ended;
       // The scripts of an agent outlive it and may still write. Only their environment names the directory.
-      await until('the end of its scripts', () => processesNaming(directory, 'environ').length === 0);
+      await until(
+        'the end of its scripts',
+        () => processesNaming(directory, 'environ').length === 0,
+      );
       rmSync(directory, { recursive: true, force: true, maxRetries: 5 });
     },
   };
 }
 
-function processesNaming(text: string, where: 'cmdline' | 'environ' = 'cmdline'): readonly string[] {
+function processesNaming(
+  text: string,
+  where: 'cmdline' | 'environ' = 'cmdline',
+): readonly string[] {
   if (!hasProc) return [];
   return readdirSync('/proc')
     .filter((name) => /^\d+$/.test(name))

@@ -8,13 +8,17 @@ let folder: string;
 beforeEach(() => void (folder = mkdtempSync(join(tmpdir(), 'timeline-test-'))));
 afterEach(() => rmSync(folder, { recursive: true }));
 
-const write = (page: string, cache: string) => writeTimeline(page, undefined, { XDG_CACHE_HOME: cache });
+const write = (page: string, cache: string) =>
+  writeTimeline(page, undefined, { XDG_CACHE_HOME: cache });
 
 describe('the timeline without --timeline', () => {
   it('replaces that of the last run', async () => {
     await write('earlier page', folder);
     const page = await write('later page', folder);
-    expect(readdirSync(folder, { recursive: true })).toEqual(['gardener-inplace', 'gardener-inplace/timeline.html']);
+    expect(readdirSync(folder, { recursive: true })).toEqual([
+      'gardener-inplace',
+      'gardener-inplace/timeline.html',
+    ]);
     expect(readFileSync(page, 'utf8')).toContain('later page');
   });
 

@@ -17,11 +17,16 @@ afterEach(() => {
   expect(writes.listenerCount('write')).toBe(0);
 });
 
-const slow = 'still waiting for nodes, for up to 10 minutes; while this runs, the logs are in /logs';
+const slow =
+  'still waiting for nodes, for up to 10 minutes; while this runs, the logs are in /logs';
 
 it.each<[string, (minute: number) => string, string[]]>([
   ['says nothing while there is progress', (minute) => `${minute} nodes`, ['done']],
-  ['slows down if progress takes eight minutes', (minute) => `${Math.floor(minute / 8)} nodes`, [slow, slow, slow, slow, 'done']],
+  [
+    'slows down if progress takes eight minutes',
+    (minute) => `${Math.floor(minute / 8)} nodes`,
+    [slow, slow, slow, slow, 'done'],
+  ],
   ['gives up if nothing changes', () => '1 node', [slow, 'NOT_OBSERVED']],
   ['gives up if the state only flaps', (minute) => `${minute % 2} nodes`, [slow, 'NOT_OBSERVED']],
 ])('a wait of half an hour %s', async (_, stateAt, expected) => {
@@ -34,7 +39,11 @@ it.each<[string, (minute: number) => string, string[]]>([
     return ++minute >= 30;
   };
   const lines: string[] = [];
-  const display = { showProgress: () => stateAt(minute), line: (text: string) => lines.push(text), logs: '/logs' };
+  const display = {
+    showProgress: () => stateAt(minute),
+    line: (text: string) => lines.push(text),
+    logs: '/logs',
+  };
   const end = await waitUntil(cluster, 'nodes', condition, display).then(
     () => 'done',
     (error: { code: string }) => error.code,
@@ -44,7 +53,10 @@ it.each<[string, (minute: number) => string, string[]]>([
 
 it('sees a state that lasts for two turns of the event loop after a write', async () => {
   let holds = false;
-  const waiting = waitUntil(cluster, 'a moment', () => holds, { line: () => undefined, logs: '/logs' });
+  const waiting = waitUntil(cluster, 'a moment', () => holds, {
+    line: () => undefined,
+    logs: '/logs',
+  });
   await nextTurn();
   holds = true;
   writes.emit('write');

@@ -17,7 +17,12 @@ interface Lists {
 const sorted = (names: readonly string[]): readonly string[] => [...new Set(names)].sort();
 
 const withSortedList = <T extends Listed>(node: T): T =>
-  node.status?.declaredFeatures ? { ...node, status: { ...node.status, declaredFeatures: sorted(node.status.declaredFeatures) } } : node;
+  node.status?.declaredFeatures
+    ? {
+        ...node,
+        status: { ...node.status, declaredFeatures: sorted(node.status.declaredFeatures) },
+      }
+    : node;
 
 /** The same case with every list in order. */
 const inOrder = (input: CaseInput): CaseInput => {
@@ -34,7 +39,8 @@ const inOrder = (input: CaseInput): CaseInput => {
   };
 };
 
-const isOutOfOrder = (input: CaseInput): boolean => JSON.stringify(inOrder(input)) !== JSON.stringify(input);
+const isOutOfOrder = (input: CaseInput): boolean =>
+  JSON.stringify(inOrder(input)) !== JSON.stringify(input);
 
 /** Where upstream reads a node's list as if it were sorted. */
 const readingAreas = ['match', 'filter', 'admission'];
@@ -46,7 +52,9 @@ export const differences: readonly Difference[] = [
     expected: (input) => {
       const answer = areas[input.area]?.run(inOrder(input)) as object;
       // The strict reading of a list out of order fails here as it does upstream.
-      return (input.input as Lists).op === 'map' ? { ...answer, strict: undefined, strictError: 'unknown feature' } : answer;
+      return (input.input as Lists).op === 'map'
+        ? { ...answer, strict: undefined, strictError: 'unknown feature' }
+        : answer;
     },
   },
 ];

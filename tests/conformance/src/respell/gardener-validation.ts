@@ -1,4 +1,10 @@
-import type { CloudProfile, MachineImageVersion, OperatingSystemConfig, Shoot, Worker } from '@gardener-inplace/api';
+import type {
+  CloudProfile,
+  MachineImageVersion,
+  OperatingSystemConfig,
+  Shoot,
+  Worker,
+} from '@gardener-inplace/api';
 import type { Case } from '../case-file.js';
 import { rewriteObject, type Respelled } from '../vocabulary/field.js';
 import {
@@ -24,7 +30,10 @@ const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
 
 /** Where an error points to, once the object is spelled as GEP-0031 spells it. */
 const paths: readonly (readonly [shipped: RegExp, gep: string])[] = [
-  [/(\.versions\[\d+\])\.minVersionForInPlaceUpdate$/, '$1.inPlaceUpdateConfig.minVersionForUpdate'],
+  [
+    /(\.versions\[\d+\])\.minVersionForInPlaceUpdate$/,
+    '$1.inPlaceUpdateConfig.minVersionForUpdate',
+  ],
   [/(\.versions\[\d+\])\.inPlaceUpdates\b/, '$1.inPlaceUpdateConfig'],
   [/^spec\.inPlaceUpdates\.kubelet$/, 'spec.kubeletVersion'],
   [/^spec\.inPlaceUpdates\.operatingSystemVersion$/, 'spec.osVersion'],
@@ -32,13 +41,18 @@ const paths: readonly (readonly [shipped: RegExp, gep: string])[] = [
 ];
 
 const respellPath = (field: unknown): unknown =>
-  typeof field === 'string' ? paths.reduce((path, [shipped, gep]) => path.replace(shipped, gep), field) : field;
+  typeof field === 'string'
+    ? paths.reduce((path, [shipped, gep]) => path.replace(shipped, gep), field)
+    : field;
 
 const respellExpectation = (expect: unknown): unknown =>
   isRecord(expect) && Array.isArray(expect['errors'])
     ? {
         ...expect,
-        errors: expect['errors'].map((error: Readonly<Record<string, unknown>>) => ({ ...error, field: respellPath(error['field']) })),
+        errors: expect['errors'].map((error: Readonly<Record<string, unknown>>) => ({
+          ...error,
+          field: respellPath(error['field']),
+        })),
       }
     : expect;
 
@@ -48,15 +62,32 @@ export const respell = ({ input, expect, releases }: Case): Respelled => {
   const write: Readonly<Record<string, (object: unknown) => unknown>> = {
     shoot: (object) => rewriteObject(object as Shoot, shootFields, shootWithoutCounterpart, note),
     profile: (object) => rewriteObject(object as CloudProfile, profileFields, [], note),
-    operatingSystemConfig: (object) => rewriteObject(object as OperatingSystemConfig, operatingSystemConfigFields, [], note),
-    worker: (object) => rewriteObject(object as Worker, workerFields, workerWithoutCounterpart, note),
-    versions: (list) => (list as readonly MachineImageVersion[]).map((version) => rewriteObject(version, [imageVersionField], [], note)),
+    operatingSystemConfig: (object) =>
+      rewriteObject(object as OperatingSystemConfig, operatingSystemConfigFields, [], note),
+    worker: (object) =>
+      rewriteObject(object as Worker, workerFields, workerWithoutCounterpart, note),
+    versions: (list) =>
+      (list as readonly MachineImageVersion[]).map((version) =>
+        rewriteObject(version, [imageVersionField], [], note),
+      ),
   };
   const subject = subjects[input.area] ?? 'shoot';
-  const places: Readonly<Record<string, string>> = { old: subject, new: subject, cloudProfile: 'profile' };
-  const parameters: Readonly<Record<string, string>> = { worker: 'worker', oldWorker: 'worker', newWorker: 'worker', versions: 'versions' };
+  const places: Readonly<Record<string, string>> = {
+    old: subject,
+    new: subject,
+    cloudProfile: 'profile',
+  };
+  const parameters: Readonly<Record<string, string>> = {
+    worker: 'worker',
+    oldWorker: 'worker',
+    newWorker: 'worker',
+    versions: 'versions',
+  };
 
-  const rewriteMembers = (members: Readonly<Record<string, unknown>>, kinds: Readonly<Record<string, string>>) =>
+  const rewriteMembers = (
+    members: Readonly<Record<string, unknown>>,
+    kinds: Readonly<Record<string, string>>,
+  ) =>
     Object.fromEntries(
       Object.entries(members).map(([name, value]) => {
         const kind = Object.hasOwn(kinds, name) ? kinds[name] : undefined;

@@ -22,13 +22,15 @@ import {
 import type { FieldWithoutCounterpart, SpelledField } from './field.js';
 
 const sameJson = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
-const operationOf = (shoot: Shoot): string | undefined => shoot.metadata?.annotations?.[operations.annotation];
+const operationOf = (shoot: Shoot): string | undefined =>
+  shoot.metadata?.annotations?.[operations.annotation];
 
 /** Fields that GEP-0031 spells differently, in Shoots. */
 export const shootFields: readonly SpelledField<Shoot>[] = [
   {
     name: 'status.inPlaceUpdates.pendingWorkerUpdates',
-    keptBecause: 'the two lists become one, and the strategies of the pools do not tell which name came from which',
+    keptBecause:
+      'the two lists become one, and the strategies of the pools do not tell which name came from which',
     isIn: (shoot) => shoot.status?.inPlaceUpdates?.pendingWorkerUpdates !== undefined,
     rewrite: (shoot) => {
       const before = pendingWorkersOf(shoot).value;
@@ -38,9 +40,13 @@ export const shootFields: readonly SpelledField<Shoot>[] = [
   },
   {
     name: 'operation force-in-place-update',
-    keptBecause: 'in a list or with surrounding spaces it is read as a different operation; GEP-0031 has its own annotation',
+    keptBecause:
+      'in a list or with surrounding spaces it is read as a different operation; GEP-0031 has its own annotation',
     isIn: (shoot) => operationOf(shoot)?.includes(operations.force) === true,
-    rewrite: (shoot) => (operationOf(shoot) === operations.force ? writeForce(shoot, isUpdateForced(shoot).value, 'gep') : undefined),
+    rewrite: (shoot) =>
+      operationOf(shoot) === operations.force
+        ? writeForce(shoot, isUpdateForced(shoot).value, 'gep')
+        : undefined,
   },
 ];
 
@@ -57,7 +63,10 @@ const rewriteVersion = (version: MachineImageVersion): MachineImageVersion =>
 export const profileFields: readonly SpelledField<CloudProfile>[] = [
   {
     name: imageVersionField.name,
-    isIn: (profile) => (profile.spec?.machineImages ?? []).some(({ versions }) => (versions ?? []).some(imageVersionField.isIn)),
+    isIn: (profile) =>
+      (profile.spec?.machineImages ?? []).some(({ versions }) =>
+        (versions ?? []).some(imageVersionField.isIn),
+      ),
     rewrite: (profile) => ({
       ...profile,
       spec: {
@@ -83,7 +92,9 @@ export const workerFields: readonly SpelledField<Worker>[] = [
       spec: {
         ...worker.spec,
         pools: worker.spec.pools.map((pool) =>
-          hasKubeletConfig(pool) ? writeKubeletConfig(pool, kubeletConfigOf(pool).value, 'gep') : pool,
+          hasKubeletConfig(pool)
+            ? writeKubeletConfig(pool, kubeletConfigOf(pool).value, 'gep')
+            : pool,
         ),
       },
     }),
@@ -107,8 +118,12 @@ export const operatingSystemConfigFields: readonly SpelledField<OperatingSystemC
 export const shootWithoutCounterpart: readonly FieldWithoutCounterpart<Shoot>[] = [
   {
     name: 'workers[].machineControllerManager',
-    keptBecause: 'GEP-0031 has neither a time limit for an in-place update nor the health timeout switch',
-    isIn: (shoot) => (shoot.spec?.provider?.workers ?? []).some((worker) => worker.machineControllerManager !== undefined),
+    keptBecause:
+      'GEP-0031 has neither a time limit for an in-place update nor the health timeout switch',
+    isIn: (shoot) =>
+      (shoot.spec?.provider?.workers ?? []).some(
+        (worker) => worker.machineControllerManager !== undefined,
+      ),
   },
 ];
 

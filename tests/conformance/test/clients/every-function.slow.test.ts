@@ -10,21 +10,30 @@ jest.spyOn(console, 'warn').mockImplementation(() => undefined);
 
 type Call = (objects: Objects) => unknown;
 
-const calls = [apiCalls, stateMachineCalls, featureCalls, workerPoolCalls, validationCalls].flatMap((table) => Object.entries<Call>(table));
+const calls = [apiCalls, stateMachineCalls, featureCalls, workerPoolCalls, validationCalls].flatMap(
+  (table) => Object.entries<Call>(table),
+);
 const stages = rollout();
 
 function frozen<T>(value: T): T {
-  if (typeof value === 'object' && value !== null) Object.values(Object.freeze(value)).forEach(frozen);
+  if (typeof value === 'object' && value !== null)
+    Object.values(Object.freeze(value)).forEach(frozen);
   return value;
 }
 
 /** The objects of any stage, with each of their times moved by some seconds. */
 const anyObjects = fc
-  .tuple(fc.constantFrom(...stages), fc.array(fc.oneof(fc.constant(0), fc.integer({ min: -10_000, max: 10_000 })), { minLength: 1 }))
+  .tuple(
+    fc.constantFrom(...stages),
+    fc.array(fc.oneof(fc.constant(0), fc.integer({ min: -10_000, max: 10_000 })), { minLength: 1 }),
+  )
   .map(([stage, shifts]) => {
     let count = 0;
     const moved = (_: string, time: string): string =>
-      JSON.stringify(new Date(Date.parse(time) + 1000 * shifts[count++ % shifts.length]!)).replace('.000Z', 'Z');
+      JSON.stringify(new Date(Date.parse(time) + 1000 * shifts[count++ % shifts.length]!)).replace(
+        '.000Z',
+        'Z',
+      );
     return JSON.parse(JSON.stringify(stage).replace(quotedTime, moved)) as Objects;
   });
 
@@ -74,7 +83,10 @@ function* damaged(value: unknown, path: string): Generator<readonly [unknown, st
   if (typeof value !== 'object' || value === null) return;
   for (const [key, member] of Object.entries(value))
     for (const [other, place] of damaged(member, `${path}.${key}`))
-      yield [Array.isArray(value) ? value.with(Number(key), other) : { ...value, [key]: other }, place];
+      yield [
+        Array.isArray(value) ? value.with(Number(key), other) : { ...value, [key]: other },
+        place,
+      ];
 }
 
 /** Every fourth damage, which gives each place three or four of the 13 kinds of junk. FULL_MATRIX=1 tries all. */
@@ -83,7 +95,9 @@ const sampleOf = <Damage>(all: Iterable<Damage>): Damage[] =>
 
 function argumentsOf(call: Call): readonly (keyof Objects)[] {
   const used = new Set<keyof Objects>();
-  call(new Proxy(plain, { get: (objects, name: keyof Objects) => used.add(name) && objects[name] }));
+  call(
+    new Proxy(plain, { get: (objects, name: keyof Objects) => used.add(name) && objects[name] }),
+  );
   return [...used];
 }
 
@@ -93,31 +107,45 @@ describe('whatever an object holds', () => {
   it('a time at the end of what a Date can hold is planned with, also inside an annotation', () => {
     for (const text of new Set(stages.map((stage) => JSON.stringify(stage))))
       for (const { index } of text.matchAll(new RegExp(now, 'g'))) {
-        const objects = JSON.parse(text.slice(0, index) + lastDate.toISOString() + text.slice(index + now.length)) as Objects;
+        const objects = JSON.parse(
+          text.slice(0, index) + lastDate.toISOString() + text.slice(index + now.length),
+        ) as Objects;
         expect(() => stateMachineCalls.explain!({ ...objects, now })).not.toThrow();
       }
   });
 
   // These two only repeat the plan that `explain` makes.
-  it.each(calls.filter(([name]) => name !== 'planPool' && name !== 'planRollout'))('%s does not throw', (_, call) => {
-    const thrown = new Map<string, string>();
-    for (const name of argumentsOf(call).filter((each) => each !== 'now'))
-      for (const [object, place] of sampleOf(damaged(draining[name], name))) {
-        // A missing object is the caller's mistake, and may be a TypeError.
-        if (typeof object !== 'object' || object === null || Array.isArray(object) || object instanceof Date) continue;
-        try {
-          call({ ...draining, [name]: object });
-        } catch (error) {
-          thrown.set(String((error as Error).stack?.split('\n', 4).join(' ')), place);
+  it.each(calls.filter(([name]) => name !== 'planPool' && name !== 'planRollout'))(
+    '%s does not throw',
+    (_, call) => {
+      const thrown = new Map<string, string>();
+      for (const name of argumentsOf(call).filter((each) => each !== 'now'))
+        for (const [object, place] of sampleOf(damaged(draining[name], name))) {
+          // A missing object is the caller's mistake, and may be a TypeError.
+          if (
+            typeof object !== 'object' ||
+            object === null ||
+            Array.isArray(object) ||
+            object instanceof Date
+          )
+            continue;
+          try {
+            call({ ...draining, [name]: object });
+          } catch (error) {
+            thrown.set(String((error as Error).stack?.split('\n', 4).join(' ')), place);
+          }
         }
-      }
-    expect([...thrown]).toEqual([]);
-  });
+      expect([...thrown]).toEqual([]);
+    },
+  );
 });
 
 describe('a now that is not a time', () => {
   // These two take the time of the cordon, which comes from an object.
-  const timed = calls.filter(([name, call]) => argumentsOf(call).includes('now') && name !== 'podsToDrain' && name !== 'staysBecause');
+  const timed = calls.filter(
+    ([name, call]) =>
+      argumentsOf(call).includes('now') && name !== 'podsToDrain' && name !== 'staysBecause',
+  );
 
   it.each(timed)('is a TypeError in %s', (_, call) => {
     for (const bad of ['', 'today', '1', Date.parse(now), null, new Date(Number.NaN)]) {

@@ -1,7 +1,13 @@
 // Never run. It compiles only if every function that takes a node or a pod takes those of client-node without a cast.
 // The suite newer-node also compiles it against the tarballs, with both majors of client-node.
 import * as handlers from '@gardener-inplace/admission-handlers';
-import { annotationsOf, controllerOf, isControlPlaneNode, nameOf, selectsNode } from '@gardener-inplace/api/helpers';
+import {
+  annotationsOf,
+  controllerOf,
+  isControlPlaneNode,
+  nameOf,
+  selectsNode,
+} from '@gardener-inplace/api/helpers';
 import * as features from '@gardener-inplace/declared-features';
 import * as nodeAgent from '@gardener-inplace/node-agent';
 import { decodeNode, lint, transitionNode } from '@gardener-inplace/node-state';
@@ -55,7 +61,11 @@ handlers.inPlacePoolHandler(() => ({ nodes }));
 handlers.judgeInPlacePool(other, { nodes });
 
 // declared-features
-features.admit({ operation: 'UPDATE', resource: 'pods', object: pod, oldObject: pod }, { nodes: index }, other);
+features.admit(
+  { operation: 'UPDATE', resource: 'pods', object: pod, oldObject: pod },
+  { nodes: index },
+  other,
+);
 features.admitPod(pod, other);
 features.classifyNodeUpdate(node, node, other);
 features.createNodeFeatureIndex(nodes).update(node);
@@ -133,13 +143,20 @@ machines.readSnapshot(pool);
 machines.rehearse(pool);
 machines.statusOfPool(pool, other, other);
 machines.viewPool(pool);
-plainNodes.describeNodesLease(other, { ...rest((_: Parameters<typeof plainNodes.describeNodesLease>[1]) => _, 'nodes'), nodes });
+plainNodes.describeNodesLease(other, {
+  ...rest((_: Parameters<typeof plainNodes.describeNodesLease>[1]) => _, 'nodes'),
+  nodes,
+});
 plainNodes.planInPlacePool(inPlacePool, other);
 plainNodes.planOrphanedNodes(nodes, other, other);
 plainNodes.readNodesLease(other, nodes);
 reading.awaitedWorkloads(pool);
 reading.createPodReader()(pod);
-void reading.readNeededPods(pool, other, { list: async () => pods, selectorOf: other, volumes: other });
+void reading.readNeededPods(pool, other, {
+  list: async () => pods,
+  selectorOf: other,
+  volumes: other,
+});
 reading.readObject('Node', node);
 reading.readObject('Pod', pod);
 reading.trimPod(pod);
@@ -162,10 +179,16 @@ void nodeAgent.runNodeAgent({ ports: { ...ports, api }, nodeName: other, signal:
 
 // simulation and test-cluster
 declare const cluster: TestCluster;
-simulation.judgeSigningRequest({ ...rest(simulation.judgeSigningRequest, 'node'), node: () => node });
+simulation.judgeSigningRequest({
+  ...rest(simulation.judgeSigningRequest, 'node'),
+  node: () => node,
+});
 simulation.startKubelets(other, other).join(node, other);
 simulation.startMachineProvider(
-  { ...rest(simulation.startMachineProvider, 'inventory'), inventory: [{ node, boot: other, release: other }] },
+  {
+    ...rest(simulation.startMachineProvider, 'inventory'),
+    inventory: [{ node, boot: other, release: other }],
+  },
   other,
 );
 cluster.store.put(other, node);

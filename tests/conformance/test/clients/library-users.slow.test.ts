@@ -1,6 +1,18 @@
 import { type Input, type Secret, toPlain } from '@gardener-inplace/api';
-import { admitPod, feasibleNodes, preflight, strandedPods } from '@gardener-inplace/declared-features';
-import { encodeEffects, planDrain, planPool, planRollout, poolSnapshots, resolvePolicy } from '@gardener-inplace/state-machine';
+import {
+  admitPod,
+  feasibleNodes,
+  preflight,
+  strandedPods,
+} from '@gardener-inplace/declared-features';
+import {
+  encodeEffects,
+  planDrain,
+  planPool,
+  planRollout,
+  poolSnapshots,
+  resolvePolicy,
+} from '@gardener-inplace/state-machine';
 import { startTestCluster } from '@gardener-inplace/test-cluster';
 import { buildMachineDeployments, inPlaceHash } from '@gardener-inplace/worker-pool';
 import { describe, expect, it } from '@jest/globals';
@@ -9,7 +21,13 @@ import { fromClient, now, plain, snapshotOf } from './objects.js';
 import { conduct, createMachine, inNewCluster } from './own-controller.js';
 
 const snapshot = snapshotOf(plain);
-const drain = { evictions: {}, force: undefined, limits: { attemptMilliseconds: 60_000, evictions: 3 }, now, maximumParallel: 1 };
+const drain = {
+  evictions: {},
+  force: undefined,
+  limits: { attemptMilliseconds: 60_000, evictions: 3 },
+  now,
+  maximumParallel: 1,
+};
 
 describe('a program that uses client-node', () => {
   it('connects to the test cluster, and gets its own nodes back from a filter', async () => {
@@ -21,7 +39,9 @@ describe('a program that uses client-node', () => {
       await core.createNode({ body: { metadata: { name: 'node-1' } } });
       const { items } = await core.listNode();
       const feasible: readonly V1Node[] = feasibleNodes({}, items, { version: '1.36.1' });
-      expect(feasible.map((node) => [node.metadata?.name, node === items[0]])).toEqual([['node-1', true]]);
+      expect(feasible.map((node) => [node.metadata?.name, node === items[0]])).toEqual([
+        ['node-1', true],
+      ]);
     } finally {
       await cluster.stop();
     }
@@ -43,7 +63,9 @@ describe('a program that uses client-node', () => {
   });
 
   it('converts a Secret', () => {
-    const secret: Input<Secret> = Object.assign(new V1Secret(), { metadata: { creationTimestamp: new Date(now) } });
+    const secret: Input<Secret> = Object.assign(new V1Secret(), {
+      metadata: { creationTimestamp: new Date(now) },
+    });
     expect(toPlain<Secret>(secret)).toStrictEqual({ metadata: { creationTimestamp: now } });
   });
 });
@@ -55,19 +77,39 @@ describe('options', () => {
     ['planPool: now is required', () => planPool(snapshot, {}, undefined as never)],
     ['planRollout: now is required', () => planRollout(snapshot, {}, { time: now } as never)],
     ['"machineSets" is required', () => planPool({ ...withoutSets, sets } as never, {}, now)],
-    ['"deployments", "machineSets", "machines" are required', () => poolSnapshots({ nodes: [] } as never)],
-    ['"maximumParallel" is required', () => planDrain({ ...drain, pods: [], maximumParallel: undefined as never })],
+    [
+      '"deployments", "machineSets", "machines" are required',
+      () => poolSnapshots({ nodes: [] } as never),
+    ],
+    [
+      '"maximumParallel" is required',
+      () => planDrain({ ...drain, pods: [], maximumParallel: undefined as never }),
+    ],
     ['"owner" is required', () => encodeEffects({}, [], { vocabulary: 'gep', now } as never)],
     [
       'preflight: the option "change" is required. Got: nodes, pods, changes.',
       () => preflight({ nodes: [], pods: [], changes: [] } as never),
     ],
-    ['"kubernetesVersion" is required', () => strandedPods({ nodes: [], allNodes: [], podsOf: () => [] } as never)],
-    ['"declaredFeatures" is required', () => admitPod({}, { version: '1.36.1', features: [] } as never)],
-    ['"poolName" is required', () => inPlaceHash({ pool: 'a', kubernetesVersion: '1.36.1' } as never)],
+    [
+      '"kubernetesVersion" is required',
+      () => strandedPods({ nodes: [], allNodes: [], podsOf: () => [] } as never),
+    ],
+    [
+      '"declaredFeatures" is required',
+      () => admitPod({}, { version: '1.36.1', features: [] } as never),
+    ],
+    [
+      '"poolName" is required',
+      () => inPlaceHash({ pool: 'a', kubernetesVersion: '1.36.1' } as never),
+    ],
     [
       '"technicalID" is required',
-      () => buildMachineDeployments({ worker: plain.worker, pool: plain.workerPool, technicalId: 'a' } as never),
+      () =>
+        buildMachineDeployments({
+          worker: plain.worker,
+          pool: plain.workerPool,
+          technicalId: 'a',
+        } as never),
     ],
   ])('that are missing or misspelt are a TypeError: %s', (message, call) => {
     expect(call).toThrow(TypeError);
@@ -75,10 +117,14 @@ describe('options', () => {
   });
 
   it('that are unknown are ignored', () => {
-    expect(planPool({ ...snapshot, events: [] } as never, { colour: 'red' } as never, now)).toEqual(planPool(snapshot, {}, now));
+    expect(planPool({ ...snapshot, events: [] } as never, { colour: 'red' } as never, now)).toEqual(
+      planPool(snapshot, {}, now),
+    );
   });
 
   it('that are undefined keep their default', () => {
-    expect(resolvePolicy({ owner: undefined, drainTimeoutMilliseconds: undefined } as never)).toEqual(resolvePolicy({}));
+    expect(
+      resolvePolicy({ owner: undefined, drainTimeoutMilliseconds: undefined } as never),
+    ).toEqual(resolvePolicy({}));
   });
 });

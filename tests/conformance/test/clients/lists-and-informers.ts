@@ -6,7 +6,13 @@ import { type Input, marks, type Node, type Pod, resources } from '@gardener-inp
 import { createNodeFeatureIndex, requiredForScheduling } from '@gardener-inplace/declared-features';
 import { createKubeClient } from '@gardener-inplace/kube-runtime';
 import { decodeNode, transitionNode } from '@gardener-inplace/node-state';
-import { CoreV1Api, KubeConfig, makeInformer, type V1Node, type V1Pod } from '@kubernetes/client-node';
+import {
+  CoreV1Api,
+  KubeConfig,
+  makeInformer,
+  type V1Node,
+  type V1Pod,
+} from '@kubernetes/client-node';
 
 interface Objects {
   readonly nodes: readonly Input<Node>[];
@@ -32,19 +38,37 @@ console.warn = (warning: unknown) => void warnings.push(String(warning));
 async function createObjects(prefix: string): Promise<void> {
   const conditions = [{ type: 'Ready', status: 'True', lastTransitionTime: now }];
   const declaredFeatures = [resizing, restarting, 'VolumeBindMountOptions'];
-  await raw.create(resources.nodes, { metadata: { name: `${prefix}-new` }, status: { conditions, declaredFeatures } });
+  await raw.create(resources.nodes, {
+    metadata: { name: `${prefix}-new` },
+    status: { conditions, declaredFeatures },
+  });
   await raw.create(resources.nodes, {
     metadata: { name: `${prefix}-old`, labels: { [marks.candidate]: 'true' } },
-    status: { conditions: [...conditions, { type: 'InPlaceUpdate', status: 'True', reason: 'UpdateCandidate', lastTransitionTime: now }] },
+    status: {
+      conditions: [
+        ...conditions,
+        {
+          type: 'InPlaceUpdate',
+          status: 'True',
+          reason: 'UpdateCandidate',
+          lastTransitionTime: now,
+        },
+      ],
+    },
   });
   const createPod = (name: string, container: object) =>
     raw.create(resources.pods, {
       metadata: { name: `${prefix}-${name}`, namespace: 'default' },
-      spec: { containers: [{ name: 'app', image: 'app', ...container }], volumes: [{ name: 'data', emptyDir: {} }] },
+      spec: {
+        containers: [{ name: 'app', image: 'app', ...container }],
+        volumes: [{ name: 'data', emptyDir: {} }],
+      },
     });
   const rule = { action: 'RestartAllContainers', exitCodes: { operator: 'In', values: [42] } };
   await createPod('restarts', { restartPolicy: 'Never', restartPolicyRules: [rule] });
-  await createPod('mounts', { volumeMounts: [{ name: 'data', mountPath: '/data', bindMountOptions: ['noexec'] }] });
+  await createPod('mounts', {
+    volumeMounts: [{ name: 'data', mountPath: '/data', bindMountOptions: ['noexec'] }],
+  });
 }
 
 async function mayResize(nodes: Objects['nodes'], nodeName: string): Promise<boolean | undefined> {
@@ -66,37 +90,63 @@ async function mayResize(nodes: Objects['nodes'], nodeName: string): Promise<boo
     oldObject: podWith(1, '1'),
     object: podWith(2, '2'),
   } as const;
-  const review = await answerReview({ apiVersion: 'admission.k8s.io/v1', kind: 'AdmissionReview', request }, handler);
+  const review = await answerReview(
+    { apiVersion: 'admission.k8s.io/v1', kind: 'AdmissionReview', request },
+    handler,
+  );
   return review.response?.allowed;
 }
 
 const questions: Readonly<Record<string, (objects: Objects) => unknown>> = {
   decodeNode: ({ nodes }) => nodes.map((node) => decodeNode(node)),
   // The patched node in the result holds only what the client gave, and the items of its lists have no kind.
-  transitionNode: ({ nodes }) => nodes.map((node) => ({ ...transitionNode(node, 'slot-granted', { now, target: 'v2' }), node: undefined })),
-  createNodeFeatureIndex: ({ nodes }) => createNodeFeatureIndex(nodes).feasible([restarting]).toArray().map(nameOf),
-  declaredFeaturesHandler: ({ nodes }) => Promise.all(nodes.map((node) => mayResize(nodes, nameOf(node)))),
-  'requiredForScheduling 1.36': ({ pods }) => pods.map((pod) => requiredForScheduling(pod, '1.36.2')),
-  'requiredForScheduling 1.37': ({ pods }) => pods.map((pod) => requiredForScheduling(pod, '1.37.2')),
+  transitionNode: ({ nodes }) =>
+    nodes.map((node) => ({
+      ...transitionNode(node, 'slot-granted', { now, target: 'v2' }),
+      node: undefined,
+    })),
+  createNodeFeatureIndex: ({ nodes }) =>
+    createNodeFeatureIndex(nodes).feasible([restarting]).toArray().map(nameOf),
+  declaredFeaturesHandler: ({ nodes }) =>
+    Promise.all(nodes.map((node) => mayResize(nodes, nameOf(node)))),
+  'requiredForScheduling 1.36': ({ pods }) =>
+    pods.map((pod) => requiredForScheduling(pod, '1.36.2')),
+  'requiredForScheduling 1.37': ({ pods }) =>
+    pods.map((pod) => requiredForScheduling(pod, '1.37.2')),
 };
 
 /** Asks every question about the objects that `createObjects` made for this prefix. */
-async function compare(prefix: string, typed: { readonly nodes: readonly V1Node[]; readonly pods: readonly V1Pod[] }): Promise<void> {
+async function compare(
+  prefix: string,
+  typed: { readonly nodes: readonly V1Node[]; readonly pods: readonly V1Pod[] },
+): Promise<void> {
   const own = ({ nodes, pods }: Objects): Objects => ({
-    nodes: nodes.filter((node) => nameOf(node).startsWith(prefix)).sort((a, b) => nameOf(a).localeCompare(nameOf(b))),
-    pods: pods.filter((pod) => nameOf(pod).startsWith(prefix)).sort((a, b) => nameOf(a).localeCompare(nameOf(b))),
+    nodes: nodes
+      .filter((node) => nameOf(node).startsWith(prefix))
+      .sort((a, b) => nameOf(a).localeCompare(nameOf(b))),
+    pods: pods
+      .filter((pod) => nameOf(pod).startsWith(prefix))
+      .sort((a, b) => nameOf(a).localeCompare(nameOf(b))),
   });
-  const json = { nodes: (await raw.list<Node>(resources.nodes)).items, pods: (await raw.list<Pod>(resources.pods)).items };
+  const json = {
+    nodes: (await raw.list<Node>(resources.nodes)).items,
+    pods: (await raw.list<Pod>(resources.pods)).items,
+  };
   for (const [question, ask] of Object.entries(questions)) {
     const expected = await ask(own(json));
     const answer = await ask(own(typed));
-    console.log(JSON.stringify({ source: prefix, question, expected, answer, warnings: warnings.splice(0) }));
+    console.log(
+      JSON.stringify({ source: prefix, question, expected, answer, warnings: warnings.splice(0) }),
+    );
   }
 }
 
 async function withLists(): Promise<void> {
   await createObjects('listed');
-  await compare('listed', { nodes: (await core.listNode()).items, pods: (await core.listPodForAllNamespaces()).items });
+  await compare('listed', {
+    nodes: (await core.listNode()).items,
+    pods: (await core.listPodForAllNamespaces()).items,
+  });
 }
 
 async function withInformers(): Promise<void> {

@@ -10,14 +10,26 @@ import { fromClient, now, type Objects, plain, snapshotOf } from './objects.js';
 // client-node 1 drops declaredFeatures, which this node does not have.
 jest.spyOn(console, 'warn').mockReturnValue();
 
-const annotations = { [marks.hostReport]: JSON.stringify({ revision: 'pool:a:1', state: 'outdated', at: now }) };
+const annotations = {
+  [marks.hostReport]: JSON.stringify({ revision: 'pool:a:1', state: 'outdated', at: now }),
+};
 const reported: Objects = { ...plain, node: structuredClone(plain.node) };
 reported.node.metadata!.annotations = annotations;
-const pool: InPlacePool = { metadata: { name: 'a' }, spec: { nodeSelector: {}, target: 'v2', upToDate: ['true'] } };
+const pool: InPlacePool = {
+  metadata: { name: 'a' },
+  spec: { nodeSelector: {}, target: 'v2', upToDate: ['true'] },
+};
 
 function neededPods(objects: Objects, about: 'drains' | 'reports') {
-  const source = { list: async () => [objects.pod], selectorOf: async () => undefined, volumes: async () => [] };
-  const nodes = ['node-1', 'node-2'].map((name) => ({ status: objects.node.status, metadata: { name, labels: { [marks.pool]: 'a' } } }));
+  const source = {
+    list: async () => [objects.pod],
+    selectorOf: async () => undefined,
+    volumes: async () => [],
+  };
+  const nodes = ['node-1', 'node-2'].map((name) => ({
+    status: objects.node.status,
+    metadata: { name, labels: { [marks.pool]: 'a' } },
+  }));
   return readNeededPods({ ...snapshotOf(objects), nodes }, { about, now }, source);
 }
 
@@ -33,12 +45,21 @@ async function storedTaints({ node }: Objects): Promise<unknown> {
 it.each<[string, (objects: Objects) => unknown]>([
   [
     'extenderRoute',
-    ({ node, pod }) => extenderRoute({ version: '1.36.1' }, new Map([['node-1', node]]))({ Pod: pod, NodeNames: ['node-1'] }),
+    ({ node, pod }) =>
+      extenderRoute(
+        { version: '1.36.1' },
+        new Map([['node-1', node]]),
+      )({ Pod: pod, NodeNames: ['node-1'] }),
   ],
   ['assignmentOf', ({ node }) => assignmentOf(node, [pool])],
   ['hostReportOf', ({ node }) => hostReportOf(node)],
   ['poolView', ({ node }) => poolView(node, 'a', true).node],
-  ['createPodReader', ({ pod }) => createPodReader({ needsFeatures: ({ status }) => typeof status?.startTime === 'string' })(pod).value],
+  [
+    'createPodReader',
+    ({ pod }) =>
+      createPodReader({ needsFeatures: ({ status }) => typeof status?.startTime === 'string' })(pod)
+        .value,
+  ],
   ['readNeededPods for drains', (objects) => neededPods(objects, 'drains')],
   ['readNeededPods for reports', (objects) => neededPods(objects, 'reports')],
   ['store.put', storedTaints],

@@ -15,25 +15,51 @@ export const stateMachineCalls: Calls<typeof states> = {
   readMarks: ({ node }) => states.readMarks(node),
   attemptPatch: ({ node }) => states.attemptPatch(node, attempt),
   resultPatch: ({ node }) => states.resultPatch(node, 'shipped', { result: 'successful', attempt }),
-  mergeCondition: ({ node }) => states.mergeCondition(node?.status?.conditions?.[0], { type: 'Ready', status: 'True' }),
-  encodeEffects: ({ node, now }) => states.transitions.map(({ then }) => states.encodeEffects(node, then, { ...context, now })),
+  mergeCondition: ({ node }) =>
+    states.mergeCondition(node?.status?.conditions?.[0], { type: 'Ready', status: 'True' }),
+  encodeEffects: ({ node, now }) =>
+    states.transitions.map(({ then }) => states.encodeEffects(node, then, { ...context, now })),
   isNews: ({ node }) => states.isNews(plain.node, node),
   covers: ({ pod, budget }) => states.covers(budget, pod),
   drainBlockers: ({ pod, budget }) => states.drainBlockers([pod], [budget, budget]),
   isImpossible: ({ budget }) => states.isImpossible(budget),
   forceReason: ({ node, machine, now }) =>
-    states.forceReason({ machine, node, since, now, timeoutMilliseconds: 60_000, isMeltdown: false }),
-  planDrain: ({ pod, now }) => states.planDrain({ pods: [pod], evictions: {}, force: undefined, limits, now, maximumParallel: 1 }),
+    states.forceReason({
+      machine,
+      node,
+      since,
+      now,
+      timeoutMilliseconds: 60_000,
+      isMeltdown: false,
+    }),
+  planDrain: ({ pod, now }) =>
+    states.planDrain({
+      pods: [pod],
+      evictions: {},
+      force: undefined,
+      limits,
+      now,
+      maximumParallel: 1,
+    }),
   podsToDrain: ({ pod, now }) => states.podsToDrain([pod], now),
   staysBecause: ({ pod, now }) => states.staysBecause(pod, now),
   exclusiveClaims: ({ pod }) => states.exclusiveClaims([pod]),
   leftAttached: ({ node, pod }) => states.leftAttached(node, [pod], { 'default/data': 'disk' }),
   isHealthy: ({ node, machine }) => states.isHealthy(machine, node),
   judgeHealth: ({ node, machine, now }) =>
-    states.judgeHealth({ machine, node, now, healthTimeoutMilliseconds: 1, machines: [machine], missing: 0, isMeltdown: false }),
+    states.judgeHealth({
+      machine,
+      node,
+      now,
+      healthTimeoutMilliseconds: 1,
+      machines: [machine],
+      missing: 0,
+      isMeltdown: false,
+    }),
   isPreserved: ({ machine, now }) => states.isPreserved(machine, now),
   isAwayForUpdate: ({ node, machine }) => states.isAwayForUpdate(node, machine),
-  deletionOrder: ({ deployment, machine, now }) => states.deletionOrder([machine, plain.machine], now, deployment),
+  deletionOrder: ({ deployment, machine, now }) =>
+    states.deletionOrder([machine, plain.machine], now, deployment),
   leadersOf: ({ lease, now }) => states.leadersOf([lease], now),
   agentSecretOf: (all) => states.agentSecretOf(snapshotOf(all)),
   needsChecksum: (all) => states.needsChecksum(snapshotOf(all)),
@@ -54,7 +80,8 @@ export const stateMachineCalls: Calls<typeof states> = {
   recordHolder: ({ deployment }) => states.recordHolder([deployment]),
   hashOfSet: ({ set }) => states.hashOfSet(set),
   machineNameOf: ({ set }) => states.machineNameOf(set, 1),
-  isSameTemplate: ({ deployment }) => states.isSameTemplate(deployment?.spec?.template, plain.deployment.spec.template),
+  isSameTemplate: ({ deployment }) =>
+    states.isSameTemplate(deployment?.spec?.template, plain.deployment.spec.template),
 };
 
 const component = { version: '1.36.1', declaredFeatures: [] };
@@ -75,10 +102,17 @@ export const featureCalls: Calls<typeof features> = {
   ],
   requiredForUpdate: ({ pod }) => features.requiredForUpdate(plain.pod, pod, '1.36.1'),
   matchNode: ({ node }) => features.matchNode(required, node),
-  createNodeFeatureIndex: ({ node }) => features.createNodeFeatureIndex([node]).explain(required).message,
+  createNodeFeatureIndex: ({ node }) =>
+    features.createNodeFeatureIndex([node]).explain(required).message,
   strandedPods: ({ node, pod }) =>
-    features.strandedPods({ nodes: [node], allNodes: [node], podsOf: () => [pod], kubernetesVersion: '1.36.1' }),
-  preflight: ({ node, pod }) => features.preflight({ nodes: [node], pods: [pod], change: { kubeletVersion: '1.37.0' } }),
+    features.strandedPods({
+      nodes: [node],
+      allNodes: [node],
+      podsOf: () => [pod],
+      kubernetesVersion: '1.36.1',
+    }),
+  preflight: ({ node, pod }) =>
+    features.preflight({ nodes: [node], pods: [pod], change: { kubeletVersion: '1.37.0' } }),
   preFilter: ({ pod }) => features.preFilter(pod, component),
   podSignature: ({ pod }) => features.podSignature(pod, component),
   admitPod: ({ pod }) => features.admitPod(pod, component),
@@ -90,7 +124,13 @@ export const featureCalls: Calls<typeof features> = {
   nodeQueueingHint: ({ node }) => features.nodeQueueingHint(plain.node, node),
   podQueueingHint: ({ pod }) => features.podQueueingHint(pod, plain.pod, pod, component),
   extenderFilter: ({ node, pod }) =>
-    [pod, {}].map((Pod) => features.extenderFilter({ Pod, Nodes: { items: [node] } }, component, new Map([['node-1', node]]))),
+    [pod, {}].map((Pod) =>
+      features.extenderFilter(
+        { Pod, Nodes: { items: [node] } },
+        component,
+        new Map([['node-1', node]]),
+      ),
+    ),
   admit: ({ node, pod }) =>
     features.admit(
       { operation: 'UPDATE', resource: 'pods', object: pod, oldObject: plain.pod },

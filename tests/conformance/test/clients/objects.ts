@@ -33,7 +33,9 @@ function valueOf<T>(result: api.Result<T>): T {
 }
 
 export const now = '2026-11-30T12:00:00Z';
-const file = load(readFileSync(new URL('objects.yaml', import.meta.url), 'utf8'), { schema: CORE_SCHEMA }) as Objects;
+const file = load(readFileSync(new URL('objects.yaml', import.meta.url), 'utf8'), {
+  schema: CORE_SCHEMA,
+}) as Objects;
 const pool = file.shoot.spec.provider.workers![0]!;
 const worker = valueOf(buildWorker({ shoot: file.shoot }));
 
@@ -73,8 +75,15 @@ export function rollout(): readonly Objects[] {
     } = snapshot;
     const { ready, result, target = '' } = readiness(node);
     const attempt = { target, bootID: 'b', started: now, ended: now };
-    if (ready && result === undefined) world.change('nodes', 'node-1', resultPatch(node, 'shipped', { result: 'successful', attempt }));
-    else for (const { writes } of planPool(snapshot, {}, now)) writes.every((write) => world.perform(write, now));
+    if (ready && result === undefined)
+      world.change(
+        'nodes',
+        'node-1',
+        resultPatch(node, 'shipped', { result: 'successful', attempt }),
+      );
+    else
+      for (const { writes } of planPool(snapshot, {}, now))
+        writes.every((write) => world.perform(write, now));
     return {
       ...plain,
       deployment: deployments[0],
@@ -90,9 +99,11 @@ export function rollout(): readonly Objects[] {
 export const quotedTime = /(?<!\\)"(\d{4}-\d\d-\d\dT[\d:.]+Z)"/g;
 
 /** As js-yaml reads the objects from a file whose times have no quotes. */
-export const fromYaml = (objects: Objects): Objects => load(JSON.stringify(objects).replace(quotedTime, ' $1 ')) as Objects;
+export const fromYaml = (objects: Objects): Objects =>
+  load(JSON.stringify(objects).replace(quotedTime, ' $1 ')) as Objects;
 
-const deserialized = <T extends { kind?: string }>(object: T): T => ObjectSerializer.deserialize(object, `V1${object.kind}`, '') as T;
+const deserialized = <T extends { kind?: string }>(object: T): T =>
+  ObjectSerializer.deserialize(object, `V1${object.kind}`, '') as T;
 
 /** As client-node provides them: built-in kinds are class instances with Dates and undefined members. */
 export const fromClient = (objects: Objects): Objects => ({

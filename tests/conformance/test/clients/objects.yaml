@@ -14,7 +14,10 @@ shoot:
     region: eu
     kubernetes: { version: 1.36.1, kubelet: { kubeReserved: { cpu: 80m } } }
     maintenance:
-      { autoUpdate: { kubernetesVersion: true, machineImageVersion: true }, timeWindow: { begin: 220000+0000, end: 230000+0000 } }
+      {
+        autoUpdate: { kubernetesVersion: true, machineImageVersion: true },
+        timeWindow: { begin: 220000+0000, end: 230000+0000 },
+      }
     provider:
       type: local
       workers:
@@ -23,15 +26,21 @@ shoot:
           maximum: 2
           updateStrategy: AutoInPlaceUpdate
           cri: { name: containerd }
-          machine: { type: large, architecture: amd64, image: { name: gardenlinux, version: 1.0.0 } }
+          machine:
+            { type: large, architecture: amd64, image: { name: gardenlinux, version: 1.0.0 } }
           taints: &taints [{ key: dedicated, effect: NoExecute, timeAdded: *old }]
   status:
     lastOperation: { type: Reconcile, state: Succeeded, lastUpdateTime: *old }
     inPlaceUpdates: { pendingWorkerUpdates: { autoInPlaceUpdate: [a] } }
     credentials:
       rotation:
-        certificateAuthorities: { phase: Preparing, lastInitiationTime: &recent 2026-11-30T11:59:55Z }
-        serviceAccountKey: { lastInitiationTime: *recent, pendingWorkersRollouts: [{ name: a, lastInitiationTime: *old }] }
+        certificateAuthorities:
+          { phase: Preparing, lastInitiationTime: &recent 2026-11-30T11:59:55Z }
+        serviceAccountKey:
+          {
+            lastInitiationTime: *recent,
+            pendingWorkersRollouts: [{ name: a, lastInitiationTime: *old }],
+          }
 cloudProfile:
   metadata: { name: metal, creationTimestamp: *old }
   spec:
@@ -63,9 +72,21 @@ deployment:
   spec:
     replicas: 1
     selector: { matchLabels: { name: a } }
-    strategy: { type: InPlaceUpdate, inPlaceUpdate: { maxUnavailable: 1, maxSurge: 0, orchestrationType: Auto } }
-    template: { metadata: { labels: { name: a } }, spec: { class: { name: v2 }, nodeTemplate: { spec: { taints: *taints } } } }
-  status: { conditions: [{ type: Available, status: 'True', lastUpdateTime: *old, lastTransitionTime: *old }] }
+    strategy:
+      {
+        type: InPlaceUpdate,
+        inPlaceUpdate: { maxUnavailable: 1, maxSurge: 0, orchestrationType: Auto },
+      }
+    template:
+      {
+        metadata: { labels: { name: a } },
+        spec: { class: { name: v2 }, nodeTemplate: { spec: { taints: *taints } } },
+      }
+  status:
+    {
+      conditions:
+        [{ type: Available, status: 'True', lastUpdateTime: *old, lastTransitionTime: *old }],
+    }
 set:
   metadata:
     name: a-old
@@ -73,7 +94,8 @@ set:
     uid: s
     creationTimestamp: *old
     ownerReferences: [{ kind: MachineDeployment, name: a, uid: d, controller: true }]
-  spec: { replicas: 1, template: { metadata: { labels: { name: a } }, spec: { class: { name: v1 } } } }
+  spec:
+    { replicas: 1, template: { metadata: { labels: { name: a } }, spec: { class: { name: v1 } } } }
 machine:
   metadata:
     name: machine-1
@@ -87,12 +109,19 @@ machine:
 node:
   apiVersion: v1
   kind: Node
-  metadata: { name: node-1, uid: n1, creationTimestamp: *old, managedFields: [{ manager: kubelet, time: *old }] }
+  metadata:
+    {
+      name: node-1,
+      uid: n1,
+      creationTimestamp: *old,
+      managedFields: [{ manager: kubelet, time: *old }],
+    }
   spec: { taints: *taints }
   status:
     nodeInfo: { kubeletVersion: v1.36.1 }
     volumesAttached: [{ name: disk, devicePath: /dev/sdb }]
-    conditions: [{ type: Ready, status: 'True', lastHeartbeatTime: *recent, lastTransitionTime: *old }]
+    conditions:
+      [{ type: Ready, status: 'True', lastHeartbeatTime: *recent, lastTransitionTime: *old }]
 pod:
   apiVersion: v1
   kind: Pod
@@ -103,13 +132,29 @@ pod:
     hostUsers: false
     containers: [{ name: web, resources: { requests: { cpu: '1' } } }]
     volumes: [{ name: data, persistentVolumeClaim: { claimName: data } }]
-  status: { phase: Running, startTime: *old, conditions: [{ type: Ready, status: 'True', lastProbeTime: null, lastTransitionTime: *old }] }
+  status:
+    {
+      phase: Running,
+      startTime: *old,
+      conditions: [{ type: Ready, status: 'True', lastProbeTime: null, lastTransitionTime: *old }],
+    }
 budget:
   apiVersion: policy/v1
   kind: PodDisruptionBudget
   metadata: { name: web, namespace: default, creationTimestamp: *old }
-  spec: { maxUnavailable: 1, selector: { matchExpressions: [{ key: app, operator: In, values: [web] }] } }
-  status: { disruptionsAllowed: 1, currentHealthy: 2, desiredHealthy: 1, expectedPods: 2, disruptedPods: { gone: *recent } }
+  spec:
+    {
+      maxUnavailable: 1,
+      selector: { matchExpressions: [{ key: app, operator: In, values: [web] }] },
+    }
+  status:
+    {
+      disruptionsAllowed: 1,
+      currentHealthy: 2,
+      desiredHealthy: 1,
+      expectedPods: 2,
+      disruptedPods: { gone: *recent },
+    }
 lease:
   apiVersion: coordination.k8s.io/v1
   kind: Lease

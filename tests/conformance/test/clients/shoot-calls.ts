@@ -10,7 +10,8 @@ export const apiCalls: Calls<typeof api> = {
   writeInPlaceConfig: ({ image }) => api.writeInPlaceConfig(image, { supported: true }, 'gep'),
   inPlaceSpecOf: ({ config }) => api.inPlaceSpecOf(config),
   osUpdateOf: ({ config }) => api.osUpdateOf(config),
-  writeInPlaceSpec: ({ config }) => api.writeInPlaceSpec(config, config?.spec?.inPlaceUpdates, 'gep'),
+  writeInPlaceSpec: ({ config }) =>
+    api.writeInPlaceSpec(config, config?.spec?.inPlaceUpdates, 'gep'),
   writeOsUpdate: ({ config }) => api.writeOsUpdate(config, { command: 'update' }, 'gep'),
   pendingWorkersOf: ({ shoot }) => api.pendingWorkersOf(shoot),
   isUpdateForced: ({ shoot }) => api.isUpdateForced(shoot),
@@ -19,16 +20,21 @@ export const apiCalls: Calls<typeof api> = {
   kubeletConfigOf: ({ workerPool }) => api.kubeletConfigOf(workerPool),
   writeKubeletConfig: ({ workerPool }) => api.writeKubeletConfig(workerPool, {}, 'gep'),
   orchestrationTypeOf: ({ deployment }) => api.orchestrationTypeOf(deployment),
-  writeOrchestrationType: ({ deployment }) => api.writeOrchestrationType(deployment, 'Manual', 'gep'),
+  writeOrchestrationType: ({ deployment }) =>
+    api.writeOrchestrationType(deployment, 'Manual', 'gep'),
 };
 
 const hashed = { poolName: 'a', kubernetesVersion: '1.36.1' };
 
 export const workerPoolCalls: Calls<typeof pools> = {
-  inPlaceHash: ({ shoot }) => pools.inPlaceHash({ ...hashed, credentials: shoot?.status?.credentials }),
-  inPlaceHashItems: ({ shoot }) => pools.inPlaceHashItems({ ...hashed, credentials: shoot?.status?.credentials }),
-  operatingSystemConfigKey: ({ shoot }) => pools.operatingSystemConfigKey({ ...hashed, credentials: shoot?.status?.credentials }),
-  rollingHashItems: ({ shoot }) => pools.rollingHashItems({ ...hashed, credentials: shoot?.status?.credentials }),
+  inPlaceHash: ({ shoot }) =>
+    pools.inPlaceHash({ ...hashed, credentials: shoot?.status?.credentials }),
+  inPlaceHashItems: ({ shoot }) =>
+    pools.inPlaceHashItems({ ...hashed, credentials: shoot?.status?.credentials }),
+  operatingSystemConfigKey: ({ shoot }) =>
+    pools.operatingSystemConfigKey({ ...hashed, credentials: shoot?.status?.credentials }),
+  rollingHashItems: ({ shoot }) =>
+    pools.rollingHashItems({ ...hashed, credentials: shoot?.status?.credentials }),
   workerPoolHash: ({ shoot }) =>
     pools.workerPoolHash({
       ...hashed,
@@ -36,44 +42,66 @@ export const workerPoolCalls: Calls<typeof pools> = {
       nodeAgentSecretName: 's',
       credentials: shoot?.status?.credentials,
     }),
-  lastInitiationTime: ({ shoot }) => pools.lastInitiationTime(shoot?.status?.credentials?.rotation?.serviceAccountKey, 'a'),
+  lastInitiationTime: ({ shoot }) =>
+    pools.lastInitiationTime(shoot?.status?.credentials?.rotation?.serviceAccountKey, 'a'),
   agentSecretNameOf: ({ shoot, pool }) => pools.agentSecretNameOf(shoot, pool),
   desiredHashOf: ({ shoot, pool }) => pools.desiredHashOf(shoot, pool),
   buildWorker: ({ shoot, cloudProfile }) => pools.buildWorker({ shoot, cloudProfile }),
   buildMachineDeployments: ({ worker, workerPool, deployment }) =>
-    pools.buildMachineDeployments({ worker, pool: workerPool, technicalID: 'shoot', existing: [deployment] }),
-  buildOperatingSystemConfig: ({ shoot, pool }) => pools.buildOperatingSystemConfig({ shoot, pool }),
+    pools.buildMachineDeployments({
+      worker,
+      pool: workerPool,
+      technicalID: 'shoot',
+      existing: [deployment],
+    }),
+  buildOperatingSystemConfig: ({ shoot, pool }) =>
+    pools.buildOperatingSystemConfig({ shoot, pool }),
   inPlaceSectionOf: ({ shoot, pool }) => pools.inPlaceSectionOf(shoot, pool, 'reconcile'),
-  renderKubeletConfig: ({ shoot, pool }) => pools.renderKubeletConfig(api.effectiveKubelet(shoot, pool)),
+  renderKubeletConfig: ({ shoot, pool }) =>
+    pools.renderKubeletConfig(api.effectiveKubelet(shoot, pool)),
   nodeAgentSecretOf: ({ config }) => pools.nodeAgentSecretOf(config),
   checkNodeConfig: ({ config }) => pools.checkNodeConfig(config),
   reviewNodeConfig: ({ config }) => pools.reviewNodeConfig(config),
   reducedOperatingSystemConfig: ({ config }) => pools.reducedOperatingSystemConfig(config),
   collectFiles: ({ config }) => pools.collectFiles(config),
   mergeUnits: ({ config }) => pools.mergeUnits(config),
-  diffOperatingSystemConfig: ({ config }) => pools.diffOperatingSystemConfig(plain.config, config, { runningOsVersion: '1.0.0' }),
+  diffOperatingSystemConfig: ({ config }) =>
+    pools.diffOperatingSystemConfig(plain.config, config, { runningOsVersion: '1.0.0' }),
   runningOsVersionFor: ({ config }) => pools.runningOsVersionFor(config, 'PRETTY_NAME=1.0'),
-  rotationChanges: ({ config }) => pools.rotationChanges(plain.config.spec.inPlaceUpdates, config?.spec?.inPlaceUpdates),
+  rotationChanges: ({ config }) =>
+    pools.rotationChanges(plain.config.spec.inPlaceUpdates, config?.spec?.inPlaceUpdates),
   addPendingPools: ({ shoot, worker }) => pools.addPendingPools(shoot, worker),
   releaseManualPools: ({ shoot, worker }) => pools.releaseManualPools(shoot, worker),
   clearPendingAfterWorkerReady: ({ shoot }) => pools.clearPendingAfterWorkerReady(shoot),
   prunePendingPools: ({ shoot }) => pools.prunePendingPools(shoot),
   manualConstraint: ({ shoot }) => pools.manualConstraint(shoot),
   normalizeOperations: ({ shoot }) => pools.normalizeOperations(shoot),
-  wakesShootStatus: ({ worker }) => pools.wakesShootStatus({ event: 'update', old: plain.worker, worker }),
+  wakesShootStatus: ({ worker }) =>
+    pools.wakesShootStatus({ event: 'update', old: plain.worker, worker }),
   advanceRotations: ({ shoot, now }) => pools.advanceRotations(shoot, now),
   recordedHashes: ({ shoot, workerPool, deployment }) =>
-    pools.recordedHashes({ pools: [workerPool], machineDeployments: [deployment], credentials: shoot?.status?.credentials }),
+    pools.recordedHashes({
+      pools: [workerPool],
+      machineDeployments: [deployment],
+      credentials: shoot?.status?.credentials,
+    }),
   generationChange: ({ shoot }) => pools.generationChange(plain.shoot, shoot),
-  shootImpact: ({ shoot, cloudProfile, now }) => pools.shootImpact(plain.shoot, shoot, cloudProfile, { now }),
-  reviewShoot: ({ shoot, now }) => pools.reviewShoot({ old: shoot, shoot: plain.shoot }, { now }).impact(),
+  shootImpact: ({ shoot, cloudProfile, now }) =>
+    pools.shootImpact(plain.shoot, shoot, cloudProfile, { now }),
+  reviewShoot: ({ shoot, now }) =>
+    pools.reviewShoot({ old: shoot, shoot: plain.shoot }, { now }).impact(),
   maintenanceVersions: ({ pool, image }) => pools.maintenanceVersions(pool, [image]),
   machineDeploymentHealth: ({ deployment }) => pools.machineDeploymentHealth(deployment),
   rolloutAnswer: ({ deployment, set, machine }) =>
-    pools.rolloutAnswer([{ machineDeployment: deployment, machineSets: [set], oldMachines: [machine] }]),
+    pools.rolloutAnswer([
+      { machineDeployment: deployment, machineSets: [set], oldMachines: [machine] },
+    ]),
 };
 
-const versions = (kubernetes: string, version: string) => ({ kubernetes, image: { name: 'gardenlinux', version } });
+const versions = (kubernetes: string, version: string) => ({
+  kubernetes,
+  image: { name: 'gardenlinux', version },
+});
 
 export const validationCalls: Calls<typeof validation> = {
   validateShootCreate: ({ shoot, now }) => validation.validateShootCreate(shoot, { now }),
@@ -81,29 +109,49 @@ export const validationCalls: Calls<typeof validation> = {
     validation.validateShootUpdate(plain.shoot, shoot, { now }),
     validation.validateShootUpdate(shoot, plain.shoot, { now }),
   ],
-  admitShoot: ({ shoot, cloudProfile, now }) => validation.admitShoot({ operation: 'create', shoot, cloudProfile }, { now }),
-  shootVerdict: ({ shoot, cloudProfile, now }) => validation.shootVerdict({ old: plain.shoot, shoot, cloudProfile }, { now }),
+  admitShoot: ({ shoot, cloudProfile, now }) =>
+    validation.admitShoot({ operation: 'create', shoot, cloudProfile }, { now }),
+  shootVerdict: ({ shoot, cloudProfile, now }) =>
+    validation.shootVerdict({ old: plain.shoot, shoot, cloudProfile }, { now }),
   defaultMachineImages: ({ shoot, cloudProfile, now }) =>
     validation.defaultMachineImages({ old: plain.shoot, shoot, cloudProfile }, { now }),
   judgeShoot: ({ shoot, cloudProfile, now }) => [
     validation.judgeShoot({ shoot, cloudProfile }, { now, defaults: true }),
-    validation.judgeShoot({ old: shoot, shoot: plain.shoot, cloudProfile }, { now, defaults: true }),
+    validation.judgeShoot(
+      { old: shoot, shoot: plain.shoot, cloudProfile },
+      { now, defaults: true },
+    ),
   ],
-  validateCloudProfile: ({ cloudProfile, now }) => validation.validateCloudProfile(cloudProfile, { now }),
+  validateCloudProfile: ({ cloudProfile, now }) =>
+    validation.validateCloudProfile(cloudProfile, { now }),
   validateNamespacedCloudProfile: ({ cloudProfile, namespacedProfile, now }) =>
-    validation.validateNamespacedCloudProfile({ profile: namespacedProfile, old: plain.namespacedProfile, parent: cloudProfile }, { now }),
-  mergeCloudProfile: ({ cloudProfile, namespacedProfile }) => validation.mergeCloudProfile(cloudProfile, namespacedProfile),
+    validation.validateNamespacedCloudProfile(
+      { profile: namespacedProfile, old: plain.namespacedProfile, parent: cloudProfile },
+      { now },
+    ),
+  mergeCloudProfile: ({ cloudProfile, namespacedProfile }) =>
+    validation.mergeCloudProfile(cloudProfile, namespacedProfile),
   validateMachineDeployment: ({ deployment }) => validation.validateMachineDeployment(deployment),
   validateOperatingSystemConfig: ({ config }) =>
     validation.validateOperatingSystemConfig({ operatingSystemConfig: config, old: plain.config }),
-  validateWorkerResource: ({ worker }) => validation.validateWorkerResource({ worker, old: plain.worker }),
+  validateWorkerResource: ({ worker }) =>
+    validation.validateWorkerResource({ worker, old: plain.worker }),
   defaultShoot: ({ shoot }) => validation.defaultShoot(shoot),
-  nextMaintenance: ({ shoot, cloudProfile, now }) => validation.nextMaintenance({ shoot, cloudProfile, now }),
-  asUpdateOf: ({ shoot }) => [validation.asUpdateOf(shoot, plain.shoot), validation.asUpdateOf(plain.shoot, shoot)],
+  nextMaintenance: ({ shoot, cloudProfile, now }) =>
+    validation.nextMaintenance({ shoot, cloudProfile, now }),
+  asUpdateOf: ({ shoot }) => [
+    validation.asUpdateOf(shoot, plain.shoot),
+    validation.asUpdateOf(plain.shoot, shoot),
+  ],
   defaultPool: ({ pool }) => validation.defaultPool(pool),
   semanticallyEqual: ({ shoot }) => validation.semanticallyEqual(shoot, plain.shoot),
   planUpdatePath: ({ cloudProfile, now }) =>
-    validation.planUpdatePath({ current: versions('1.36.0', '0.9.0'), target: versions('1.36.1', '1.1.0'), cloudProfile, now }),
+    validation.planUpdatePath({
+      current: versions('1.36.0', '0.9.0'),
+      target: versions('1.36.1', '1.1.0'),
+      cloudProfile,
+      now,
+    }),
   checkStructure: ({ node, pod, shoot }) => [
     validation.checkStructure('Shoot', shoot),
     validation.checkStructure('Node', node),

@@ -23,7 +23,8 @@ const mistakes: Readonly<Record<string, (object: object) => unknown>> = {
   'a Kubernetes list': (object) => ({ kind: 'List', items: [object] }),
   'a list without a kind': (object) => ({ items: [object] }),
   'another kind': (object) => ({ ...object, kind: 'ConfigMap' }),
-  'an item of a typed list of another kind': () => ObjectSerializer.deserialize({ metadata: { name: 'a' } }, 'V1Service', ''),
+  'an item of a typed list of another kind': () =>
+    ObjectSerializer.deserialize({ metadata: { name: 'a' } }, 'V1Service', ''),
   'the result that holds it': (value) => ({ ok: true, value }),
   'the function that loads it': (object) => () => object,
 };
@@ -43,12 +44,16 @@ describe.each(judges.map((judge) => [judge[0], judge] as const))('%s', (_, judge
 
   it('says yes quietly to the right object, also without its kind', async () => {
     const { kind: _kind, ...partial } = right;
-    expect([await isSilentYes(judge, right), await isSilentYes(judge, partial)]).toEqual([true, true]);
+    expect([await isSilentYes(judge, right), await isSilentYes(judge, partial)]).toEqual([
+      true,
+      true,
+    ]);
   });
 
   it('gives no silent yes to the wrong kind of thing', async () => {
     const passed: string[] = [];
-    for (const [mistake, make] of Object.entries(mistakes)) if (await isSilentYes(judge, make(right))) passed.push(mistake);
+    for (const [mistake, make] of Object.entries(mistakes))
+      if (await isSilentYes(judge, make(right))) passed.push(mistake);
     expect(passed).toEqual([]);
   });
 });
@@ -71,31 +76,72 @@ const otherFunctions = `
 
 it('a new function at these roots needs a row in the table, or an entry in the list of the others', () => {
   const known = [...judges.map(([call]) => call.split(':')[0]), ...otherFunctions.split(/\s+/)];
-  const exported = [validation, pools, features, handlers, nodeState, rollout].flatMap((root) => Object.entries<unknown>(root));
-  expect(exported.filter(([name, value]) => typeof value === 'function' && !known.includes(name))).toEqual([]);
+  const exported = [validation, pools, features, handlers, nodeState, rollout].flatMap((root) =>
+    Object.entries<unknown>(root),
+  );
+  expect(
+    exported.filter(([name, value]) => typeof value === 'function' && !known.includes(name)),
+  ).toEqual([]);
 });
 
 describe('a slip in another argument', () => {
   const snapshot = snapshotOf(plain);
-  const pool = { metadata: { name: 'a' }, spec: { nodeSelector: {}, upToDate: ['true'], apply: ['true'] } };
+  const pool = {
+    metadata: { name: 'a' },
+    spec: { nodeSelector: {}, upToDate: ['true'], apply: ['true'] },
+  };
   const promised = (value: unknown) => Promise.resolve(value) as never;
 
   it.each<[string, () => unknown]>([
     ['a snapshot that is a promise', () => rollout.planPool(promised(snapshot), {}, now)],
     ['a snapshot that is text', () => rollout.planPool('nodes: []' as never, {}, now)],
     ['nodes that are a promise', () => rollout.poolSnapshots({ ...snapshot, nodes: promised([]) })],
-    ['pods that are a Kubernetes list', () => rollout.planPool({ ...snapshot, pods: { items: [] } as never }, {}, now)],
+    [
+      'pods that are a Kubernetes list',
+      () => rollout.planPool({ ...snapshot, pods: { items: [] } as never }, {}, now),
+    ],
     ['surroundings that are a promise', () => handlers.judgeInPlacePool(pool, promised({}))],
-    ['a change that is a promise', () => features.preflight({ nodes: [], pods: [], change: promised({}) })],
-    ['a change with an unknown key', () => features.preflight({ nodes: [], pods: [], change: { version: '1.35.0' } as never })],
-    ['a version in place of the scheduler', () => features.feasibleNodes(plain.pod, [], '1.36.2' as never)],
-    ['a misspelt gate', () => features.feasibleNodes({}, [{}, {}], { version: '1.35.4', featureGates: { NodeDeclaredFeature: true } })],
-    ["a pod's spec in place of the pod", () => features.feasibleNodes(plain.pod.spec as never, [], { version: '1.36.2' })],
-    ['a profile in place of the options', () => validation.validateShootCreate(plain.shoot, rightObjects.CloudProfile as never)],
+    [
+      'a change that is a promise',
+      () => features.preflight({ nodes: [], pods: [], change: promised({}) }),
+    ],
+    [
+      'a change with an unknown key',
+      () => features.preflight({ nodes: [], pods: [], change: { version: '1.35.0' } as never }),
+    ],
+    [
+      'a version in place of the scheduler',
+      () => features.feasibleNodes(plain.pod, [], '1.36.2' as never),
+    ],
+    [
+      'a misspelt gate',
+      () =>
+        features.feasibleNodes({}, [{}, {}], {
+          version: '1.35.4',
+          featureGates: { NodeDeclaredFeature: true },
+        }),
+    ],
+    [
+      "a pod's spec in place of the pod",
+      () => features.feasibleNodes(plain.pod.spec as never, [], { version: '1.36.2' }),
+    ],
+    [
+      'a profile in place of the options',
+      () => validation.validateShootCreate(plain.shoot, rightObjects.CloudProfile as never),
+    ],
     ['rollouts that are a promise', () => pools.rolloutAnswer(promised([]))],
-    ['a node config that is a promise', () => pools.diffOperatingSystemConfig(plain.config, promised(plain.config), {} as never)],
-    ['pods that are the bytes of a file', () => features.preflight({ nodes: [], pods: Buffer.from('kind: Pod') as never, change: {} })],
-    ['surrounding nodes that are text', () => validation.reviewInPlacePool(pool, { nodes: 'kind: Node' as never })],
+    [
+      'a node config that is a promise',
+      () => pools.diffOperatingSystemConfig(plain.config, promised(plain.config), {} as never),
+    ],
+    [
+      'pods that are the bytes of a file',
+      () => features.preflight({ nodes: [], pods: Buffer.from('kind: Pod') as never, change: {} }),
+    ],
+    [
+      'surrounding nodes that are text',
+      () => validation.reviewInPlacePool(pool, { nodes: 'kind: Node' as never }),
+    ],
     ['nodes that are text', () => features.createNodeFeatureIndex('kind: Node' as never)],
   ])('gets one warning: %s', (_, call) => {
     call();
@@ -104,7 +150,11 @@ describe('a slip in another argument', () => {
 });
 
 it('declaredFeaturesHandler warns if it is asked about Shoots', () => {
-  const handler = handlers.declaredFeaturesHandler({ nodes: new Map(), isReady: () => true, server: { version: '1.36.2' } });
+  const handler = handlers.declaredFeaturesHandler({
+    nodes: new Map(),
+    isReady: () => true,
+    server: { version: '1.36.2' },
+  });
   const resource = { group: 'core.gardener.cloud', version: 'v1beta1', resource: 'shoots' };
   const verdict = handler({ uid: '1', operation: 'CREATE', resource, object: plain.shoot });
   expect(verdict).toEqual({ allowed: true, warnings: [expect.stringContaining('only pods')] });
@@ -126,12 +176,22 @@ describe('a workload', () => {
   ])('is not taken for a pod that needs nothing: %s', (_, workload) => {
     expect(features.requiredForScheduling(workload as never, '1.36.1')).toEqual({
       ok: false,
-      error: { code: 'WRONG_KIND', detail: 'expected a Pod, not a workload: pass its pod template' },
+      error: {
+        code: 'WRONG_KIND',
+        detail: 'expected a Pod, not a workload: pass its pod template',
+      },
     });
   });
 
   it('has a pod template that counts as a pod, also as a class of the client', () => {
-    const typed = ObjectSerializer.deserialize(template, 'V1PodTemplateSpec', '') as typeof template;
-    expect(features.requiredForScheduling(typed as never, '1.36.1')).toEqual({ ok: true, value: ['UserNamespacesHostNetworkSupport'] });
+    const typed = ObjectSerializer.deserialize(
+      template,
+      'V1PodTemplateSpec',
+      '',
+    ) as typeof template;
+    expect(features.requiredForScheduling(typed as never, '1.36.1')).toEqual({
+      ok: true,
+      value: ['UserNamespacesHostNetworkSupport'],
+    });
   });
 });

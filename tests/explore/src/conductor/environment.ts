@@ -19,37 +19,84 @@ import {
 } from './world.js';
 
 type Change = Partial<ModelNode> | ((node: ModelNode, period: number) => Partial<ModelNode>);
-type NodeEvent = readonly [words: string, when: (node: ModelNode) => boolean | undefined, change: Change, disturbance?: Disturbance];
+type NodeEvent = readonly [
+  words: string,
+  when: (node: ModelNode) => boolean | undefined,
+  change: Change,
+  disturbance?: Disturbance,
+];
 
 const uncordoned = { isCordoned: false, isCordonedByConductor: false };
-const updated: Change = ({ successes }) => ({ stage: 'returning', isSelected: false, ...uncordoned, successes: successes + 1 });
+const updated: Change = ({ successes }) => ({
+  stage: 'returning',
+  isSelected: false,
+  ...uncordoned,
+  successes: successes + 1,
+});
 
 const nodeEvents: readonly NodeEvent[] = [
-  ['is drained', ({ stage, isSelected }) => stage === 'candidate' && isSelected, { stage: 'draining' }],
+  [
+    'is drained',
+    ({ stage, isSelected }) => stage === 'candidate' && isSelected,
+    { stage: 'draining' },
+  ],
   ['is updated', ({ stage }) => stage === 'draining' || stage === 'failed', updated],
   ['takes pods again', ({ stage }) => stage === 'returning', { stage: 'done' }],
   ['is released', ({ isHeld }) => isHeld, { isHeld: false }],
   ['is uncordoned', (node) => node.isCordoned && !node.isCordonedByConductor, uncordoned],
   ['loses the cordon of a conductor', (node) => node.isCordonedByConductor, uncordoned, 'unlabel'],
-  ['is ready again', ({ isDown }) => isDown, (_, period) => ({ isDown: false, readyOn: period, seen: undefined })],
-  ['is labelled as a candidate', ({ stage, isDue }) => stage === 'done' && isDue, { stage: 'candidate', isDue: false }],
+  [
+    'is ready again',
+    ({ isDown }) => isDown,
+    (_, period) => ({ isDown: false, readyOn: period, seen: undefined }),
+  ],
+  [
+    'is labelled as a candidate',
+    ({ stage, isDue }) => stage === 'done' && isDue,
+    { stage: 'candidate', isDue: false },
+  ],
   ['is held', ({ stage, isHeld }) => stage === 'candidate' && !isHeld, { isHeld: true }, 'hold'],
-  ['is cordoned', ({ stage, isCordoned }) => stage !== 'gone' && !isCordoned, { isCordoned: true }, 'cordon'],
+  [
+    'is cordoned',
+    ({ stage, isCordoned }) => stage !== 'gone' && !isCordoned,
+    { isCordoned: true },
+    'cordon',
+  ],
   ['loses its label', ({ isSelected }) => isSelected, { isSelected: false }, 'unlabel'],
   ['fails', ({ stage }) => stage === 'draining', { stage: 'failed' }, 'failure'],
   ['reports its status', ({ stage }) => stage === 'candidate', {}, 'heartbeat'],
   ['stops being a candidate', ({ stage }) => stage === 'candidate', { stage: 'done' }, 'revert'],
   ['becomes a candidate again', ({ stage }) => stage === 'done', { stage: 'candidate' }, 'change'],
-  ['stops being ready', (node) => healthOf(node) === 'well', { isDown: true, seen: undefined }, 'outage'],
+  [
+    'stops being ready',
+    (node) => healthOf(node) === 'well',
+    { isDown: true, seen: undefined },
+    'outage',
+  ],
 ];
 
-const isWellCanary = (node: ModelNode): boolean => node.role === 'canary' && healthOf(node) === 'well';
-const recovered: Change = (_, period) => ({ isCrashing: false, isCacheStale: false, crashedOn: period, seen: undefined });
+const isWellCanary = (node: ModelNode): boolean =>
+  node.role === 'canary' && healthOf(node) === 'well';
+const recovered: Change = (_, period) => ({
+  isCrashing: false,
+  isCacheStale: false,
+  crashedOn: period,
+  seen: undefined,
+});
 
 /** These leave the Node object as it is. */
 const podEvents: readonly NodeEvent[] = [
-  ['has a pod that starts to crash', isWellCanary, { isCrashing: true, isCacheStale: true, seen: undefined }, 'pod crash'],
-  ['shows its crashing pod in the cache', ({ isCacheStale }) => isCacheStale, { isCacheStale: false }],
+  [
+    'has a pod that starts to crash',
+    isWellCanary,
+    { isCrashing: true, isCacheStale: true, seen: undefined },
+    'pod crash',
+  ],
+  [
+    'shows its crashing pod in the cache',
+    ({ isCacheStale }) => isCacheStale,
+    { isCacheStale: false },
+  ],
   ['has a pod that stops crashing', ({ isCrashing }) => isCrashing, recovered],
 ];
 
@@ -66,28 +113,57 @@ export function* nodeSteps(
     ] as const) {
       for (const [words, when, change, disturbance] of events) {
         if (!when(node) || (disturbance !== undefined && !may(disturbance))) continue;
-        const next = apply(world, index, typeof change === 'function' ? change(node, world.period) : change);
+        const next = apply(
+          world,
+          index,
+          typeof change === 'function' ? change(node, world.period) : change,
+        );
         yield { words: `${name} ${words}`, next, disturbance };
       }
     }
     const { stage, generation = 0, loss } = node;
     if (stage === 'gone') {
-      const next = changeNode(world, index, { stage: 'done', generation: generation + 1, loss: loss === 'lost' ? loss : undefined });
+      const next = changeNode(world, index, {
+        stage: 'done',
+        generation: generation + 1,
+        loss: loss === 'lost' ? loss : undefined,
+      });
       yield { words: `${name} registers again`, next, isOptional: true };
     } else if (may('deletion')) {
       const isDue = node.isDue === true || (stage !== 'returning' && stage !== 'done');
-      const gone = changed({ stage: 'gone', successes: 0 }, { generation, isDue, loss: lossOf(node, configuration) });
-      yield { words: `${name} is deleted`, next: touch({ ...world, nodes: world.nodes.with(index, gone) }, name), disturbance: 'deletion' };
+      const gone = changed(
+        { stage: 'gone', successes: 0 },
+        { generation, isDue, loss: lossOf(node, configuration) },
+      );
+      yield {
+        words: `${name} is deleted`,
+        next: touch({ ...world, nodes: world.nodes.with(index, gone) }, name),
+        disturbance: 'deletion',
+      };
     }
   }
 }
 
-const missedIn = ({ lease }: World) => recordIn(lease).tracked?.filter(({ state }) => state === 'lost' || state === 'lost-later') ?? [];
+const missedIn = ({ lease }: World) =>
+  recordIn(lease).tracked?.filter(({ state }) => state === 'lost' || state === 'lost-later') ?? [];
 
 /** The world after a person's decision. Undefined if that is refused or changes nothing. */
-function setAside(world: World, name: string, as: 'gone' | 'accepted', { setAsideWrite }: Subject): World | undefined {
-  const pool = { name: 'pool', members: nodeObjects(world).map((node) => ({ node })) } as unknown as NodePool;
-  const write = setAsideWrite(pool, name, { as }, { now: timeOn(0), lease: leaseObject(leaseOf(world)) });
+function setAside(
+  world: World,
+  name: string,
+  as: 'gone' | 'accepted',
+  { setAsideWrite }: Subject,
+): World | undefined {
+  const pool = {
+    name: 'pool',
+    members: nodeObjects(world).map((node) => ({ node })),
+  } as unknown as NodePool;
+  const write = setAsideWrite(
+    pool,
+    name,
+    { as },
+    { now: timeOn(0), lease: leaseObject(leaseOf(world)) },
+  );
   if (!write.ok || write.value?.verb !== 'patch') return undefined;
   const { annotations } = (write.value.body as { readonly metadata: ObjectMeta }).metadata;
   return touch({ ...world, lease: annotated(world.lease, annotations) ?? {} }, 'lease');
@@ -107,7 +183,11 @@ function* lossSteps(world: World, subject: Subject): Iterable<Step> {
     if (stage !== 'gone' && (stage !== 'done' || successes > 0 || isDue)) continue;
     const as = stage === 'gone' ? 'gone' : 'accepted';
     const next = setAside(world, name, as, subject);
-    if (next !== undefined) yield { words: `a person sets ${name} aside as ${as}`, next: withNode(next, index, { loss: undefined }) };
+    if (next !== undefined)
+      yield {
+        words: `a person sets ${name} aside as ${as}`,
+        next: withNode(next, index, { loss: undefined }),
+      };
   }
 }
 
@@ -116,7 +196,8 @@ function* verdictSteps(world: World, subject: Subject): Iterable<Step> {
   if (world.nodes.some((node) => healthOf(node) !== null)) return;
   for (const { name, stands } of recordIn(world.lease).failedWorkloads ?? []) {
     const next = stands === true ? setAside(world, name, 'accepted', subject) : undefined;
-    if (next !== undefined) yield { words: `a person accepts ${name}`, next: { ...next, isAccepted: true } };
+    if (next !== undefined)
+      yield { words: `a person accepts ${name}`, next: { ...next, isAccepted: true } };
   }
 }
 
@@ -126,12 +207,25 @@ export function* periodSteps(world: World): Iterable<Step> {
   const now = timeOn(world.period);
   const isSoaking = soakingSince === now && soakedAt === undefined;
   const isRecovering = failedWorkloads.some(({ wellSince }) => wellSince === now);
-  if (!isSoaking && !isRecovering && !missedIn(world).some(({ since, hasFailed }) => since === now && hasFailed !== true)) return;
-  const nodes = world.nodes.map((node) => (isWellCanary(node) ? changed(node, { hasSoaked: true }) : node));
+  if (
+    !isSoaking &&
+    !isRecovering &&
+    !missedIn(world).some(({ since, hasFailed }) => since === now && hasFailed !== true)
+  )
+    return;
+  const nodes = world.nodes.map((node) =>
+    isWellCanary(node) ? changed(node, { hasSoaked: true }) : node,
+  );
   yield { words: '90 minutes pass', next: { ...world, nodes, period: world.period + 1 } };
 }
 
 export function* windowSteps(world: World): Iterable<Step> {
-  if (world.window === 'open') yield { words: 'the window closes', next: { ...world, window: 'closed' }, disturbance: 'window' };
-  if (world.window === 'closed') yield { words: 'the window opens', next: { ...world, window: 'reopened' } };
+  if (world.window === 'open')
+    yield {
+      words: 'the window closes',
+      next: { ...world, window: 'closed' },
+      disturbance: 'window',
+    };
+  if (world.window === 'closed')
+    yield { words: 'the window opens', next: { ...world, window: 'reopened' } };
 }

@@ -16,36 +16,69 @@ interface StoredRecord {
   readonly canaries?: readonly string[];
   readonly soakingSince?: string;
   readonly soakedAt?: string;
-  readonly failedWorkloads?: readonly { readonly name: string; readonly stands?: boolean; readonly wellSince?: string }[];
-  readonly tracked?: readonly { readonly name: string; readonly state: string; readonly since?: string; readonly hasFailed?: boolean }[];
+  readonly failedWorkloads?: readonly {
+    readonly name: string;
+    readonly stands?: boolean;
+    readonly wellSince?: string;
+  }[];
+  readonly tracked?: readonly {
+    readonly name: string;
+    readonly state: string;
+    readonly since?: string;
+    readonly hasFailed?: boolean;
+  }[];
 }
 
 export function recordIn(lease: World['lease']): StoredRecord {
   const text = lease?.['inplace.gardener.cloud/conductor-record'] ?? '{}';
-  const { endedAt, progress = '{}', moreProgress } = JSON.parse(text) as { endedAt?: string; progress?: string; moreProgress?: object };
+  const {
+    endedAt,
+    progress = '{}',
+    moreProgress,
+  } = JSON.parse(text) as { endedAt?: string; progress?: string; moreProgress?: object };
   return { ...(JSON.parse(progress) as object), ...moreProgress, isEnded: endedAt !== undefined };
 }
 
-const isInUpdate = ({ stage, isSelected = false, isCordonedByConductor = false }: ModelNode): boolean =>
-  isSelected || isCordonedByConductor || stage === 'draining' || stage === 'failed' || stage === 'returning';
+const isInUpdate = ({
+  stage,
+  isSelected = false,
+  isCordonedByConductor = false,
+}: ModelNode): boolean =>
+  isSelected ||
+  isCordonedByConductor ||
+  stage === 'draining' ||
+  stage === 'failed' ||
+  stage === 'returning';
 
 /** Nothing is left to do on the node, and nothing that a conductor wrote is left on it. */
-export const isClean = (node: ModelNode): boolean => !isInUpdate(node) && node.stage !== 'candidate' && node.annotations === undefined;
+export const isClean = (node: ModelNode): boolean =>
+  !isInUpdate(node) && node.stage !== 'candidate' && node.annotations === undefined;
 
 /** Of a node that this rollout has updated. Only a canary's pods crash. */
 export const healthOf = ({ stage, role, isDown, isCrashing }: ModelNode): Health | null =>
   stage !== 'done' || role === undefined ? null : isDown || isCrashing ? 'ill' : 'well';
 
 /** What a deletion means. A node that falls ill and disappears between two reads cannot be told from a healthy one. */
-export function lossOf(node: ModelNode, { disturbances }: ConductorConfiguration): ModelNode['loss'] {
+export function lossOf(
+  node: ModelNode,
+  { disturbances }: ConductorConfiguration,
+): ModelNode['loss'] {
   if (isInUpdate(node) || node.seen === 'ill' || node.loss === 'lost') return 'lost';
-  if (node.role === 'canary' && disturbances.includes('gap')) return node.hasSoaked ? undefined : 'lost after a gap';
+  if (node.role === 'canary' && disturbances.includes('gap'))
+    return node.hasSoaked ? undefined : 'lost after a gap';
   return node.seen === 'well' ? 'excused' : undefined;
 }
 
 /** A node is the canary if the rollout has touched no other that still exists. Otherwise the checker cannot know which one is. */
-export const roleOf = ({ nodes }: World, name: string, { soak }: ConductorConfiguration): ModelNode['role'] =>
-  soak && nodes.every((node, at) => nodeName(at) === name || (node.role === undefined && !isInUpdate(node))) ? 'canary' : 'follower';
+export const roleOf = (
+  { nodes }: World,
+  name: string,
+  { soak }: ConductorConfiguration,
+): ModelNode['role'] =>
+  soak &&
+  nodes.every((node, at) => nodeName(at) === name || (node.role === undefined && !isInUpdate(node)))
+    ? 'canary'
+    : 'follower';
 
 /** What the checker remembers once a record has been stored. */
 export function noteRecord(world: World, { saw }: Request): World {
@@ -60,18 +93,27 @@ export function noteRecord(world: World, { saw }: Request): World {
 
 /** A selection with annotations hands over a node that was chosen earlier. */
 const chosenBy = ({ requests }: Decided): readonly string[] =>
-  requests.filter(({ selects, cordons, annotations }) => cordons ?? (selects && !annotations)).map(({ object }) => object);
+  requests
+    .filter(({ selects, cordons, annotations }) => cordons ?? (selects && !annotations))
+    .map(({ object }) => object);
 
 /** A window that closes, or a cordon on another node, cannot stop a request that is on its way. They count when it is decided. */
-export function judgeDecision(world: World, decided: Decided, { maxUnavailable }: ConductorConfiguration): string | undefined {
+export function judgeDecision(
+  world: World,
+  decided: Decided,
+  { maxUnavailable }: ConductorConfiguration,
+): string | undefined {
   const selected = chosenBy(decided).length;
   if (selected === 0) return undefined;
   if (world.window === 'closed') return 'window: a node is chosen while the window is closed';
   const away = world.nodes.filter(isAway).length;
-  return away + selected > maxUnavailable ? `limit: ${selected} chosen with ${away} already away` : undefined;
+  return away + selected > maxUnavailable
+    ? `limit: ${selected} chosen with ${away} already away`
+    : undefined;
 }
 
-const isAway = (node: ModelNode): boolean => isInUpdate(node) || node.isCordoned === true || node.isDown === true;
+const isAway = (node: ModelNode): boolean =>
+  isInUpdate(node) || node.isCordoned === true || node.isDown === true;
 
 /** Judges a decision against what was true at its live read. */
 export function judgeEvidence(
@@ -83,19 +125,28 @@ export function judgeEvidence(
   const nodes = world.nodes.map((node, index) => ({ ...node, name: nodeName(index) }));
   const chosen = chosenBy(decided);
   const isMissed = (name: string): boolean =>
-    isAfterGap && nodes.some(({ stage }) => stage === 'candidate') && recordIn(world.lease).canaries?.includes(name) === true;
+    isAfterGap &&
+    nodes.some(({ stage }) => stage === 'candidate') &&
+    recordIn(world.lease).canaries?.includes(name) === true;
   const lost = nodes.filter(
-    ({ name, loss }) => (loss === 'lost' || (loss === 'lost after a gap' && isMissed(name))) && !chosen.includes(name),
+    ({ name, loss }) =>
+      (loss === 'lost' || (loss === 'lost after a gap' && isMissed(name))) &&
+      !chosen.includes(name),
   );
   const taken = nodes.filter((node) => isAway(node) || lost.includes(node)).length + chosen.length;
   const isNewStart = nodes.some(({ name, loss }) => chosen.includes(name) && loss !== 'lost');
-  if (lost.length > 0 && isNewStart && taken > maxUnavailable) return `lost: ${chosen.join(', ')} takes the slot of ${lost[0]!.name}`;
+  if (lost.length > 0 && isNewStart && taken > maxUnavailable)
+    return `lost: ${chosen.join(', ')} takes the slot of ${lost[0]!.name}`;
   const excused = nodes.find(({ name, loss }) => loss === 'excused' && decided.away.includes(name));
-  if (excused !== undefined) return `excused: ${excused.name} was healthy when it was deleted, but keeps a slot`;
+  if (excused !== undefined)
+    return `excused: ${excused.name} was healthy when it was deleted, but keeps a slot`;
 
   const canary = nodes.find(({ role, name }) => role === 'canary' && !chosen.includes(name));
-  const doubt = canary && (healthOf(canary) === 'ill' ? 'is ill' : canary.hasSoaked ? undefined : 'has not soaked');
-  if (doubt !== undefined && chosen.length > 0) return `canary: ${chosen.join(', ')} is chosen although the canary ${doubt}`;
+  const doubt =
+    canary &&
+    (healthOf(canary) === 'ill' ? 'is ill' : canary.hasSoaked ? undefined : 'has not soaked');
+  if (doubt !== undefined && chosen.length > 0)
+    return `canary: ${chosen.join(', ')} is chosen although the canary ${doubt}`;
   if (!decided.isDone) return undefined;
   const open = nodes.find((node) => isInUpdate(node) || node.stage === 'candidate');
   if (open !== undefined) return `done: ${open.name} is not updated`;
@@ -117,22 +168,36 @@ export function judgeUnwritable(
   if (written !== undefined) return `unwritable: ${written.object} is written to`;
   const nodes = world.nodes.map((node, index) => ({ ...node, name: nodeName(index) }));
   const open = nodes.filter((node) => unwritable.includes(node.name) && !isClean(node));
-  if (decided.isDone && open.length > 0) return `done: ${open[0]!.name} is unwritable, and still needs a write`;
+  if (decided.isDone && open.length > 0)
+    return `done: ${open[0]!.name} is unwritable, and still needs a write`;
 
   const { canary, maxUnavailable } = configuration;
   const mayHaveToWait = canary > 0 || hasPeriods(configuration) || world.window === 'closed';
   if (mayHaveToWait || chosenBy(decided).length > 0) return undefined;
   // Any of the named nodes may have a slot.
   const busy = nodes.filter((node) => isAway(node) || open.includes(node));
-  const free = nodes.find((node) => node.stage === 'candidate' && !node.isHeld && !busy.includes(node));
-  return free && busy.length < maxUnavailable ? `unwritable: ${free.name} waits although a slot is free` : undefined;
+  const free = nodes.find(
+    (node) => node.stage === 'candidate' && !node.isHeld && !busy.includes(node),
+  );
+  return free && busy.length < maxUnavailable
+    ? `unwritable: ${free.name} waits although a slot is free`
+    : undefined;
 }
 
-export function judgeSelection({ nodes }: World, index: number, { maxUnavailable, canary }: ConductorConfiguration): string | undefined {
+export function judgeSelection(
+  { nodes }: World,
+  index: number,
+  { maxUnavailable, canary }: ConductorConfiguration,
+): string | undefined {
   const updating = nodes.filter(isInUpdate).length;
   if (nodes[index]?.isHeld) return 'consent: a held node is selected';
-  if (nodes[index]?.stage !== 'candidate') return 'consent: a node is selected that is not waiting for an update';
+  if (nodes[index]?.stage !== 'candidate')
+    return 'consent: a node is selected that is not waiting for an update';
   if (updating > maxUnavailable) return `limit: ${updating} nodes are being updated`;
-  const proven = nodes.filter(({ stage, successes }) => successes > (stage === 'returning' ? 1 : 0)).length;
-  return proven < canary && updating + proven > canary ? 'canary: another node starts before the canaries are back' : undefined;
+  const proven = nodes.filter(
+    ({ stage, successes }) => successes > (stage === 'returning' ? 1 : 0),
+  ).length;
+  return proven < canary && updating + proven > canary
+    ? 'canary: another node starts before the canaries are back'
+    : undefined;
 }

@@ -1,7 +1,15 @@
 import type { Subject } from '../subject.js';
 import { createDecider, type Decide, leaseOf, type Memory } from './decide.js';
 import { periodSteps, nodeSteps, personSteps, windowSteps } from './environment.js';
-import { healthOf, judgeDecision, judgeEvidence, judgeSelection, judgeUnwritable, noteRecord, roleOf } from './invariants.js';
+import {
+  healthOf,
+  judgeDecision,
+  judgeEvidence,
+  judgeSelection,
+  judgeUnwritable,
+  noteRecord,
+  roleOf,
+} from './invariants.js';
 import {
   annotated,
   changeNode,
@@ -20,18 +28,27 @@ import {
 } from './world.js';
 
 /** Everything that can happen next. */
-export function createSteps(subject: Subject, configuration: ConductorConfiguration): (world: World) => readonly Step[] {
+export function createSteps(
+  subject: Subject,
+  configuration: ConductorConfiguration,
+): (world: World) => readonly Step[] {
   const decide = createDecider(subject, configuration);
   return (world) => {
     const may = (disturbance: Disturbance): boolean =>
-      world.faults > 0 && configuration.disturbances.includes(disturbance) && !(disturbance === 'pod crash' && world.isAccepted);
+      world.faults > 0 &&
+      configuration.disturbances.includes(disturbance) &&
+      !(disturbance === 'pod crash' && world.isAccepted);
     return [
       ...conductorSteps(world, decide, may('gap'), configuration),
       ...nodeSteps(world, may, configuration),
-      ...(hasPeriods(configuration) ? [...personSteps(world, subject), ...periodSteps(world)] : windowSteps(world)),
+      ...(hasPeriods(configuration)
+        ? [...personSteps(world, subject), ...periodSteps(world)]
+        : windowSteps(world)),
     ].flatMap((step) => {
       if (step.disturbance === undefined) return [step];
-      return may(step.disturbance) ? [{ ...step, next: { ...step.next, faults: world.faults - 1 } }] : [];
+      return may(step.disturbance)
+        ? [{ ...step, next: { ...step.next, faults: world.faults - 1 } }]
+        : [];
     });
   };
 }
@@ -45,7 +62,12 @@ const withConductor = (world: World, index: number, conductor: ModelConductor): 
 const subsetsOf = ([first, ...others]: readonly string[]): readonly (readonly string[])[] =>
   first === undefined ? [[]] : subsetsOf(others).flatMap((subset) => [subset, [first, ...subset]]);
 
-function* conductorSteps(world: World, decide: Decide, mayHaveGap: boolean, configuration: ConductorConfiguration): Iterable<Step> {
+function* conductorSteps(
+  world: World,
+  decide: Decide,
+  mayHaveGap: boolean,
+  configuration: ConductorConfiguration,
+): Iterable<Step> {
   for (const [index, { read, requests }] of world.conductors.entries()) {
     const who = `conductor ${index + 1}`;
     const becoming = (conductor: ModelConductor): World => withConductor(world, index, conductor);
@@ -53,19 +75,42 @@ function* conductorSteps(world: World, decide: Decide, mayHaveGap: boolean, conf
     if (request !== undefined) {
       yield arrive(becoming({ requests: rest }), request, who, configuration);
       const next = withOrphan(becoming({ requests: [] }), request);
-      yield { words: `${who} is killed while writing to ${request.object}, and restarts`, next, disturbance: 'crash' };
+      yield {
+        words: `${who} is killed while writing to ${request.object}, and restarts`,
+        next,
+        disturbance: 'crash',
+      };
       // A refused request is one that never arrives.
       if (configuration.unwritable && request.object !== 'lease')
-        yield { words: `${who} gets an error for its write to ${request.object}`, next, isOptional: true };
+        yield {
+          words: `${who} gets an error for its write to ${request.object}`,
+          next,
+          isOptional: true,
+        };
     } else if (read === undefined && world.conductors.length > 1) {
-      yield { words: `${who} reads the Lease`, next: becoming({ requests: [], read: leaseOf(world) }) };
+      yield {
+        words: `${who} reads the Lease`,
+        next: becoming({ requests: [], read: leaseOf(world) }),
+      };
     } else {
-      for (const unwritable of configuration.unwritable ? subsetsOf(world.nodes.map((_, at) => nodeName(at))) : [[]]) {
+      for (const unwritable of configuration.unwritable
+        ? subsetsOf(world.nodes.map((_, at) => nodeName(at)))
+        : [[]]) {
         const isOptional = unwritable.length > 0;
         const naming = isOptional ? `, with ${unwritable.join(', ')} as unwritable` : '';
-        const decides = (isAfterGap: boolean) => decision(world, index, decide, { isAfterGap, unwritable }, configuration);
-        yield { words: `${who} reads the nodes and decides${naming}`, ...decides(false), isOptional };
-        if (mayHaveGap) yield { words: `${who} decides after an outage${naming}`, ...decides(true), disturbance: 'gap' };
+        const decides = (isAfterGap: boolean) =>
+          decision(world, index, decide, { isAfterGap, unwritable }, configuration);
+        yield {
+          words: `${who} reads the nodes and decides${naming}`,
+          ...decides(false),
+          isOptional,
+        };
+        if (mayHaveGap)
+          yield {
+            words: `${who} decides after an outage${naming}`,
+            ...decides(true),
+            disturbance: 'gap',
+          };
       }
     }
   }
@@ -76,38 +121,71 @@ function* conductorSteps(world: World, decide: Decide, mayHaveGap: boolean, conf
   }
 }
 
-function decision(world: World, index: number, decide: Decide, memory: Memory, configuration: ConductorConfiguration): Omit<Step, 'words'> {
+function decision(
+  world: World,
+  index: number,
+  decide: Decide,
+  memory: Memory,
+  configuration: ConductorConfiguration,
+): Omit<Step, 'words'> {
   // A single conductor reads the Lease and the nodes in one step, which halves the states.
   const read = world.conductors[index]!.read ?? leaseOf(world);
   const decided = decide(world, read, memory);
   const noted = (request: Request): Request => {
     if (request.object === 'lease') return { ...request, saw: world.nodes.map(healthOf) };
-    return request.selects === true ? { ...request, role: roleOf(world, request.object, configuration) } : request;
+    return request.selects === true
+      ? { ...request, role: roleOf(world, request.object, configuration) }
+      : request;
   };
   const requests = hasPeriods(configuration) ? decided.requests.map(noted) : decided.requests;
   const next = dropRefused(withConductor(world, index, { requests }));
   const isCurrent = read.version === currentVersion('lease');
   // On an outdated Lease, only what the server will still accept has an effect.
-  const effective = isCurrent ? decided : { requests: next.conductors[index]!.requests, isDone: false, away: [] };
+  const effective = isCurrent
+    ? decided
+    : { requests: next.conductors[index]!.requests, isDone: false, away: [] };
   const problem =
     judgeDecision(world, decided, configuration) ??
     judgeEvidence(world, effective, memory.isAfterGap, configuration) ??
-    judgeUnwritable(world, { ...decided, isDone: effective.isDone }, memory.unwritable, configuration);
-  return { next, problem, isFinal: effective.isDone && memory.unwritable.length === 0 && requests.length === 0 };
+    judgeUnwritable(
+      world,
+      { ...decided, isDone: effective.isDone },
+      memory.unwritable,
+      configuration,
+    );
+  return {
+    next,
+    problem,
+    isFinal: effective.isDone && memory.unwritable.length === 0 && requests.length === 0,
+  };
 }
 
-function arrive(world: World, request: Request, who: string, configuration: ConductorConfiguration): Step {
+function arrive(
+  world: World,
+  request: Request,
+  who: string,
+  configuration: ConductorConfiguration,
+): Step {
   const { object, annotations, selects, cordons, role } = request;
   if (object === 'lease') {
-    const next = noteRecord({ ...world, lease: annotated(world.lease, annotations) ?? {} }, request);
+    const next = noteRecord(
+      { ...world, lease: annotated(world.lease, annotations) ?? {} },
+      request,
+    );
     return { words: `${who} writes the Lease`, next: touch(next, 'lease') };
   }
   const index = world.nodes.findIndex((_, at) => nodeName(at) === object);
   const node = world.nodes[index]!;
   const marked = { annotations: annotated(node.annotations, annotations) };
   if (cordons !== undefined) {
-    const next = changeNode(world, index, { ...marked, isCordoned: cordons, isCordonedByConductor: cordons });
-    const isOwn = cordons ? !node.isCordoned : node.isCordonedByConductor && node.stage !== 'draining' && node.stage !== 'failed';
+    const next = changeNode(world, index, {
+      ...marked,
+      isCordoned: cordons,
+      isCordonedByConductor: cordons,
+    });
+    const isOwn = cordons
+      ? !node.isCordoned
+      : node.isCordonedByConductor && node.stage !== 'draining' && node.stage !== 'failed';
     const problem = !isOwn
       ? 'cordon: it is not for a conductor to change'
       : cordons
@@ -115,8 +193,17 @@ function arrive(world: World, request: Request, who: string, configuration: Cond
         : undefined;
     return { words: `${who} ${cordons ? 'cordons' : 'uncordons'} ${object}`, next, problem };
   }
-  if (selects === undefined) return { words: `${who} annotates ${object}`, next: changeNode(world, index, marked) };
-  if (!selects) return { words: `${who} unselects ${object}`, next: changeNode(world, index, { isSelected: false }) };
+  if (selects === undefined)
+    return { words: `${who} annotates ${object}`, next: changeNode(world, index, marked) };
+  if (!selects)
+    return {
+      words: `${who} unselects ${object}`,
+      next: changeNode(world, index, { isSelected: false }),
+    };
   const next = changeNode(world, index, { ...marked, isSelected: true, role, loss: undefined });
-  return { words: `${who} selects ${object}`, next, problem: judgeSelection(next, index, configuration) };
+  return {
+    words: `${who} selects ${object}`,
+    next,
+    problem: judgeSelection(next, index, configuration),
+  };
 }

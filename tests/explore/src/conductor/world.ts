@@ -106,7 +106,11 @@ export interface World {
   readonly isAccepted?: true;
 }
 
-export const times = { open: '2026-01-01T09:50:00Z', closed: '2026-01-01T10:06:00Z', reopened: '2026-01-01T10:10:00Z' } as const;
+export const times = {
+  open: '2026-01-01T09:50:00Z',
+  closed: '2026-01-01T10:06:00Z',
+  reopened: '2026-01-01T10:10:00Z',
+} as const;
 export const window = { start: '10:10', end: '10:05' } as const;
 
 /** A run has to stay within 24 hours of its updates. A node that goes down later stops nothing, and the invariants make no such exception. */
@@ -119,7 +123,8 @@ export const timeOn = (period: number, time: string = times.open): string =>
 export const successTime = (successes: number): string => `2026-01-01T09:00:0${successes}Z`;
 
 /** Whether periods pass. Such a pool has no window, because that has a clock of its own. */
-export const hasPeriods = ({ soak, disturbances }: ConductorConfiguration): boolean => soak || disturbances.includes('deletion');
+export const hasPeriods = ({ soak, disturbances }: ConductorConfiguration): boolean =>
+  soak || disturbances.includes('deletion');
 
 export const initialWorld = ({ nodes, conductors, faults }: ConductorConfiguration): World => ({
   nodes: Array.from({ length: nodes }, () => ({ stage: 'candidate', successes: 0 })),
@@ -139,15 +144,23 @@ const outdated = 'outdated';
 
 /** An object has changed: every copy of its version is outdated, wherever it is kept. */
 export const touch = (world: World, object: string): World =>
-  dropRefused(JSON.parse(JSON.stringify(world).replaceAll(currentVersion(object), outdated)) as World);
+  dropRefused(
+    JSON.parse(JSON.stringify(world).replaceAll(currentVersion(object), outdated)) as World,
+  );
 
 /** A request with an outdated version will be refused, and its conductor then drops the rest of its plan. */
 export function dropRefused(world: World): World {
   const conductors = world.conductors.map((conductor) => {
     const refused = conductor.requests.findIndex(({ version }) => version === outdated);
-    return refused < 0 ? conductor : { ...conductor, requests: conductor.requests.slice(0, refused) };
+    return refused < 0
+      ? conductor
+      : { ...conductor, requests: conductor.requests.slice(0, refused) };
   });
-  return { ...world, conductors, orphans: world.orphans.filter(({ version }) => version !== outdated) };
+  return {
+    ...world,
+    conductors,
+    orphans: world.orphans.filter(({ version }) => version !== outdated),
+  };
 }
 
 /** Of two equal requests at most one has an effect, so one is kept. Their order makes no new state. */
@@ -158,7 +171,9 @@ export function withOrphan(world: World, request: Request): World {
 
 /** Equal nodes must give equal JSON, so keys are sorted and what is false is left out. */
 export function changed(node: ModelNode, change: Partial<ModelNode>): ModelNode {
-  const entries = Object.entries({ ...node, ...change }).filter(([, value]) => value !== undefined && value !== false);
+  const entries = Object.entries({ ...node, ...change }).filter(
+    ([, value]) => value !== undefined && value !== false,
+  );
   return Object.fromEntries(entries.sort(([a], [b]) => (a < b ? -1 : 1))) as unknown as ModelNode;
 }
 
@@ -172,9 +187,16 @@ export const changeNode = (world: World, index: number, change: Partial<ModelNod
   touch(withNode(world, index, change), nodeName(index));
 
 /** Applies a merge patch. Undefined if no annotation is left. */
-export function annotated(before: ModelNode['annotations'] | null, patch: Request['annotations']): ModelNode['annotations'] {
-  const entries = Object.entries({ ...before, ...patch }).filter((entry): entry is [string, string] => entry[1] !== null);
-  return entries.length === 0 ? undefined : Object.fromEntries(entries.sort(([a], [b]) => (a < b ? -1 : 1)));
+export function annotated(
+  before: ModelNode['annotations'] | null,
+  patch: Request['annotations'],
+): ModelNode['annotations'] {
+  const entries = Object.entries({ ...before, ...patch }).filter(
+    (entry): entry is [string, string] => entry[1] !== null,
+  );
+  return entries.length === 0
+    ? undefined
+    : Object.fromEntries(entries.sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
 export interface Step {

@@ -18,24 +18,46 @@ function carryOut(model: Model, seen: World, start: World, { writes }: Decision)
       world = evict(model, world, name);
       continue;
     }
-    if (write.verb !== 'patch' || write.resource.kind !== 'Node') throw new Error(`the model cannot ${write.verb} ${name}`);
-    if (preconditionOf(write) !== undefined && hostNamed(world, name).node !== hostNamed(seen, name).node) break;
-    world = judgeWrite(model, world, patchNode(world, name, write.body, write.type === 'strategic'), name);
+    if (write.verb !== 'patch' || write.resource.kind !== 'Node')
+      throw new Error(`the model cannot ${write.verb} ${name}`);
+    if (
+      preconditionOf(write) !== undefined &&
+      hostNamed(world, name).node !== hostNamed(seen, name).node
+    )
+      break;
+    world = judgeWrite(
+      model,
+      world,
+      patchNode(world, name, write.body, write.type === 'strategic'),
+      name,
+    );
   }
   return world;
 }
 
 function planOnce(model: Model, world: World): World {
   const { pool, hosts, time } = world;
-  const snapshot = { pool, pools: [pool], nodes: hosts.map(({ node }) => node), pods: podsOf(model, world), budgets: [], review };
+  const snapshot = {
+    pool,
+    pools: [pool],
+    nodes: hosts.map(({ node }) => node),
+    pods: podsOf(model, world),
+    budgets: [],
+    review,
+  };
   const { status, decisions } = model.subject.planInPlacePool(snapshot, timestampOf(time));
   const record = status.record === undefined ? {} : { record: withoutStall(status.record) };
-  const stored = judgeCompletion(world, { ...world, pool: { ...pool, status: { ...status, ...record } } });
+  const stored = judgeCompletion(world, {
+    ...world,
+    pool: { ...pool, status: { ...status, ...record } },
+  });
   return decisions.reduce((next, decision) => carryOut(model, world, next, decision), stored);
 }
 
 export const isUnchanged = (before: World, after: World): boolean =>
-  before.hosts === after.hosts && before.replicas === after.replicas && before.pool.status?.record === after.pool.status?.record;
+  before.hosts === after.hosts &&
+  before.replicas === after.replicas &&
+  before.pool.status?.record === after.pool.status?.record;
 
 /** Plans and writes until nothing changes. */
 export function reconcile(model: Model, start: World): World {

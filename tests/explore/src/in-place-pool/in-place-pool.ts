@@ -8,8 +8,18 @@ import type { Disturbance, InPlacePoolConfiguration } from './world.js';
 
 type Size = Omit<InPlacePoolConfiguration, 'name' | 'disturbances' | 'cap'>;
 
-export function inPlacePool(size: Partial<Size>, ...disturbances: readonly Disturbance[]): InPlacePoolConfiguration {
-  const { nodes = 3, maxUnavailable = 2, hasCanary = true, badKernel = 'none', replicas = nodes, faults = 1 } = size;
+export function inPlacePool(
+  size: Partial<Size>,
+  ...disturbances: readonly Disturbance[]
+): InPlacePoolConfiguration {
+  const {
+    nodes = 3,
+    maxUnavailable = 2,
+    hasCanary = true,
+    badKernel = 'none',
+    replicas = nodes,
+    faults = 1,
+  } = size;
   const name = [
     `InPlacePool of ${nodes} hosts`,
     `limit ${maxUnavailable}`,
@@ -18,7 +28,17 @@ export function inPlacePool(size: Partial<Size>, ...disturbances: readonly Distu
     badKernel === 'none' ? 'good kernels' : `kernel ${badKernel} is bad`,
     `at most ${faults} of ${disturbances.join('/')}`,
   ].join(', ');
-  return { name, nodes, maxUnavailable, hasCanary, badKernel, replicas, faults, disturbances, cap: Infinity };
+  return {
+    name,
+    nodes,
+    maxUnavailable,
+    hasCanary,
+    badKernel,
+    replicas,
+    faults,
+    disturbances,
+    cap: Infinity,
+  };
 }
 
 export function inPlacePoolConfigurations(isDeep: boolean): readonly InPlacePoolConfiguration[] {
@@ -39,7 +59,10 @@ export function inPlacePoolConfigurations(isDeep: boolean): readonly InPlacePool
   ];
 }
 
-export function exploreInPlacePool(subject: Subject, configuration: InPlacePoolConfiguration): Outcome {
+export function exploreInPlacePool(
+  subject: Subject,
+  configuration: InPlacePoolConfiguration,
+): Outcome {
   const model = { subject, configuration };
   return breadthFirst({
     name: configuration.name,

@@ -1,18 +1,32 @@
 // The oracle. It reads the ground truth, the cordons, the ready marks and the condition Complete, and never the pool's record.
 import { readyMark } from '../model/agents.js';
-import { type Host, hostNamed, isComplete, isCordoned, type Model, type Replica, soakMinutes, type World } from './world.js';
+import {
+  type Host,
+  hostNamed,
+  isComplete,
+  isCordoned,
+  type Model,
+  type Replica,
+  soakMinutes,
+  type World,
+} from './world.js';
 
 const minutesUntilIll = 5;
 const minutesUntilProven = 120;
 
 /** The pods that the host's kernel crashes. */
 const crashesOn = ({ replicas }: World, { name }: Host): readonly Replica[] =>
-  replicas.filter(({ host, isCrashing, isBroken }) => host === name && isCrashing && isBroken !== true);
+  replicas.filter(
+    ({ host, isCrashing, isBroken }) => host === name && isCrashing && isBroken !== true,
+  );
 
 function isIll(world: World, host: Host): boolean {
   // Once a host asks for the next kernel it is an old node, and a failure there says nothing about that kernel.
   if (host.updatedIn !== world.round) return false;
-  return host.isDown === true || crashesOn(world, host).some(({ since }) => world.time - since >= minutesUntilIll);
+  return (
+    host.isDown === true ||
+    crashesOn(world, host).some(({ since }) => world.time - since >= minutesUntilIll)
+  );
 }
 
 /** Whether the pod has run on this round's kernel for so long that its failure says nothing about that kernel. */
@@ -22,7 +36,10 @@ export function isProven(world: World, { host, since, isCrashing }: Replica): bo
   return hasVersion && !isCrashing && world.time - since >= minutesUntilProven;
 }
 
-const broken = (world: World, problem: string): World => ({ ...world, problem: world.problem ?? problem });
+const broken = (world: World, problem: string): World => ({
+  ...world,
+  problem: world.problem ?? problem,
+});
 
 /** What the node that went first has yet to do. */
 function awaitedFrom({ configuration }: Model, world: World, first: Host): string | undefined {
@@ -37,7 +54,8 @@ function judgeStart(model: Model, world: World, host: Host): World {
   const ill = world.hosts.find((each) => isIll(world, each));
   if (ill !== undefined) return broken(world, `stop: ${host.name} starts while ${ill.name} is ill`);
   if (doubt === undefined) return world;
-  if (doubt.first === undefined || doubt.first === host.name) return { ...world, doubt: { ...doubt, first: host.name } };
+  if (doubt.first === undefined || doubt.first === host.name)
+    return { ...world, doubt: { ...doubt, first: host.name } };
   const awaited = awaitedFrom(model, world, hostNamed(world, doubt.first));
   if (awaited === undefined) return { ...world, doubt: undefined };
   return broken(world, `${doubt.after}: ${host.name} starts before ${doubt.first} ${awaited}`);
@@ -48,9 +66,12 @@ export function judgeWrite(model: Model, before: World, world: World, name: stri
   const host = hostNamed(world, name);
   const former = hostNamed(before, name);
   const { maxUnavailable } = model.configuration;
-  const away = world.hosts.filter((each) => isCordoned(each) || each.isDown === true).map((each) => each.name);
+  const away = world.hosts
+    .filter((each) => isCordoned(each) || each.isDown === true)
+    .map((each) => each.name);
   const isTaken = isCordoned(host) && !isCordoned(former);
-  if (isTaken && away.length > maxUnavailable) return broken(world, `limit: ${away.join(', ')} are away where ${maxUnavailable} may be`);
+  if (isTaken && away.length > maxUnavailable)
+    return broken(world, `limit: ${away.join(', ')} are away where ${maxUnavailable} may be`);
   return readyMark(host.node) && !readyMark(former.node) ? judgeStart(model, world, host) : world;
 }
 
@@ -58,14 +79,20 @@ export function judgeWrite(model: Model, before: World, world: World, name: stri
 export function judgeStatus(world: World): World {
   if (!isComplete(world)) return world;
   const unfinished = world.hosts.find((host) => host.needsReboot || isCordoned(host));
-  if (unfinished !== undefined) return broken(world, `complete: ${unfinished.name} has not finished`);
+  if (unfinished !== undefined)
+    return broken(world, `complete: ${unfinished.name} has not finished`);
   return world;
 }
 
 export function judgeCompletion(before: World, world: World): World {
-  const harmed = world.hosts.find((host) => host.updatedIn === world.round && (host.isDown === true || crashesOn(world, host).length > 0));
+  const harmed = world.hosts.find(
+    (host) =>
+      host.updatedIn === world.round && (host.isDown === true || crashesOn(world, host).length > 0),
+  );
   const hasEnded = isComplete(world) && !isComplete(before);
-  return hasEnded && harmed !== undefined ? broken(world, `complete: the round ends while ${harmed.name} is unhealthy`) : world;
+  return hasEnded && harmed !== undefined
+    ? broken(world, `complete: the round ends while ${harmed.name} is unhealthy`)
+    : world;
 }
 
 export const noteHarm = (world: World): World =>

@@ -2,7 +2,15 @@
 import type { InPlacePool, Node } from '@gardener-inplace/api';
 import type { Subject } from '../subject.js';
 
-export type Disturbance = 'downgrade' | 'repair' | 'join' | 'outage' | 'early outage' | 'pause' | 'late crash' | 'call-off';
+export type Disturbance =
+  | 'downgrade'
+  | 'repair'
+  | 'join'
+  | 'outage'
+  | 'early outage'
+  | 'pause'
+  | 'late crash'
+  | 'call-off';
 
 export interface InPlacePoolConfiguration {
   readonly name: string;
@@ -70,7 +78,8 @@ export const rounds = 2;
 /** Longer than the five minutes after which a failure counts, so that harm can fall into a soak. */
 export const soakMinutes = 7;
 
-export const hostNamed = ({ hosts }: World, name: string): Host => hosts.find((host) => host.name === name)!;
+export const hostNamed = ({ hosts }: World, name: string): Host =>
+  hosts.find((host) => host.name === name)!;
 
 export const withHost = (world: World, name: string, change: Partial<Host>): World => ({
   ...world,
@@ -80,4 +89,5 @@ export const withHost = (world: World, name: string, change: Partial<Host>): Wor
 export const isCordoned = ({ node }: Host): boolean => node.spec?.unschedulable === true;
 
 export const isComplete = ({ pool }: World): boolean =>
-  pool.status?.conditions?.some(({ type, status }) => type === 'Complete' && status === 'True') === true;
+  pool.status?.conditions?.some(({ type, status }) => type === 'Complete' && status === 'True') ===
+  true;

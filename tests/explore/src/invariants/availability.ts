@@ -13,26 +13,38 @@ export const availability: Invariant = (before, step) => {
   const { seen } = step;
   if (seen === undefined) return [];
   const writes = begunPlan(before, step).flatMap((decision) => decision.writes);
-  const deleted = writes.filter(({ verb, resource }) => verb === 'delete' && resource.kind === 'Machine').map(({ object }) => object.name);
+  const deleted = writes
+    .filter(({ verb, resource }) => verb === 'delete' && resource.kind === 'Machine')
+    .map(({ object }) => object.name);
   // Where a person chooses the person is the budget.
-  if (deleted.length === 0 || [...seen.control.contents.values()].some(({ object }) => isManual(object))) return [];
+  if (
+    deleted.length === 0 ||
+    [...seen.control.contents.values()].some(({ object }) => isManual(object))
+  )
+    return [];
   const slots = new Set([...slotsOf(seen), ...writes.flatMap(grantedBy)]);
   const working = machinesOf(seen).filter((machine) => isAvailable(seen, machine, slots));
   const left = working.filter(({ metadata }) => !deleted.includes(metadata.name ?? '')).length;
   const { replicas, maxUnavailable } = poolFacts(seen);
   return left === working.length || left >= replicas - maxUnavailable
     ? []
-    : [`1 budget: with ${deleted.join(', ')} deleted only ${left} others work where ${replicas - maxUnavailable} must`];
+    : [
+        `1 budget: with ${deleted.join(', ')} deleted only ${left} others work where ${replicas - maxUnavailable} must`,
+      ];
 };
 
 /** The plan that the leader begins with this step; empty for any other step. */
 export function begunPlan(before: State, step: Step): readonly Pick<Decision, 'kind' | 'writes'>[] {
   const { next, seen, write, kind } = step;
   if (!isOurs(step) || seen === undefined || before.pending.length > 0) return [];
-  return [...(write === undefined || kind === undefined ? [] : [{ kind, writes: [write] }]), ...next.pending];
+  return [
+    ...(write === undefined || kind === undefined ? [] : [{ kind, writes: [write] }]),
+    ...next.pending,
+  ];
 }
 
 export const grantedBy = (write: Write): readonly string[] => {
-  const metadata = write.verb === 'patch' ? (write.body as { metadata?: object }).metadata : undefined;
+  const metadata =
+    write.verb === 'patch' ? (write.body as { metadata?: object }).metadata : undefined;
   return metadata === undefined ? [] : Object.keys(recordIn(metadata));
 };

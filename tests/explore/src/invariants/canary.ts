@@ -15,7 +15,14 @@ export const canaryHealth: Invariant = (before, step, { configuration }) => {
   return canaries
     .filter((name) => {
       const pod = before.target.contents.get(`Pod/driver-${name}`);
-      return nodeNamed(before, name)?.isCandidate === false && pod !== undefined && isCrashing(pod.object);
+      return (
+        nodeNamed(before, name)?.isCandidate === false &&
+        pod !== undefined &&
+        isCrashing(pod.object)
+      );
     })
-    .map((name) => `11 canary: ${started.join(', ')} gets a slot although a pod crashes on the canary ${name}`);
+    .map(
+      (name) =>
+        `11 canary: ${started.join(', ')} gets a slot although a pod crashes on the canary ${name}`,
+    );
 };

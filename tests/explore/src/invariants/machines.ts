@@ -8,11 +8,18 @@ export const tieToTarget: Invariant = (before, step) => {
   return machinesOf(step.next).flatMap((machine) => {
     const was = before.control.contents.get(`Machine/${machine.metadata.name}`)?.object;
     const host = step.next.hosts.byNode[machine.metadata.labels?.['node'] ?? ''];
-    if (was === undefined || host === undefined || ownersOf(was)[0] === ownersOf(machine)[0]) return [];
+    if (was === undefined || host === undefined || ownersOf(was)[0] === ownersOf(machine)[0])
+      return [];
     const reached = classNameOf(
-      [...step.next.control.contents.values()].find(({ object }) => object.metadata.uid === ownersOf(machine)[0])?.object,
+      [...step.next.control.contents.values()].find(
+        ({ object }) => object.metadata.uid === ownersOf(machine)[0],
+      )?.object,
     );
-    return reached === host.system ? [] : [`4 target: ${machine.metadata.name} was moved to the set of ${reached} but runs ${host.system}`];
+    return reached === host.system
+      ? []
+      : [
+          `4 target: ${machine.metadata.name} was moved to the set of ${reached} but runs ${host.system}`,
+        ];
   });
 };
 
@@ -22,12 +29,16 @@ export const conservation: Invariant = (before, step) => {
   if (before.control === next.control) return [];
   const problems: string[] = [];
   const sets = new Set(
-    [...next.control.contents.values()].filter(({ object }) => object.kind === 'MachineSet').map(({ object }) => object.metadata.uid),
+    [...next.control.contents.values()]
+      .filter(({ object }) => object.kind === 'MachineSet')
+      .map(({ object }) => object.metadata.uid),
   );
   for (const machine of machinesOf(next)) {
     const owners = ownersOf(machine);
-    if (owners.length !== 1) problems.push(`5 conservation: ${machine.metadata.name} has ${owners.length} owners`);
-    else if (!sets.has(owners[0])) problems.push(`5 conservation: the set that owns ${machine.metadata.name} is gone`);
+    if (owners.length !== 1)
+      problems.push(`5 conservation: ${machine.metadata.name} has ${owners.length} owners`);
+    else if (!sets.has(owners[0]))
+      problems.push(`5 conservation: the set that owns ${machine.metadata.name} is gone`);
   }
   if (!isOurs(step)) return problems;
   const count = machinesOf(next).filter(isLiving).length;
@@ -35,7 +46,10 @@ export const conservation: Invariant = (before, step) => {
   const { least, most } = next.wanted;
   if (difference > 0 && (step.kind !== 'create-machine' || count > most))
     problems.push(`5 conservation: ${count} machines where at most ${most} were ever wanted`);
-  if (difference < 0 && ((step.kind !== 'delete-surplus' && step.kind !== 'replace') || count < least))
+  if (
+    difference < 0 &&
+    ((step.kind !== 'delete-surplus' && step.kind !== 'replace') || count < least)
+  )
     problems.push(`5 conservation: ${count} machines where at least ${least} were always wanted`);
   return problems;
 };

@@ -14,13 +14,17 @@ export const order: Invariant = (before, { actor, begins, next }) => {
   if (actor !== 'agent' && before.target !== next.target) {
     for (const { name, isReadyMarked } of nodesOf(next)) {
       if (!isReadyMarked || nodeNamed(before, name)?.isReadyMarked === true) continue;
-      if (podsOn(next.target, name).some(mustLeave)) problems.push(`2 order: ${name} is marked ready while pods are on it`);
+      if (podsOn(next.target, name).some(mustLeave))
+        problems.push(`2 order: ${name} is marked ready while pods are on it`);
     }
   }
   if (begins !== undefined) {
-    if (nodeNamed(before, begins)?.isReadyMarked !== true) problems.push(`2 order: the update of ${begins} begins without a ready mark`);
-    if (podsOn(next.target, begins).some(mustLeave)) problems.push(`2 order: the update of ${begins} begins while pods are on it`);
-    if (before.hosts.byNode[begins]?.run !== undefined) problems.push(`2 order: a second run begins on ${begins}`);
+    if (nodeNamed(before, begins)?.isReadyMarked !== true)
+      problems.push(`2 order: the update of ${begins} begins without a ready mark`);
+    if (podsOn(next.target, begins).some(mustLeave))
+      problems.push(`2 order: the update of ${begins} begins while pods are on it`);
+    if (before.hosts.byNode[begins]?.run !== undefined)
+      problems.push(`2 order: a second run begins on ${begins}`);
   }
   return problems;
 };
@@ -36,11 +40,14 @@ export const wantedTarget: Invariant = (before, step, { classOf }) => {
     .flatMap(({ writes }) => writes.filter(setsReadyMark))
     .flatMap(({ object: { name } }) => {
       const [claimed, wanted] = [classOf(nodeNamed(seen, name)?.target), wantedClass(seen, name)];
-      return claimed === wanted ? [] : `4 target: ${name} is marked ready for ${claimed} although ${wanted} is wanted`;
+      return claimed === wanted
+        ? []
+        : `4 target: ${name} is marked ready for ${claimed} although ${wanted} is wanted`;
     });
 };
 
-const setsReadyMark = (write: Write): boolean => write.verb === 'patch' && write.resource.kind === 'Node' && readyMark(write.body as Node);
+const setsReadyMark = (write: Write): boolean =>
+  write.verb === 'patch' && write.resource.kind === 'Node' && readyMark(write.body as Node);
 
 /**
  * 2. Of an automatic pool only ready nodes bear the label that a person sets in a manual one: a provider's machine controller drains every
@@ -49,9 +56,17 @@ const setsReadyMark = (write: Write): boolean => write.verb === 'patch' && write
 export const labels: Invariant = (before, { actor, next, seen }) => {
   if (actor !== 'orchestrator' || before.target === next.target) return [];
   const isDrained = (node: NodeFacts | undefined): boolean =>
-    node?.isCandidate === true && node.isSelected && !node.isReadyMarked && node.result === undefined;
+    node?.isCandidate === true &&
+    node.isSelected &&
+    !node.isReadyMarked &&
+    node.result === undefined;
   return nodesOf(next)
-    .filter((node) => isDrained(node) && !isDrained(nodeNamed(before, node.name)) && !isManual(deploymentOfNode(seen ?? next, node.name)))
+    .filter(
+      (node) =>
+        isDrained(node) &&
+        !isDrained(nodeNamed(before, node.name)) &&
+        !isManual(deploymentOfNode(seen ?? next, node.name)),
+    )
     .map(({ name }) => `2 order: a machine controller would drain ${name} as well`);
 };
 
@@ -61,7 +76,9 @@ export const cordonOwnership: Invariant = (before, step) => {
   return nodesOf(before)
     .filter(
       ({ name, isCordoned }) =>
-        isCordoned && before.hosts.byNode[name]?.isForeignCordon === true && nodeNamed(step.next, name)?.isCordoned === false,
+        isCordoned &&
+        before.hosts.byNode[name]?.isForeignCordon === true &&
+        nodeNamed(step.next, name)?.isCordoned === false,
     )
     .map(({ name }) => `3 cordon: ${name} was uncordoned although someone else had cordoned it`);
 };
@@ -73,22 +90,39 @@ export const foreignMarks: Invariant = (before, step) => {
   if (!isOurs(step) || step.write === undefined) return problems;
   for (const content of [...next.target.contents.values(), ...next.control.contents.values()]) {
     const { object, key } = content;
-    if (before.target.contents.get(key) === content || before.control.contents.get(key) === content) continue;
+    if (before.target.contents.get(key) === content || before.control.contents.get(key) === content)
+      continue;
     const { labels, annotations } = object.metadata;
     if (object.kind === 'Node') {
       const { taints = [] } = (object.spec ?? {}) as { taints?: readonly { key: string }[] };
-      const { conditions = [] } = (object.status ?? {}) as { conditions?: readonly { type: string }[] };
-      if (!taints.some((taint) => taint.key === foreign.taint)) problems.push(`8 foreign marks: ${key} lost a taint`);
-      if (!conditions.some(({ type }) => type === foreign.condition)) problems.push(`8 foreign marks: ${key} lost a condition`);
-      if (labels?.[foreign.label] === undefined) problems.push(`8 foreign marks: ${key} lost a label`);
-      const [was, is] = [nodeNamed(before, object.metadata.name!), nodeNamed(next, object.metadata.name!)];
-      if (hasOwnSoftTaint(object.metadata.uid) && is?.isAvoided !== true) problems.push(`8 foreign marks: ${key} lost its own soft taint`);
+      const { conditions = [] } = (object.status ?? {}) as {
+        conditions?: readonly { type: string }[];
+      };
+      if (!taints.some((taint) => taint.key === foreign.taint))
+        problems.push(`8 foreign marks: ${key} lost a taint`);
+      if (!conditions.some(({ type }) => type === foreign.condition))
+        problems.push(`8 foreign marks: ${key} lost a condition`);
+      if (labels?.[foreign.label] === undefined)
+        problems.push(`8 foreign marks: ${key} lost a label`);
+      const [was, is] = [
+        nodeNamed(before, object.metadata.name!),
+        nodeNamed(next, object.metadata.name!),
+      ];
+      if (hasOwnSoftTaint(object.metadata.uid) && is?.isAvoided !== true)
+        problems.push(`8 foreign marks: ${key} lost its own soft taint`);
       if (was?.result !== 'successful' && is?.result === 'successful')
         problems.push(`8 actors: the orchestrator wrote a success on ${key}`);
     }
-    if ((object.kind === 'Node' || object.kind === 'MachineDeployment') && annotations?.[foreign.annotation] === undefined)
+    if (
+      (object.kind === 'Node' || object.kind === 'MachineDeployment') &&
+      annotations?.[foreign.annotation] === undefined
+    )
       problems.push(`8 foreign marks: ${key} lost an annotation`);
-    if (object.kind === 'Machine' && /^m\d/.test(object.metadata.name!) && labels?.[foreign.label] === undefined)
+    if (
+      object.kind === 'Machine' &&
+      /^m\d/.test(object.metadata.name!) &&
+      labels?.[foreign.label] === undefined
+    )
       problems.push(`8 foreign marks: ${key} lost a label`);
   }
   return problems;

@@ -1,6 +1,14 @@
 import { deploymentOfNode, isManual } from '../model/owners.js';
 import type { Stores } from '../store/perform.js';
-import { isAvailable, isLiving, machinesOf, nodeNamed, nodesOf, poolFacts, slotsOf } from './facts.js';
+import {
+  isAvailable,
+  isLiving,
+  machinesOf,
+  nodeNamed,
+  nodesOf,
+  poolFacts,
+  slotsOf,
+} from './facts.js';
 import { type Invariant, isOurs } from './invariant.js';
 
 const granted = (before: Stores, after: Stores): readonly string[] => {
@@ -25,21 +33,33 @@ export const budget: Invariant = (before, step) => {
       ? pool.maxSurge
       : Math.max(
           0,
-          ...[before.control, ...before.pastControl, ...(seen === undefined ? [] : [seen.control])].map(
-            (control) => machinesOf({ control }).filter(isLiving).length - pool.replicas,
-          ),
+          ...[
+            before.control,
+            ...before.pastControl,
+            ...(seen === undefined ? [] : [seen.control]),
+          ].map((control) => machinesOf({ control }).filter(isLiving).length - pool.replicas),
         );
   const selected = slotsOf(next).size;
   const problems =
-    selected > pool.maxUnavailable + surge ? [`1 budget: ${selected} nodes are selected where ${pool.maxUnavailable + surge} may be`] : [];
+    selected > pool.maxUnavailable + surge
+      ? [`1 budget: ${selected} nodes are selected where ${pool.maxUnavailable + surge} may be`]
+      : [];
   const kept = new Set([...slotsOf(next), ...next.lost]).size;
-  if (kept > selected && kept > pool.maxUnavailable + surge && grants.some((name) => !next.lost.includes(name)))
-    problems.push(`10 lost: ${grants.join(', ')} got the slot that ${next.lost.join(', ')} must keep`);
+  if (
+    kept > selected &&
+    kept > pool.maxUnavailable + surge &&
+    grants.some((name) => !next.lost.includes(name))
+  )
+    problems.push(
+      `10 lost: ${grants.join(', ')} got the slot that ${next.lost.join(', ')} must keep`,
+    );
   if (seen === undefined) return problems;
   const slots = new Set([...slotsOf(seen), ...grants]);
   const left = machinesOf(seen).filter((machine) => isAvailable(seen, machine, slots)).length;
   if (left < pool.replicas - pool.maxUnavailable)
-    problems.push(`1 budget: the orchestrator saw ${left} nodes left, of ${pool.replicas} only ${pool.maxUnavailable} may be away`);
+    problems.push(
+      `1 budget: the orchestrator saw ${left} nodes left, of ${pool.replicas} only ${pool.maxUnavailable} may be away`,
+    );
   return problems;
 };
 
@@ -50,13 +70,19 @@ export const consent: Invariant = (before, step) => {
   const had = new Set(poolFacts(before).recorded);
   const { isHolderPaused, isAuto, recorded } = poolFacts(next);
   // A record that is rebuilt from what was seen on nodes grants nothing.
-  const isHeld = (name: string): boolean => step.kind === 'record' || nodeNamed(before, name)?.claim !== undefined;
+  const isHeld = (name: string): boolean =>
+    step.kind === 'record' || nodeNamed(before, name)?.claim !== undefined;
   const grants = recorded.filter((name) => !had.has(name) && !isHeld(name));
-  if (grants.length > 0 && isHolderPaused) return [`7 pause: ${grants.join(', ')} was selected in a paused pool`];
+  if (grants.length > 0 && isHolderPaused)
+    return [`7 pause: ${grants.join(', ')} was selected in a paused pool`];
   // What a former orchestrator has in hand was examined as a choice of the leader when it was decided.
   if (isAuto || step.actor === 'former orchestrator') return [];
   const chosen = new Set(
-    [next.target, ...next.pastTarget, ...(step.seen === undefined ? [] : [step.seen.target])].flatMap((target) =>
+    [
+      next.target,
+      ...next.pastTarget,
+      ...(step.seen === undefined ? [] : [step.seen.target]),
+    ].flatMap((target) =>
       nodesOf({ target }).flatMap(({ name, isSelected }) => (isSelected ? [name] : [])),
     ),
   );
@@ -71,13 +97,20 @@ export const halt: Invariant = (before, step, { configuration: { failureBudget }
   if (!isOurs(step) || step.write === undefined) return [];
   const freed = nodesOf(before).filter(({ name, result, claim }) => {
     const now = nodeNamed(next, name);
-    return result === 'failed' && claim !== undefined && now !== undefined && now.claim === undefined;
+    return (
+      result === 'failed' && claim !== undefined && now !== undefined && now.claim === undefined
+    );
   });
   const problems = freed.map(({ name }) => `6 halt: ${name} failed and was given back`);
   if (failureBudget === undefined || seen === undefined || !poolFacts(next).isAuto) return problems;
   // A stale view may show the claim of a node that is gone. To record that claim again selects nothing.
-  const isRecordedAgain = (name: string): boolean => step.kind === 'record' && nodeNamed(seen, name)?.claim !== undefined;
+  const isRecordedAgain = (name: string): boolean =>
+    step.kind === 'record' && nodeNamed(seen, name)?.claim !== undefined;
   if (granted(before, next).every(isRecordedAgain)) return problems;
-  const failed = nodesOf(seen).filter(({ result, claim }) => result === 'failed' && claim !== undefined).length;
-  return failed > failureBudget ? [...problems, `6 halt: a node was selected although ${failed} had failed`] : problems;
+  const failed = nodesOf(seen).filter(
+    ({ result, claim }) => result === 'failed' && claim !== undefined,
+  ).length;
+  return failed > failureBudget
+    ? [...problems, `6 halt: a node was selected although ${failed} had failed`]
+    : problems;
 };

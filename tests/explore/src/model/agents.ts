@@ -18,8 +18,12 @@ export function agentDeeds(model: Model, state: State, faultsLeft: number): read
     const host = state.hosts.byNode[node];
     if (host === undefined) return [];
     if (host.run === undefined)
-      return model.configuration.agent === 'recording' ? begin(model, state, content, host) : beginUnseen(model, state, content, host);
-    return host.run.result === undefined ? reboot(state, node, host, host.run, faultsLeft) : report(model, state, content, host, host.run);
+      return model.configuration.agent === 'recording'
+        ? begin(model, state, content, host)
+        : beginUnseen(model, state, content, host);
+    return host.run.result === undefined
+      ? reboot(state, node, host, host.run, faultsLeft)
+      : report(model, state, content, host, host.run);
   });
 }
 
@@ -32,7 +36,12 @@ const nodeWrite = (name: string, body: object): Write => ({
   body,
 });
 
-const deed = (words: () => string, change: Change, more: Partial<Deed> = {}): Deed => ({ actor: 'agent', words, change, ...more });
+const deed = (words: () => string, change: Change, more: Partial<Deed> = {}): Deed => ({
+  actor: 'agent',
+  words,
+  change,
+  ...more,
+});
 
 const writesOf = once((_: Model) => once((__: Content) => new Map<string, Write>()));
 
@@ -40,7 +49,9 @@ const writesOf = once((_: Model) => once((__: Content) => new Map<string, Write>
 const writeOnce = (model: Model, content: Content, run: string, body: () => object): Write =>
   lookUp(writesOf(model)(content), run, () => nodeWrite(content.object.metadata.name!, body()));
 
-const readinessOf = once(({ subject }: Model) => once(({ object }: Content) => subject.readiness(object as unknown as Node)));
+const readinessOf = once(({ subject }: Model) =>
+  once(({ object }: Content) => subject.readiness(object as unknown as Node)),
+);
 
 /** Older views need no steps of their own: the attempt carries the version that was read, so on an older one it is refused. */
 function begin(model: Model, state: State, content: Content, host: Host): readonly Deed[] {
@@ -53,9 +64,21 @@ function begin(model: Model, state: State, content: Content, host: Host): readon
     state,
     writeOnce(model, content, 'begins', () => model.subject.attemptPatch(node, attempt)),
   );
-  const run: Run = { ...(target === undefined ? {} : { target }), system: model.classOf(target) ?? wantedClass(state, name), vocabulary };
+  const run: Run = {
+    ...(target === undefined ? {} : { target }),
+    system: model.classOf(target) ?? wantedClass(state, name),
+    vocabulary,
+  };
   const hosts = withHost(state.hosts, name, { ...host, run });
-  return stores === undefined ? [] : [deed(() => `of ${name} records its attempt and begins`, { ...stores, hosts }, { begins: name })];
+  return stores === undefined
+    ? []
+    : [
+        deed(
+          () => `of ${name} records its attempt and begins`,
+          { ...stores, hosts },
+          { begins: name },
+        ),
+      ];
 }
 
 /** An agent that records no attempt acts on the ready mark alone, once each time that it appears, and installs what is wanted now. */
@@ -63,40 +86,76 @@ function beginUnseen(model: Model, state: State, { object }: Content, host: Host
   const name = object.metadata.name!;
   const isReady = readyMark(object as unknown as Node);
   if (isReady && host.hasSeenReady !== true) {
-    const run: Run = { system: wantedClass(state, name), vocabulary: model.configuration.vocabulary };
+    const run: Run = {
+      system: wantedClass(state, name),
+      vocabulary: model.configuration.vocabulary,
+    };
     const hosts = withHost(state.hosts, name, { ...host, hasSeenReady: true, run });
     return [deed(() => `of ${name} begins, and records nothing`, { hosts }, { begins: name })];
   }
   if (isReady || host.hasSeenReady !== true) return [];
   const { hasSeenReady: _, ...others } = host;
-  return [deed(() => `of ${name} sees that the gate is closed`, { hosts: withHost(state.hosts, name, others) })];
-}
-
-export const readyMark = (node: Node): boolean =>
-  node.status?.conditions?.some(({ type, reason }) => type === 'InPlaceUpdate' && reason === 'ReadyForUpdate') === true ||
-  typeof node.metadata?.labels?.['node.machine.sapcloud.io/ready-for-update'] === 'string';
-
-export const wantedClass = (state: Pick<State, 'control'>, node: string): string =>
-  classNameOf(deploymentOfNode(state, node) ?? state.control.contents.get('Pool/pool')?.object) ?? '';
-
-function reboot(state: State, node: string, host: Host, run: Run, faultsLeft: number): readonly Deed[] {
-  const { system } = run;
-  const target = edited(state.target, `Node/${node}`, { status: { nodeInfo: { kubeletVersion: versionOfClass(system) } } });
-  const updated = withHost(state.hosts, node, { ...host, system, run: { ...run, result: 'successful' } });
-  const failed = withHost(state.hosts, node, { ...host, run: { ...run, result: 'failed' } });
   return [
-    deed(() => `of ${node} reboots into ${system}`, { target, hosts: updated }),
-    ...(faultsLeft > 0 ? [deed(() => `of ${node} reboots into the old system`, { hosts: failed }, { faults: 1 })] : []),
+    deed(() => `of ${name} sees that the gate is closed`, {
+      hosts: withHost(state.hosts, name, others),
+    }),
   ];
 }
 
-function report(model: Model, state: State, content: Content, host: Host, run: Run): readonly Deed[] {
+export const readyMark = (node: Node): boolean =>
+  node.status?.conditions?.some(
+    ({ type, reason }) => type === 'InPlaceUpdate' && reason === 'ReadyForUpdate',
+  ) === true ||
+  typeof node.metadata?.labels?.['node.machine.sapcloud.io/ready-for-update'] === 'string';
+
+export const wantedClass = (state: Pick<State, 'control'>, node: string): string =>
+  classNameOf(deploymentOfNode(state, node) ?? state.control.contents.get('Pool/pool')?.object) ??
+  '';
+
+function reboot(
+  state: State,
+  node: string,
+  host: Host,
+  run: Run,
+  faultsLeft: number,
+): readonly Deed[] {
+  const { system } = run;
+  const target = edited(state.target, `Node/${node}`, {
+    status: { nodeInfo: { kubeletVersion: versionOfClass(system) } },
+  });
+  const updated = withHost(state.hosts, node, {
+    ...host,
+    system,
+    run: { ...run, result: 'successful' },
+  });
+  const failed = withHost(state.hosts, node, { ...host, run: { ...run, result: 'failed' } });
+  return [
+    deed(() => `of ${node} reboots into ${system}`, { target, hosts: updated }),
+    ...(faultsLeft > 0
+      ? [deed(() => `of ${node} reboots into the old system`, { hosts: failed }, { faults: 1 })]
+      : []),
+  ];
+}
+
+function report(
+  model: Model,
+  state: State,
+  content: Content,
+  host: Host,
+  run: Run,
+): readonly Deed[] {
   const { object } = content;
   const name = object.metadata.name!;
   const { run: _, ...others } = host;
-  const { withoutMachines, isAgentClockBehind = withoutMachines === undefined } = model.configuration;
+  const { withoutMachines, isAgentClockBehind = withoutMachines === undefined } =
+    model.configuration;
   const ended = isAgentClockBehind ? someTime : timeOf(state.clock);
-  const attempt = { ...(run.target === undefined ? {} : { target: run.target }), bootID: 'b2', started: someTime, ended };
+  const attempt = {
+    ...(run.target === undefined ? {} : { target: run.target }),
+    bootID: 'b2',
+    started: someTime,
+    ended,
+  };
   const outcome =
     run.result === 'failed'
       ? { result: 'failed' as const, attempt, message: 'rebooted into the old system' }
@@ -108,10 +167,24 @@ function report(model: Model, state: State, content: Content, host: Host, run: R
   const stores = perform(state, writeOnce(model, content, JSON.stringify([run, ended]), body));
   return stores === undefined
     ? []
-    : [deed(() => `of ${name} reports ${run.result}`, { ...stores, hosts: withHost(state.hosts, name, others) })];
+    : [
+        deed(() => `of ${name} reports ${run.result}`, {
+          ...stores,
+          hosts: withHost(state.hosts, name, others),
+        }),
+      ];
 }
 
 const plainResult = ({ vocabulary, result }: Run): object => {
-  const label = vocabulary === 'shipped' ? 'update-result' : result === 'failed' ? 'update-failed' : 'update-successful';
-  return { metadata: { labels: { [`node.machine.sapcloud.io/${label}`]: vocabulary === 'shipped' ? result : 'true' } } };
+  const label =
+    vocabulary === 'shipped'
+      ? 'update-result'
+      : result === 'failed'
+        ? 'update-failed'
+        : 'update-successful';
+  return {
+    metadata: {
+      labels: { [`node.machine.sapcloud.io/${label}`]: vocabulary === 'shipped' ? result : 'true' },
+    },
+  };
 };

@@ -18,16 +18,29 @@ export const driver = (nodeName: string): Stored => ({
     name: `driver-${nodeName}`,
     namespace: 'default',
     uid: `uid-driver-${nodeName}`,
-    ownerReferences: [{ apiVersion: 'apps/v1', kind: 'DaemonSet', name: 'driver', uid: 'uid-driver', controller: true }],
+    ownerReferences: [
+      {
+        apiVersion: 'apps/v1',
+        kind: 'DaemonSet',
+        name: 'driver',
+        uid: 'uid-driver',
+        controller: true,
+      },
+    ],
   },
   spec: { nodeName },
   status: { phase: 'Running', ...running },
 });
 
-export const isCrashing = ({ status }: Stored): boolean => status?.['containerStatuses'] !== undefined;
+export const isCrashing = ({ status }: Stored): boolean =>
+  status?.['containerStatuses'] !== undefined;
 
 /** The pod on an updated canary starts to crash, which is a fault, or recovers. */
-export function driverDeeds({ configuration }: Model, state: State, faultsLeft: number): readonly Deed[] {
+export function driverDeeds(
+  { configuration }: Model,
+  state: State,
+  faultsLeft: number,
+): readonly Deed[] {
   if (configuration.soak !== true) return [];
   return ofKind(state.target, 'Pod').flatMap(({ key, object }): Deed | [] => {
     const deed = (words: string, status: object, faults: number): Deed => ({
@@ -38,7 +51,10 @@ export function driverDeeds({ configuration }: Model, state: State, faultsLeft: 
     });
     if (isCrashing(object)) return deed('recovers', running, 0);
     const node = nodeNamed(state, String(object.spec?.['nodeName']));
-    const isOnCanary = node?.lastUpdate !== undefined && !node.isCandidate && poolFacts(state).canaries.includes(node.name);
+    const isOnCanary =
+      node?.lastUpdate !== undefined &&
+      !node.isCandidate &&
+      poolFacts(state).canaries.includes(node.name);
     return isOnCanary && faultsLeft > 0 ? deed('backs off from restarting', crashing, 1) : [];
   });
 }

@@ -45,7 +45,12 @@ export interface Configuration {
 /** Deadlines pass only where the explorer lets them. */
 const day = 24 * 60 * 60 * 1000;
 
-export const policyOf = ({ vocabulary, failureBudget, soak, taintAfterUpdate = false }: Configuration): PoolPolicy => ({
+export const policyOf = ({
+  vocabulary,
+  failureBudget,
+  soak,
+  taintAfterUpdate = false,
+}: Configuration): PoolPolicy => ({
   vocabulary,
   taintAfterUpdate,
   drainTimeoutMilliseconds: day,

@@ -9,7 +9,9 @@ const editsOf = once((_: Content) => new Map<string, Content>());
 export function edited(version: Version, key: string, patch: object): Version {
   const found = version.contents.get(key);
   if (found === undefined) return version;
-  const result = lookUp(editsOf(found), JSON.stringify(patch), () => intern(merge(found.object, patch, true) as Stored));
+  const result = lookUp(editsOf(found), JSON.stringify(patch), () =>
+    intern(merge(found.object, patch, true) as Stored),
+  );
   return withObject(version, key, result);
 }
 
@@ -21,9 +23,12 @@ export function added(version: Version, id: string, object: () => Stored): Versi
   return withObject(version, content.key, content);
 }
 
-export const removed = (version: Version, key: string): Version => withObject(version, key, undefined);
+export const removed = (version: Version, key: string): Version =>
+  withObject(version, key, undefined);
 
 const kindsOf = once((_: Version) => new Map<string, readonly Content[]>());
 
 export const ofKind = (version: Version, kind: string): readonly Content[] =>
-  lookUp(kindsOf(version), kind, () => [...version.contents.values()].filter(({ object }) => object.kind === kind));
+  lookUp(kindsOf(version), kind, () =>
+    [...version.contents.values()].filter(({ object }) => object.kind === kind),
+  );

@@ -8,11 +8,24 @@ import type { Change, State } from './state.js';
 import type { ActorName, Deed } from './step.js';
 
 /** Kubelets, the provider of machines and the scheduler. */
-export function environmentDeeds({ configuration }: Model, state: State, faultsLeft: number): readonly Deed[] {
-  return [...podsGo(state), ...machineDeeds(state), ...(faultsLeft > 0 && configuration.rarities === true ? lateBindings(state) : [])];
+export function environmentDeeds(
+  { configuration }: Model,
+  state: State,
+  faultsLeft: number,
+): readonly Deed[] {
+  return [
+    ...podsGo(state),
+    ...machineDeeds(state),
+    ...(faultsLeft > 0 && configuration.rarities === true ? lateBindings(state) : []),
+  ];
 }
 
-const deed = (actor: ActorName, words: () => string, change: Change, more: Partial<Deed> = {}): Deed => ({ actor, words, change, ...more });
+const deed = (
+  actor: ActorName,
+  words: () => string,
+  change: Change,
+  more: Partial<Deed> = {},
+): Deed => ({ actor, words, change, ...more });
 
 const podsGo = (state: State): readonly Deed[] =>
   ofKind(state.target, 'Pod')
@@ -43,7 +56,10 @@ function machineDeeds(state: State): readonly Deed[] {
     const registrations = (host?.registrations ?? 0) + 1;
     const uid = `uid-${node}-${registrations}`;
     const target = added(state.target, `${uid} ${system}`, () => nodeOf(node, uid, system));
-    const control = edited(state.control, key, { metadata: { labels: { node } }, status: { currentStatus: { phase: 'Running' } } });
+    const control = edited(state.control, key, {
+      metadata: { labels: { node } },
+      status: { currentStatus: { phase: 'Running' } },
+    });
     const hosts = withHost(state.hosts, node, { ...host, system, registrations });
     return [deed('provider', () => `registers node ${node} of ${key}`, { control, target, hosts })];
   });
@@ -59,7 +75,13 @@ function lateBindings(state: State): readonly Deed[] {
   return ofKind(state.target, 'Node').flatMap((content) => {
     const { name, claim, isCordoned, isReadyMarked } = nodeFacts(content);
     const late = `late-${name}`;
-    if (claim === undefined || !isCordoned || isReadyMarked || state.target.contents.has(`Pod/${late}`)) return [];
+    if (
+      claim === undefined ||
+      !isCordoned ||
+      isReadyMarked ||
+      state.target.contents.has(`Pod/${late}`)
+    )
+      return [];
     const target = added(state.target, late, () => pod(late, name));
     return [deed('scheduler', () => `binds a pod to ${name} late`, { target }, { faults: 1 })];
   });

@@ -29,17 +29,29 @@ export const hasOwnSoftTaint = (uid: string | undefined): boolean => uid === 'ui
 export function initialState({ subject, configuration }: Model): State {
   const deployments = deploymentsOf(configuration);
   const sets = deployments.map((deployment) => oldSet(subject, deployment));
-  const machines = numbersOf(configuration).map((number) => machine(number, sets[(number - 1) % sets.length]!));
-  return stateWith(configuration, [...(deployments as unknown as readonly Stored[]), ...sets, ...machines]);
+  const machines = numbersOf(configuration).map((number) =>
+    machine(number, sets[(number - 1) % sets.length]!),
+  );
+  return stateWith(configuration, [
+    ...(deployments as unknown as readonly Stored[]),
+    ...sets,
+    ...machines,
+  ]);
 }
 
-const numbersOf = ({ nodes }: Configuration): readonly number[] => Array.from({ length: nodes }, (_, index) => index + 1);
+const numbersOf = ({ nodes }: Configuration): readonly number[] =>
+  Array.from({ length: nodes }, (_, index) => index + 1);
 
 /** Nodes that run `v1`, their pods, and these objects in the control cluster. */
 export function stateWith(configuration: Configuration, control: readonly Stored[]): State {
   const { nodes, maxSurge, deployments = 1 } = configuration;
   const numbers = numbersOf(configuration);
-  const pods = configuration.soak === true ? numbers.map((number) => driver(`n${number}`)) : nodes > 2 ? [] : [pod('web', 'n1')];
+  const pods =
+    configuration.soak === true
+      ? numbers.map((number) => driver(`n${number}`))
+      : nodes > 2
+        ? []
+        : [pod('web', 'n1')];
   const target = [...numbers.map(node), ...pods];
   const hosts = Object.fromEntries(numbers.map((number) => [`n${number}`, { system: 'v1' }]));
   return {
@@ -55,7 +67,10 @@ export function stateWith(configuration: Configuration, control: readonly Stored
     refusals: noRefusals,
     lost: [],
     clock: 0,
-    wanted: { least: nodes, most: nodes + (configuration.mode === 'Auto' ? maxSurge * deployments : 0) },
+    wanted: {
+      least: nodes,
+      most: nodes + (configuration.mode === 'Auto' ? maxSurge * deployments : 0),
+    },
     seen: undefined,
   };
 }
@@ -63,24 +78,44 @@ export function stateWith(configuration: Configuration, control: readonly Stored
 /** The nodes are divided among them in turn. */
 export function deploymentsOf(configuration: Configuration): readonly MachineDeployment[] {
   const { nodes, deployments = 1 } = configuration;
-  const names = Array.from({ length: deployments }, (_, index) => (deployments === 1 ? 'pool' : `pool-${index + 1}`));
-  return names.map((name, index) => deploymentOf(configuration, name, Math.ceil((nodes - index) / deployments)));
+  const names = Array.from({ length: deployments }, (_, index) =>
+    deployments === 1 ? 'pool' : `pool-${index + 1}`,
+  );
+  return names.map((name, index) =>
+    deploymentOf(configuration, name, Math.ceil((nodes - index) / deployments)),
+  );
 }
 
-const deploymentOf = ({ maxUnavailable, maxSurge, mode, evictions }: Configuration, name: string, replicas: number): MachineDeployment => ({
+const deploymentOf = (
+  { maxUnavailable, maxSurge, mode, evictions }: Configuration,
+  name: string,
+  replicas: number,
+): MachineDeployment => ({
   apiVersion,
   kind: 'MachineDeployment',
-  metadata: { name, namespace: 'shoot', uid: `uid-${name}`, annotations: { [foreign.annotation]: 'keep' } },
+  metadata: {
+    name,
+    namespace: 'shoot',
+    uid: `uid-${name}`,
+    annotations: { [foreign.annotation]: 'keep' },
+  },
   spec: {
     replicas,
     selector: { matchLabels: { name } },
-    strategy: { type: 'InPlaceUpdate', inPlaceUpdate: { maxUnavailable, maxSurge, orchestrationType: mode } },
-    template: { metadata: { labels: { name } }, spec: { class: { kind: 'MachineClass', name: 'v2' }, ...patience(evictions) } },
+    strategy: {
+      type: 'InPlaceUpdate',
+      inPlaceUpdate: { maxUnavailable, maxSurge, orchestrationType: mode },
+    },
+    template: {
+      metadata: { labels: { name } },
+      spec: { class: { kind: 'MachineClass', name: 'v2' }, ...patience(evictions) },
+    },
   },
 });
 
 /** Twice is enough, unless only the deadline is to end the asking. */
-const patience = (evictions: Configuration['evictions']): object => (evictions === 'are always refused' ? {} : { maxEvictRetries: 2 });
+const patience = (evictions: Configuration['evictions']): object =>
+  evictions === 'are always refused' ? {} : { maxEvictRetries: 2 };
 
 function oldSet(subject: Subject, deployment: MachineDeployment): Stored {
   const before = withClass(deployment, 'v1');
@@ -115,20 +150,48 @@ const machine = (number: number, set: Stored): Stored =>
       namespace: 'shoot',
       uid: `uid-m${number}`,
       labels: { ...set.metadata.labels, node: `n${number}`, [foreign.label]: 'a' },
-      ownerReferences: [{ apiVersion, kind: 'MachineSet', name: set.metadata.name, uid: set.metadata.uid, controller: true }],
+      ownerReferences: [
+        {
+          apiVersion,
+          kind: 'MachineSet',
+          name: set.metadata.name,
+          uid: set.metadata.uid,
+          controller: true,
+        },
+      ],
     },
     spec: (set.spec as { template: { spec: object } }).template.spec,
     status: { currentStatus: { phase: 'Running' } },
   }) as Stored;
 
 const node = (number: number): Stored =>
-  nodeOf(`n${number}`, `uid-n${number}`, 'v1', number === 1 ? { [autoscalerAnnotation]: 'false' } : {});
+  nodeOf(
+    `n${number}`,
+    `uid-n${number}`,
+    'v1',
+    number === 1 ? { [autoscalerAnnotation]: 'false' } : {},
+  );
 
 /** A node as its kubelet registers it, with the marks of others. */
-export const nodeOf = (name: string, uid: string, system: string, annotations: Readonly<Record<string, string>> = {}): Stored => ({
+export const nodeOf = (
+  name: string,
+  uid: string,
+  system: string,
+  annotations: Readonly<Record<string, string>> = {},
+): Stored => ({
   kind: 'Node',
-  metadata: { name, uid, labels: { [foreign.label]: 'a' }, annotations: { [foreign.annotation]: 'keep', ...annotations } },
-  spec: { taints: [{ key: foreign.taint, effect: 'PreferNoSchedule' }, ...(hasOwnSoftTaint(uid) ? [softTaint] : [])] },
+  metadata: {
+    name,
+    uid,
+    labels: { [foreign.label]: 'a' },
+    annotations: { [foreign.annotation]: 'keep', ...annotations },
+  },
+  spec: {
+    taints: [
+      { key: foreign.taint, effect: 'PreferNoSchedule' },
+      ...(hasOwnSoftTaint(uid) ? [softTaint] : []),
+    ],
+  },
   status: {
     conditions: [
       { type: 'Ready', status: 'True' },

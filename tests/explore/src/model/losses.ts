@@ -19,24 +19,39 @@ export function isLostIfDeleted(model: Model, state: State, name: string): boole
   if (machine === undefined || !isLiving(machine)) return false;
   // A new target ends what is held against the old one, also if it is not on record yet.
   const isCurrent = Object.entries(poolFacts(state).targets).every(
-    ([deployment, hash]) => model.classOf(hash) === classNameOf(state.control.contents.get(`MachineDeployment/${deployment}`)?.object),
+    ([deployment, hash]) =>
+      model.classOf(hash) ===
+      classNameOf(state.control.contents.get(`MachineDeployment/${deployment}`)?.object),
   );
   return isCurrent && !isManual(deploymentOfNode(state, name));
 }
 
-const machineOf = (state: State, node: string) => machinesOf(state).find(({ metadata }) => metadata.labels?.['node'] === node);
+const machineOf = (state: State, node: string) =>
+  machinesOf(state).find(({ metadata }) => metadata.labels?.['node'] === node);
 
 /** Drops the nodes that turn out not to be lost. */
 export const withoutAccounted = (model: Model, state: State): State =>
-  state.lost.length === 0 ? state : { ...state, lost: state.lost.filter((name) => !model.world.isAccountedFor(model, state, name)) };
+  state.lost.length === 0
+    ? state
+    : {
+        ...state,
+        lost: state.lost.filter((name) => !model.world.isAccountedFor(model, state, name)),
+      };
 
 export function isAccountedFor(_: Model, state: State, name: string): boolean {
   const [node, machine] = [nodeNamed(state, name), machineOf(state, name)];
   if (machine === undefined) return false;
   // Its update has ended after all.
-  if (node !== undefined && node.claim === undefined && classNameOf(machine) === wantedClass(state, name)) return true;
+  if (
+    node !== undefined &&
+    node.claim === undefined &&
+    classNameOf(machine) === wantedClass(state, name)
+  )
+    return true;
   const isTrackedIn = (target: Version): boolean =>
-    poolFacts(state).tracked.some((each) => each.name === name && !missedNodes({ ...state, target }).includes(each));
+    poolFacts(state).tracked.some(
+      (each) => each.name === name && !missedNodes({ ...state, target }).includes(each),
+    );
   // It has registered again and got a new slot.
   if (isLiving(machine)) return isTrackedIn(state.target);
   // The result on a node that has registered again may be that of its predecessor's update.
@@ -44,7 +59,12 @@ export function isAccountedFor(_: Model, state: State, name: string): boolean {
   // A machine that is deleted while no update shows on its node is removed on purpose. A view that lags may show it that way.
   return [state.target, ...state.pastTarget, state.staleTarget ?? state.target].some((target) => {
     const seen = nodeNamed({ target }, name);
-    return seen !== undefined && !seen.isReadyMarked && (seen.result === undefined || isSuccessor) && isTrackedIn(target);
+    return (
+      seen !== undefined &&
+      !seen.isReadyMarked &&
+      (seen.result === undefined || isSuccessor) &&
+      isTrackedIn(target)
+    );
   });
 }
 
@@ -60,5 +80,10 @@ export const setAsideDeeds = ({ subject }: Model, state: State): readonly Deed[]
     const stores = write.ok && write.value !== undefined ? perform(state, write.value) : undefined;
     if (stores === undefined) return [];
     const change = { control: stores.control, lost: state.lost.filter((each) => each !== name) };
-    return { actor: 'person', words: () => `sets ${name} aside as gone for good`, change, isRemedy: true };
+    return {
+      actor: 'person',
+      words: () => `sets ${name} aside as gone for good`,
+      change,
+      isRemedy: true,
+    };
   });

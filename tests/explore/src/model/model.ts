@@ -47,12 +47,17 @@ export const withClass = (deployment: MachineDeployment, name: string): MachineD
   ...deployment,
   spec: {
     ...deployment.spec,
-    template: { ...deployment.spec.template, spec: { ...deployment.spec.template.spec, class: { kind: 'MachineClass', name } } },
+    template: {
+      ...deployment.spec.template,
+      spec: { ...deployment.spec.template.spec, class: { kind: 'MachineClass', name } },
+    },
   },
 });
 
 /** Class that a deployment, a set or a machine names. */
 export function classNameOf(object: Stored | undefined): string | undefined {
-  const spec = object?.spec as { template?: { spec?: { class?: { name?: string } } }; class?: { name?: string } } | undefined;
+  const spec = object?.spec as
+    | { template?: { spec?: { class?: { name?: string } } }; class?: { name?: string } }
+    | undefined;
   return spec?.template?.spec?.class?.name ?? spec?.class?.name;
 }

@@ -15,11 +15,16 @@ import type { Deed } from './step.js';
 export function orchestratorDeeds(model: Model, state: State, faultsLeft: number): readonly Deed[] {
   const { pending, ghost } = state;
   const overlap = model.configuration.hasSecondCaller === true ? 0 : 1;
-  const plans = pending.length > 0 ? [{ orders: pending, seen: state.seen }] : possiblePlans(model, state);
+  const plans =
+    pending.length > 0 ? [{ orders: pending, seen: state.seen }] : possiblePlans(model, state);
   return [
     ...plans.flatMap(({ orders, seen }) => carryOn(model, state, orders, 'orchestrator', seen)),
-    ...(faultsLeft >= overlap && ghost.length === 0 ? plans.map(({ orders }) => takeOver(orders, overlap)) : []),
-    ...(ghost.length > 0 ? [...carryOn(model, state, ghost, 'former orchestrator', undefined), isGone] : []),
+    ...(faultsLeft >= overlap && ghost.length === 0
+      ? plans.map(({ orders }) => takeOver(orders, overlap))
+      : []),
+    ...(ghost.length > 0
+      ? [...carryOn(model, state, ghost, 'former orchestrator', undefined), isGone]
+      : []),
     ...(pending.length === 0 && isBehind(state) ? [catchesUp] : []),
   ];
 }
@@ -30,17 +35,25 @@ interface Plan {
 }
 
 const isBehind = ({ staleControl, staleTarget, pastControl, pastTarget }: State): boolean =>
-  staleControl !== undefined || staleTarget !== undefined || pastControl.length + pastTarget.length > 0;
+  staleControl !== undefined ||
+  staleTarget !== undefined ||
+  pastControl.length + pastTarget.length > 0;
 
 /** Every plan that some pair of views leads to and of which something could still be accepted. */
 function possiblePlans(model: Model, state: State): readonly Plan[] {
   const { control, target, staleControl, staleTarget } = state;
   const found = new Map<string, Plan>();
-  for (const seenControl of staleControl === undefined ? [control, ...state.pastControl] : [staleControl]) {
-    for (const seenTarget of staleTarget === undefined ? [target, ...state.pastTarget] : [staleTarget]) {
+  for (const seenControl of staleControl === undefined
+    ? [control, ...state.pastControl]
+    : [staleControl]) {
+    for (const seenTarget of staleTarget === undefined
+      ? [target, ...state.pastTarget]
+      : [staleTarget]) {
       const seen = withLiveNodes(model, state, { control: seenControl, target: seenTarget });
       const all = ordersFor(model, state, seen);
-      for (const orders of model.configuration.decisions === 'in any order' ? eachAlone(all) : [all]) {
+      for (const orders of model.configuration.decisions === 'in any order'
+        ? eachAlone(all)
+        : [all]) {
         const key = orders.map(({ id }) => id).join();
         if (orders.length > 0 && !found.has(key)) found.set(key, { orders, seen });
       }
@@ -50,7 +63,9 @@ function possiblePlans(model: Model, state: State): readonly Plan[] {
 }
 
 const eachAlone = (orders: readonly Order[]): readonly (readonly Order[])[] =>
-  isPrerequisite(orders[0]) ? orders.map((order, index) => (index === 0 ? [order] : [orders[0]!, order])) : orders.map((order) => [order]);
+  isPrerequisite(orders[0])
+    ? orders.map((order, index) => (index === 0 ? [order] : [orders[0]!, order]))
+    : orders.map((order) => [order]);
 
 /** Which order goes on: the first whose write is not refused. */
 export const nextOrder = (state: State, orders: readonly Order[]): number =>
@@ -74,15 +89,22 @@ function carryOn(
   const index = nextOrder(state, orders);
   const order = orders[index];
   const [write] = order?.writes ?? [];
-  if (order === undefined || write === undefined) return actor === 'orchestrator' && state.pending.length > 0 ? [allRefused] : [];
+  if (order === undefined || write === undefined)
+    return actor === 'orchestrator' && state.pending.length > 0 ? [allRefused] : [];
   const tail = rest(order);
   const left = [...(tail === undefined ? [] : [tail]), ...orders.slice(index + 1)];
   const inHand: Change =
-    actor === 'orchestrator' ? { pending: left, seen, staleControl: undefined, staleTarget: undefined } : { ghost: left };
+    actor === 'orchestrator'
+      ? { pending: left, seen, staleControl: undefined, staleTarget: undefined }
+      : { ghost: left };
   return answersTo(model, state, write).map(({ stores, words, change }) => ({
     actor,
     words: () => `${order.kind}: ${wordsOf(order)}${words}`,
-    change: { ...stores, ...inHand, ...(actor === 'orchestrator' ? change : lateMachines(state, write)) },
+    change: {
+      ...stores,
+      ...inHand,
+      ...(actor === 'orchestrator' ? change : lateMachines(state, write)),
+    },
     ...(isCheck(write) ? {} : { write }),
     kind: order.kind,
     seen,
@@ -95,14 +117,27 @@ function answersTo(model: Model, state: State, write: Write): readonly Answer[] 
   const stores = { control, target };
   const accepted: Answer = { stores, words: '' };
   const { evictions = 'accepted' } = model.configuration;
-  if (write.verb !== 'evict' || evictions === 'accepted' || target === state.target) return [accepted];
+  if (write.verb !== 'evict' || evictions === 'accepted' || target === state.target)
+    return [accepted];
   const refusals = refused(state.refusals, write.uid);
-  const no: Answer = { stores: { control: state.control, target: state.target }, words: ', which is refused', change: { refusals } };
+  const no: Answer = {
+    stores: { control: state.control, target: state.target },
+    words: ', which is refused',
+    change: { refusals },
+  };
   return evictions === 'are always refused' ? [no] : [accepted, no];
 }
 
-const allRefused: Deed = { actor: 'orchestrator', words: () => 'is refused what is left of its plan', change: { pending: [] } };
-const isGone: Deed = { actor: 'former orchestrator', words: () => 'is gone', change: { ghost: [] } };
+const allRefused: Deed = {
+  actor: 'orchestrator',
+  words: () => 'is refused what is left of its plan',
+  change: { pending: [] },
+};
+const isGone: Deed = {
+  actor: 'former orchestrator',
+  words: () => 'is gone',
+  change: { ghost: [] },
+};
 const catchesUp: Deed = {
   actor: 'orchestrator',
   words: () => 'sees the newest versions',
@@ -124,7 +159,13 @@ const takeOver = (orders: readonly Order[], faults: number): Deed => ({
   actor: 'former orchestrator',
   words: () => `loses the lead while about to ${orders[0]!.kind}: ${wordsOf(orders[0]!)}`,
   faults,
-  change: { pending: [], ghost: orders, refusals: noRefusals, staleControl: undefined, staleTarget: undefined },
+  change: {
+    pending: [],
+    ghost: orders,
+    refusals: noRefusals,
+    staleControl: undefined,
+    staleTarget: undefined,
+  },
 });
 
 const wordsOf = ({ writes: [write] }: Order): string =>
@@ -136,7 +177,8 @@ const wordsOf = ({ writes: [write] }: Order): string =>
 const changes = (body: unknown): readonly string[] =>
   Object.entries((body ?? {}) as object).flatMap(([key, value]: [string, unknown]) => {
     if (key === 'resourceVersion' || key === 'uid' || key === 'ownerReferences') return [];
-    if (Array.isArray(value)) return value.map((row: { reason?: string }) => `condition ${row.reason ?? ''}`);
+    if (Array.isArray(value))
+      return value.map((row: { reason?: string }) => `condition ${row.reason ?? ''}`);
     if (typeof value === 'object' && value !== null) return changes(value);
     return [`${key.replace(/^.*\//, '')}: ${String(value)}`];
   });

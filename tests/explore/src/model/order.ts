@@ -16,10 +16,16 @@ const byText = new Map<string, Order>();
 const ordersOf = once((_: readonly Write[]): Order[] => []);
 
 /** The first `count` writes; preconditions are replaced by "the version of now". */
-export function orderOf(kind: Decision['kind'], writes: readonly Write[], count = writes.length): Order {
+export function orderOf(
+  kind: Decision['kind'],
+  writes: readonly Write[],
+  count = writes.length,
+): Order {
   const known = ordersOf(writes);
   const text = () =>
-    JSON.stringify({ kind, writes: writes.slice(0, count) }, (key, value: unknown) => (key === 'resourceVersion' ? currentVersion : value));
+    JSON.stringify({ kind, writes: writes.slice(0, count) }, (key, value: unknown) =>
+      key === 'resourceVersion' ? currentVersion : value,
+    );
   return (known[count] ??= orderFromText(text()));
 }
 
@@ -42,28 +48,41 @@ export const renameOrder = (order: Order, names: ReadonlyMap<number, number>): O
 export function liveCount(writes: readonly Write[], now: Stores): number {
   const end = writes.findIndex((write) => {
     const wanted = preconditionOf(write);
-    return wanted !== undefined && wanted !== currentVersion && wanted !== String(now[write.store].contents.get(keyOf(write))?.id);
+    return (
+      wanted !== undefined &&
+      wanted !== currentVersion &&
+      wanted !== String(now[write.store].contents.get(keyOf(write))?.id)
+    );
   });
   return end < 0 ? writes.length : end;
 }
 
 /** What an order still is after objects changed; undefined where nothing of it is left. */
 export function afterChange(order: Order, changed: readonly string[]): Order | undefined {
-  const end = order.writes.findIndex((write) => preconditionOf(write) !== undefined && changed.includes(keyOf(write)));
+  const end = order.writes.findIndex(
+    (write) => preconditionOf(write) !== undefined && changed.includes(keyOf(write)),
+  );
   if (end < 0) return order;
   return end === 0 ? undefined : orderOf(order.kind, order.writes, end);
 }
 
 /** Whether it stores the record of `planNodes`. Nothing else of the plan is sent before that, or if that fails. */
-export const isPrerequisite = (order: Pick<Order, 'writes'> | undefined): boolean => order?.writes[0]?.resource.kind === 'ConfigMap';
+export const isPrerequisite = (order: Pick<Order, 'writes'> | undefined): boolean =>
+  order?.writes[0]?.resource.kind === 'ConfigMap';
 
 /** What is left of a plan, given what is left of each of its decisions. */
-export function whatIsLeft<T extends Pick<Order, 'writes'>>(plan: readonly T[], leftOf: (each: T) => Order | undefined): readonly Order[] {
+export function whatIsLeft<T extends Pick<Order, 'writes'>>(
+  plan: readonly T[],
+  leftOf: (each: T) => Order | undefined,
+): readonly Order[] {
   const left = plan.map(leftOf);
-  return left[0] === undefined && isPrerequisite(plan[0]) ? [] : left.filter((order) => order !== undefined);
+  return left[0] === undefined && isPrerequisite(plan[0])
+    ? []
+    : left.filter((order) => order !== undefined);
 }
 
 const tailOf = once(({ kind, writes }: Order) => orderOf(kind, writes.slice(1)));
 
 /** The order without its first write. */
-export const rest = (order: Order): Order | undefined => (order.writes.length < 2 ? undefined : tailOf(order));
+export const rest = (order: Order): Order | undefined =>
+  order.writes.length < 2 ? undefined : tailOf(order);

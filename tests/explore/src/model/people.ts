@@ -11,7 +11,11 @@ import type { Deed } from './step.js';
 const prefix = 'node.machine.sapcloud.io';
 const selectedLabel = `${prefix}/selected-for-update`;
 const candidateLabel = `${prefix}/candidate-for-update`;
-const resultLabels = [`${prefix}/update-result`, `${prefix}/update-failed`, `${prefix}/update-successful`];
+const resultLabels = [
+  `${prefix}/update-result`,
+  `${prefix}/update-failed`,
+  `${prefix}/update-successful`,
+];
 const ownerAnnotation = 'inplace.gardener.cloud/cordoned-by';
 
 type Edit = readonly [words: string, change: Change];
@@ -19,7 +23,11 @@ type Edit = readonly [words: string, change: Change];
 const asDeeds = (faults: number, edits: readonly Edit[]): readonly Deed[] =>
   edits.map(([words, change]) => ({ actor: 'person', words: () => words, faults, change }));
 
-const label = (state: State, node: string, labels: Readonly<Record<string, string | null>>): Change => ({
+const label = (
+  state: State,
+  node: string,
+  labels: Readonly<Record<string, string | null>>,
+): Change => ({
   target: edited(state.target, `Node/${node}`, { metadata: { labels } }),
 });
 
@@ -27,15 +35,21 @@ const label = (state: State, node: string, labels: Readonly<Record<string, strin
 export function choices(state: State): readonly Deed[] {
   const waiting = ofKind(state.target, 'Node').filter(
     ({ object: { metadata } }) =>
-      has(metadata.labels, candidateLabel) && !has(metadata.labels, selectedLabel) && isManual(deploymentOfNode(state, metadata.name!)),
+      has(metadata.labels, candidateLabel) &&
+      !has(metadata.labels, selectedLabel) &&
+      isManual(deploymentOfNode(state, metadata.name!)),
   );
   return asDeeds(
     0,
-    waiting.map(({ object: { metadata } }) => [`selects ${metadata.name}`, label(state, metadata.name!, { [selectedLabel]: 'true' })]),
+    waiting.map(({ object: { metadata } }) => [
+      `selects ${metadata.name}`,
+      label(state, metadata.name!, { [selectedLabel]: 'true' }),
+    ]),
   );
 }
 
-const has = (row: Readonly<Record<string, string>> | undefined, key: string): boolean => row?.[key] !== undefined;
+const has = (row: Readonly<Record<string, string>> | undefined, key: string): boolean =>
+  row?.[key] !== undefined;
 
 /** What people should not do just now, each a fault: to nodes. */
 export function nodeEdits(model: Model, state: State): readonly Deed[] {
@@ -52,10 +66,20 @@ export function nodeEdits(model: Model, state: State): readonly Deed[] {
         ? [`removes the selected label of ${name}`, label(state, name, { [selectedLabel]: null })]
         : [`labels ${name} as selected`, label(state, name, { [selectedLabel]: 'true' })],
       ...(has(labels, candidateLabel)
-        ? [[`removes the candidate label of ${name}`, label(state, name, { [candidateLabel]: null })] as const]
+        ? [
+            [
+              `removes the candidate label of ${name}`,
+              label(state, name, { [candidateLabel]: null }),
+            ] as const,
+          ]
         : []),
       ...(results.length > 0
-        ? [[`removes the result of ${name}`, label(state, name, Object.fromEntries(results.map((result) => [result, null])))] as const]
+        ? [
+            [
+              `removes the result of ${name}`,
+              label(state, name, Object.fromEntries(results.map((result) => [result, null]))),
+            ] as const,
+          ]
         : []),
       [
         `deletes node ${name}`,
@@ -73,18 +97,29 @@ export function nodeEdits(model: Model, state: State): readonly Deed[] {
 /** A cordon over one that carries our name can't be told from ours, by anyone: it is ours. */
 function cordon(state: State, key: string, name: string, host: Host, { metadata }: Stored): Edit {
   const isOurs = has(metadata.annotations, ownerAnnotation);
-  const hosts = isOurs ? state.hosts : withHost(state.hosts, name, { ...host, isForeignCordon: true });
-  return [`cordons ${name}`, { target: edited(state.target, key, { spec: { unschedulable: true } }), hosts }];
+  const hosts = isOurs
+    ? state.hosts
+    : withHost(state.hosts, name, { ...host, isForeignCordon: true });
+  return [
+    `cordons ${name}`,
+    { target: edited(state.target, key, { spec: { unschedulable: true } }), hosts },
+  ];
 }
 
 const uncordon = (state: State, key: string, name: string, host: Host): Edit => [
   `uncordons ${name}`,
-  { target: edited(state.target, key, { spec: { unschedulable: false } }), hosts: withHost(state.hosts, name, withoutCordon(host)) },
+  {
+    target: edited(state.target, key, { spec: { unschedulable: false } }),
+    hosts: withHost(state.hosts, name, withoutCordon(host)),
+  },
 ];
 
 const withoutCordon = ({ isForeignCordon: _, ...host }: Host): Host => host;
 
-const fewer = ({ wanted: { least, most } }: State): Wanted => ({ least: Math.max(0, least - 1), most });
+const fewer = ({ wanted: { least, most } }: State): Wanted => ({
+  least: Math.max(0, least - 1),
+  most,
+});
 
 /** To machines. */
 export const machineDeletions = (model: Model, state: State): readonly Deed[] =>
@@ -95,7 +130,9 @@ export const machineDeletions = (model: Model, state: State): readonly Deed[] =>
       .map(({ key, object }) => [
         `deletes ${key}`,
         {
-          control: edited(state.control, key, { metadata: { deletionTimestamp: '2026-01-01T00:00:00.000Z' } }),
+          control: edited(state.control, key, {
+            metadata: { deletionTimestamp: '2026-01-01T00:00:00.000Z' },
+          }),
           wanted: fewer(state),
           lost: lostWith(model, state, object.metadata.labels?.['node'] ?? ''),
         },
@@ -108,13 +145,21 @@ export const deploymentEdits = ({ configuration }: Model, state: State): readonl
     const edit = (words: string, spec: object, wanted = state.wanted): Edit => [
       `${words} ${key}`,
       // A new target ends a loss, and in a manual pool it is the conductor's concern.
-      { control: edited(state.control, key, { spec }), wanted, lost: 'template' in spec || 'strategy' in spec ? [] : state.lost },
+      {
+        control: edited(state.control, key, { spec }),
+        wanted,
+        lost: 'template' in spec || 'strategy' in spec ? [] : state.lost,
+      },
     ];
     return asDeeds(1, [
-      object.spec?.['paused'] === true ? edit('resumes', { paused: false }) : edit('pauses', { paused: true }),
+      object.spec?.['paused'] === true
+        ? edit('resumes', { paused: false })
+        : edit('pauses', { paused: true }),
       ...classes
         .filter((name) => name !== classNameOf(object))
-        .map((name) => edit(`wants class ${name} for`, { template: { spec: { class: { name } } } })),
+        .map((name) =>
+          edit(`wants class ${name} for`, { template: { spec: { class: { name } } } }),
+        ),
       ...(configuration.rarities === true ? resizes(configuration, state, object, edit) : []),
     ]);
   });
@@ -126,7 +171,10 @@ function resizes(
   edit: (words: string, spec: object, wanted: Wanted) => Edit,
 ): readonly Edit[] {
   const replicas = (deployment.spec?.['replicas'] as number | undefined) ?? 0;
-  const others = ofKind(control, 'MachineDeployment').reduce((sum, { object }) => sum + Number(object.spec?.['replicas'] ?? 0), -replicas);
+  const others = ofKind(control, 'MachineDeployment').reduce(
+    (sum, { object }) => sum + Number(object.spec?.['replicas'] ?? 0),
+    -replicas,
+  );
   const wanted = (size: number): Wanted => ({
     least: Math.min(least, others + size),
     most: Math.max(most, others + size + maxSurge * deployments),
@@ -136,6 +184,10 @@ function resizes(
   return [
     ...(replicas <= nodes ? [scale(replicas + 1)] : []),
     ...(replicas > 1 ? [scale(replicas - 1)] : []),
-    edit(`makes ${orchestrationType}`, { strategy: { inPlaceUpdate: { orchestrationType } } }, wanted(replicas)),
+    edit(
+      `makes ${orchestrationType}`,
+      { strategy: { inPlaceUpdate: { orchestrationType } } },
+      wanted(replicas),
+    ),
   ];
 }

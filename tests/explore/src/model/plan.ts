@@ -16,14 +16,23 @@ import type { State } from './state.js';
 const later = '2026-12-31T00:00:00.000Z';
 
 /** Counts and conditions are left out, as no decision reads them. */
-export function decide({ subject, configuration }: Model, seen: Stores, refusals: Refusals, clock: number): Decided {
+export function decide(
+  { subject, configuration }: Model,
+  seen: Stores,
+  refusals: Refusals,
+  clock: number,
+): Decided {
   function isStored(record: string, name: string): boolean {
-    const stored = seen.control.contents.get(`MachineDeployment/${name}`)?.object.metadata.annotations?.[marks.poolRecord];
+    const stored = seen.control.contents.get(`MachineDeployment/${name}`)?.object.metadata
+      .annotations?.[marks.poolRecord];
     return stored === undefined ? record.endsWith('"selected":{}}') : record === stored;
   }
   const decisions = subject
     .planPool(snapshotOf(seen, refusals), policyOf(configuration), timeOf(clock))
-    .map((decision) => ({ ...decision, writes: writesWithoutStall(decision.writes, marks.poolRecord, isStored) }))
+    .map((decision) => ({
+      ...decision,
+      writes: writesWithoutStall(decision.writes, marks.poolRecord, isStored),
+    }))
     .filter(({ kind, writes }) => kind !== 'status' && writes.length > 0);
   return { decisions, reliesOn: decisions.flatMap(({ reliesOn = [] }) => reliesOn) };
 }
@@ -49,7 +58,10 @@ export function withLiveNodes(model: Model, state: State, cached: Stores): Store
   const isLive = ({ object: { kind, metadata, spec } }: Content): boolean =>
     names.includes(String(kind === 'Node' ? metadata.name : spec?.['nodeName']));
   const kept = [...cached.target.contents.values()].filter((content) => !isLive(content));
-  return { ...cached, target: versionOf([...kept, ...[...state.target.contents.values()].filter(isLive)]) };
+  return {
+    ...cached,
+    target: versionOf([...kept, ...[...state.target.contents.values()].filter(isLive)]),
+  };
 }
 
 export function planFor(model: Model, seen: Stores, refusals: Refusals, clock: number): Decided {
@@ -86,7 +98,10 @@ const withoutGaps = once((node: Stored): Stored => {
   if (since === undefined) return node;
   const stored = JSON.parse(annotations[marks.drain] ?? '{}') as { readonly since?: string };
   const note = JSON.stringify({ since, askedAt: later, ...(stored.since === since && stored) });
-  return { ...node, metadata: { ...node.metadata, annotations: { ...annotations, [marks.drain]: note } } };
+  return {
+    ...node,
+    metadata: { ...node.metadata, annotations: { ...annotations, [marks.drain]: note } },
+  };
 });
 
 export function snapshotOf({ control, target }: Stores, { byPod }: Refusals): PoolSnapshot {

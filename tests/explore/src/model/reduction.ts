@@ -11,6 +11,9 @@ export function undisturbedWrite(state: State): Write | undefined {
   const { pending, ghost } = state;
   if (pending.length === 0 || ghost.length > 0) return undefined;
   const write = pending[nextOrder(state, pending)]?.writes[0];
-  const isOnlyOurs = write?.verb === 'create' || write?.resource.kind === 'MachineSet' || write?.resource.kind === 'MachineDeployment';
+  const isOnlyOurs =
+    write?.verb === 'create' ||
+    write?.resource.kind === 'MachineSet' ||
+    write?.resource.kind === 'MachineDeployment';
   return isOnlyOurs ? write : undefined;
 }

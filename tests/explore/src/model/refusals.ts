@@ -25,7 +25,10 @@ export const noRefusals = refusalsOf({});
 const mostAttempts = 2;
 
 export const refused = ({ byPod }: Refusals, uid: string): Refusals =>
-  refusalsOf({ ...byPod, [uid]: { attempts: Math.min(mostAttempts, (byPod[uid]?.attempts ?? 0) + 1), isTooEarly: true } });
+  refusalsOf({
+    ...byPod,
+    [uid]: { attempts: Math.min(mostAttempts, (byPod[uid]?.attempts ?? 0) + 1), isTooEarly: true },
+  });
 
 export function forgotten(refusals: Refusals, uid: string): Refusals {
   const { [uid]: gone, ...others } = refusals.byPod;
@@ -34,4 +37,11 @@ export function forgotten(refusals: Refusals, uid: string): Refusals {
 
 /** Everything may be asked for again. */
 export const askable = (refusals: Refusals): Refusals =>
-  refusalsOf(Object.fromEntries(Object.entries(refusals.byPod).map(([uid, refusal]) => [uid, { ...refusal, isTooEarly: false }])));
+  refusalsOf(
+    Object.fromEntries(
+      Object.entries(refusals.byPod).map(([uid, refusal]) => [
+        uid,
+        { ...refusal, isTooEarly: false },
+      ]),
+    ),
+  );

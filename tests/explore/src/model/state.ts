@@ -59,7 +59,8 @@ export function after(state: State, change: Change, lag: number, isOver = false)
   const isWritten = control !== state.control || target !== state.target;
   if (isWritten && (next.pending.length > 0 || next.ghost.length > 0)) {
     const changed = [...keysChanged(state.control, control), ...keysChanged(state.target, target)];
-    const still = (orders: readonly Order[]): readonly Order[] => whatIsLeft(orders, (order) => afterChange(order, changed));
+    const still = (orders: readonly Order[]): readonly Order[] =>
+      whatIsLeft(orders, (order) => afterChange(order, changed));
     next.pending = still(next.pending);
     next.ghost = still(next.ghost);
   }
@@ -71,14 +72,22 @@ export function after(state: State, change: Change, lag: number, isOver = false)
   return inOrder(next, isOver);
 }
 
-function past(earlier: readonly Version[], before: Version, now: Version, lag: number): readonly Version[] {
+function past(
+  earlier: readonly Version[],
+  before: Version,
+  now: Version,
+  lag: number,
+): readonly Version[] {
   if (before === now || lag === 0) return earlier;
-  return [before, ...earlier.filter((version) => version !== before)].filter((version) => version !== now).slice(0, lag);
+  return [before, ...earlier.filter((version) => version !== before)]
+    .filter((version) => version !== now)
+    .slice(0, lag);
 }
 
 /** Moments are renamed to 0, 1, 2 … in their order: decisions compare them, nothing measures them. */
 function inOrder(state: State, isOver: boolean): State {
-  const { control, target, pastControl, pastTarget, staleControl, staleTarget, pending, ghost } = state;
+  const { control, target, pastControl, pastTarget, staleControl, staleTarget, pending, ghost } =
+    state;
   const ticks = new Set<number>();
   const add = (item: { readonly ticks: readonly number[] } | undefined): void => {
     if (item !== undefined) for (const tick of item.ticks) ticks.add(tick);
@@ -87,11 +96,13 @@ function inOrder(state: State, isOver: boolean): State {
   add(target);
   add(staleControl);
   add(staleTarget);
-  for (const items of [pastControl, pastTarget, pending, ghost]) for (const item of items) add(item);
+  for (const items of [pastControl, pastTarget, pending, ghost])
+    for (const item of items) add(item);
   const clock = isOver ? 0 : nextTick(ticks);
   if (!isOver && areInOrder(ticks)) return state.clock === clock ? state : { ...state, clock };
   const names = namesInOrder(ticks, isOver);
-  const rename = <V extends Version | undefined>(version: V): V => (version && renameVersion(version, names, isOver)) as V;
+  const rename = <V extends Version | undefined>(version: V): V =>
+    (version && renameVersion(version, names, isOver)) as V;
   return {
     ...state,
     control: rename(control),
@@ -108,12 +119,20 @@ function inOrder(state: State, isOver: boolean): State {
 
 const renamesOf = once((_: Version) => new Map<string, Version>());
 
-function renameVersion(version: Version, names: ReadonlyMap<number, number>, isOver: boolean): Version {
+function renameVersion(
+  version: Version,
+  names: ReadonlyMap<number, number>,
+  isOver: boolean,
+): Version {
   if (!isOver && version.ticks.every((tick) => (names.get(tick) ?? tick) === tick)) return version;
   const key = `${isOver}${version.ticks.map((tick) => `${tick}:${names.get(tick)}`).join()}`;
   const rename = (content: Content): Content => {
     const text = isOver ? withWaitOver(content.text) : content.text;
-    return content.ticks.length === 0 && text === content.text ? content : internText(renameTicks(text, names));
+    return content.ticks.length === 0 && text === content.text
+      ? content
+      : internText(renameTicks(text, names));
   };
-  return lookUp(renamesOf(version), key, () => versionOf([...version.contents.values()].map(rename)));
+  return lookUp(renamesOf(version), key, () =>
+    versionOf([...version.contents.values()].map(rename)),
+  );
 }

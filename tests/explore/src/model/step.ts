@@ -2,7 +2,15 @@ import type { Decision, Write } from '@gardener-inplace/state-machine';
 import type { Stores } from '../store/perform.js';
 import type { Change, State } from './state.js';
 
-export type ActorName = 'orchestrator' | 'former orchestrator' | 'agent' | 'person' | 'kubelet' | 'provider' | 'scheduler' | 'time';
+export type ActorName =
+  | 'orchestrator'
+  | 'former orchestrator'
+  | 'agent'
+  | 'person'
+  | 'kubelet'
+  | 'provider'
+  | 'scheduler'
+  | 'time';
 
 /** One thing that somebody can do in a state. */
 export interface Deed {

@@ -29,19 +29,28 @@ export function stepsFrom(model: Model, state: State, faultsLeft: number): reado
           ...timeDeeds(model, state),
         ]
       : []),
-    ...(faultsLeft > 0 && (undisturbed === undefined || undisturbed.resource.kind === 'MachineDeployment')
+    ...(faultsLeft > 0 &&
+    (undisturbed === undefined || undisturbed.resource.kind === 'MachineDeployment')
       ? deploymentEdits(model, state)
       : []),
   ];
-  if (deeds.every(({ faults = 0 }) => faults > 0)) deeds.push(...model.world.remedies(model, state));
+  if (deeds.every(({ faults = 0 }) => faults > 0))
+    deeds.push(...model.world.remedies(model, state));
   return deeds.flatMap((deed) => {
-    const step = (each: Deed): Step => ({ ...each, next: withoutAccounted(model, after(state, each.change, lag, each.isOver)) });
+    const step = (each: Deed): Step => ({
+      ...each,
+      next: withoutAccounted(model, after(state, each.change, lag, each.isOver)),
+    });
     return [step(deed), ...staleViews(deed, state, faultsLeft).map(step)];
   });
 }
 
 /** The same deed, but the leader's view of a store that it changes falls back to the version before: a relist from a stale replica. */
-function staleViews(deed: Deed, { control, target, staleControl, staleTarget }: State, faultsLeft: number): readonly Deed[] {
+function staleViews(
+  deed: Deed,
+  { control, target, staleControl, staleTarget }: State,
+  faultsLeft: number,
+): readonly Deed[] {
   const { faults = 0, change } = deed;
   if (faults >= faultsLeft) return [];
   const stale = (store: string, view: Change): Deed => ({
@@ -51,7 +60,11 @@ function staleViews(deed: Deed, { control, target, staleControl, staleTarget }: 
     change: { ...change, ...view },
   });
   return [
-    ...(staleControl === undefined && (change.control ?? control) !== control ? [stale('control', { staleControl: control })] : []),
-    ...(staleTarget === undefined && (change.target ?? target) !== target ? [stale('target', { staleTarget: target })] : []),
+    ...(staleControl === undefined && (change.control ?? control) !== control
+      ? [stale('control', { staleControl: control })]
+      : []),
+    ...(staleTarget === undefined && (change.target ?? target) !== target
+      ? [stale('target', { staleTarget: target })]
+      : []),
   ];
 }

@@ -1,7 +1,8 @@
 import { conducted } from '../conductor/conductor.js';
 import type { Mutation } from './mutations.js';
 
-const alone: typeof conducted = (size, ...disturbances) => conducted({ ...size, conductors: 1 }, ...disturbances);
+const alone: typeof conducted = (size, ...disturbances) =>
+  conducted({ ...size, conductors: 1 }, ...disturbances);
 
 export const conductorMutations: readonly Mutation[] = [
   {
@@ -65,7 +66,8 @@ export const conductorMutations: readonly Mutation[] = [
     breaks: 'lost',
     file: 'rollout/core/observe/tracks.ts',
     find: "if (track.state === 'waiting' ||",
-    replace: "if (track.state === 'unhealthy' || track.state === 'worse' || track.state === 'waiting' ||",
+    replace:
+      "if (track.state === 'unhealthy' || track.state === 'worse' || track.state === 'waiting' ||",
     shownBy: alone({}, 'outage', 'deletion'),
   },
   {
@@ -121,7 +123,8 @@ export const conductorMutations: readonly Mutation[] = [
     breaks: 'done',
     file: 'rollout/core/gates/starts.ts',
     find: 'blocker === undefined && stored.hooks === undefined && context.nodes.every(isDone)',
-    replace: 'given.nodes.every(isDone) && [...keptSlots.values()].every(({ code }) => code !== "NODE_LOST")',
+    replace:
+      'given.nodes.every(isDone) && [...keptSlots.values()].every(({ code }) => code !== "NODE_LOST")',
     shownBy: alone({ faults: 1 }, 'outage', 'deletion'),
   },
   {

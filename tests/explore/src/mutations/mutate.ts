@@ -5,13 +5,16 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { transformSync } from '@swc/core';
 import type { Mutation } from './mutations.js';
 
-const packages = dirname(dirname(createRequire(import.meta.url).resolve('@gardener-inplace/state-machine/package.json')));
+const packages = dirname(
+  dirname(createRequire(import.meta.url).resolve('@gardener-inplace/state-machine/package.json')),
+);
 const copied = ['node-state', 'rollout', 'state-machine'];
 const importOfCopied = new RegExp(`'@gardener-inplace/(${copied.join('|')})(?:/([\\w-]+))?'`, 'g');
 /** Below this package, so that what the copy imports is found. */
 const copies = fileURLToPath(new URL('../mutants/', import.meta.url));
 
-const sourceOf = (file: string): string => readFileSync(join(packages, file.replace('/', '/src/')), 'utf8');
+const sourceOf = (file: string): string =>
+  readFileSync(join(packages, file.replace('/', '/src/')), 'utf8');
 
 const filesOf = (name: string): readonly string[] =>
   readdirSync(join(packages, name, 'src'), { recursive: true, encoding: 'utf8' })
@@ -25,18 +28,24 @@ const filesOf = (name: string): readonly string[] =>
  */
 export function mutated({ name, file, find, replace }: Mutation): string {
   const parts = sourceOf(file).split(find);
-  if (parts.length !== 2) throw new Error(`the mutation "${name}" no longer applies: ${file} has ${parts.length - 1} places like ${find}`);
+  if (parts.length !== 2)
+    throw new Error(
+      `the mutation "${name}" no longer applies: ${file} has ${parts.length - 1} places like ${find}`,
+    );
   return parts.join(replace);
 }
 
 /** A copy of the three packages with one mistake; its address. */
 export function mutate(mutation: Mutation): string {
   const folder = join(copies, mutation.name.replaceAll(/\W+/g, '-'));
-  const addressOf = (name: string, entry = 'index'): string => pathToFileURL(join(folder, name, `${entry}.js`)).href;
+  const addressOf = (name: string, entry = 'index'): string =>
+    pathToFileURL(join(folder, name, `${entry}.js`)).href;
   const mistaken = mutated(mutation);
   for (const file of copied.flatMap(filesOf)) {
     const source = file === mutation.file ? mistaken : sourceOf(file);
-    const linked = source.replace(importOfCopied, (_, name: string, entry?: string) => JSON.stringify(addressOf(name, entry)));
+    const linked = source.replace(importOfCopied, (_, name: string, entry?: string) =>
+      JSON.stringify(addressOf(name, entry)),
+    );
     const target = join(folder, file.replace(/\.ts$/, '.js'));
     mkdirSync(dirname(target), { recursive: true });
     writeFileSync(target, compile(linked));
@@ -45,4 +54,8 @@ export function mutate(mutation: Mutation): string {
 }
 
 const compile = (source: string): string =>
-  transformSync(source, { swcrc: false, jsc: { parser: { syntax: 'typescript' }, target: 'es2022' }, module: { type: 'es6' } }).code;
+  transformSync(source, {
+    swcrc: false,
+    jsc: { parser: { syntax: 'typescript' }, target: 'es2022' },
+    module: { type: 'es6' },
+  }).code;

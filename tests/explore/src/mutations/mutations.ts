@@ -53,8 +53,20 @@ export const mutations: readonly Mutation[] = [
     ['if (cancelsDrain(each.node, now))', 'if (false)'],
     { cancellations: true },
   ),
-  mutation('select without the pool record', '1 budget', store, ['[...record, ...claims]', '[...claims]'], anyTwo),
-  mutation('write the node before the record', '1 budget', store, ['[...record, ...claims]', '[...claims, ...record]'], anyTwo),
+  mutation(
+    'select without the pool record',
+    '1 budget',
+    store,
+    ['[...record, ...claims]', '[...claims]'],
+    anyTwo,
+  ),
+  mutation(
+    'write the node before the record',
+    '1 budget',
+    store,
+    ['[...record, ...claims]', '[...claims, ...record]'],
+    anyTwo,
+  ),
   mutation(
     'write the record whatever its version',
     '1 budget',
@@ -65,15 +77,23 @@ export const mutations: readonly Mutation[] = [
     ],
     { ...anyTwo, faults: 1 },
   ),
-  mutation('count no slots', '1 budget', limit, ['lasting - selected - down', 'lasting - down'], { nodes: 2 }),
-  mutation('spend a surplus machine on a slot and delete it', '1 budget', limit, ['Math.max(0, spare - leaving)', 'spare'], {
-    nodes: 4,
-    deployments: 2,
-    maxUnavailable: 0,
-    maxSurge: 1,
-    faults: 1,
-    walks: { count: 1000, length: 200 },
+  mutation('count no slots', '1 budget', limit, ['lasting - selected - down', 'lasting - down'], {
+    nodes: 2,
   }),
+  mutation(
+    'spend a surplus machine on a slot and delete it',
+    '1 budget',
+    limit,
+    ['Math.max(0, spare - leaving)', 'spare'],
+    {
+      nodes: 4,
+      deployments: 2,
+      maxUnavailable: 0,
+      maxSurge: 1,
+      faults: 1,
+      walks: { count: 1000, length: 200 },
+    },
+  ),
   mutation(
     'spend a surplus machine in two deployments',
     '1 budget',
@@ -90,14 +110,20 @@ export const mutations: readonly Mutation[] = [
     'write nodes whatever their version',
     '2 order',
     'node-state/node/patch.ts',
-    ['if (node.metadata?.resourceVersion !== undefined) metadata.resourceVersion = node.metadata.resourceVersion;', ''],
+    [
+      'if (node.metadata?.resourceVersion !== undefined) metadata.resourceVersion = node.metadata.resourceVersion;',
+      '',
+    ],
     { faults: 1, lag: 1 },
   ),
   mutation(
     'label a node as selected before it is ready',
     '2 order: a machine controller',
     'node-state/node/transitions.ts',
-    ["'Draining', ['claim', 'cordon'], 'maxUnavailable", "'Draining', ['add selected', 'claim', 'cordon'], 'maxUnavailable"],
+    [
+      "'Draining', ['claim', 'cordon'], 'maxUnavailable",
+      "'Draining', ['add selected', 'claim', 'cordon'], 'maxUnavailable",
+    ],
     {},
   ),
   mutation(
@@ -125,7 +151,10 @@ export const mutations: readonly Mutation[] = [
     'take over the cordons of others',
     '3 cordon',
     encode,
-    ['if (found.cordoned && !isCordonOfMachineController(found) && !isCordonOfConductor(node, found)) return;', ''],
+    [
+      'if (found.cordoned && !isCordonOfMachineController(found) && !isCordonOfConductor(node, found)) return;',
+      '',
+    ],
     { mode: 'Manual', faults: 1 },
   ),
   mutation(
@@ -155,7 +184,10 @@ export const mutations: readonly Mutation[] = [
     'add an owner where it should be replaced',
     '5 conservation',
     'rollout/drivers/machines/steps/move.ts',
-    ["[ownerReference('MachineSet', to)]", "[ownerReference('MachineSet', from), ownerReference('MachineSet', to)]"],
+    [
+      "[ownerReference('MachineSet', to)]",
+      "[ownerReference('MachineSet', from), ownerReference('MachineSet', to)]",
+    ],
     {},
   ),
   mutation(
@@ -165,26 +197,47 @@ export const mutations: readonly Mutation[] = [
     ["'Failed',\n    ['close gate']", "'Failed',\n    ['close gate', 'drop claim']"],
     { faults: 1 },
   ),
-  mutation('select on although too many failed', '6 halt', limit, ['Math.max(0, resolved.value)', '1 + Math.max(0, resolved.value)'], {
-    nodes: 3,
-    maxUnavailable: 2,
-    failureBudget: 0,
-    faults: 1,
-  }),
-  mutation('select in a paused pool', '7 pause', 'rollout/drivers/machines/view.ts', ['spec.paused === true', 'false'], {
-    mode: 'Manual',
-    faults: 1,
-  }),
+  mutation(
+    'select on although too many failed',
+    '6 halt',
+    limit,
+    ['Math.max(0, resolved.value)', '1 + Math.max(0, resolved.value)'],
+    {
+      nodes: 3,
+      maxUnavailable: 2,
+      failureBudget: 0,
+      faults: 1,
+    },
+  ),
+  mutation(
+    'select in a paused pool',
+    '7 pause',
+    'rollout/drivers/machines/view.ts',
+    ['spec.paused === true', 'false'],
+    {
+      mode: 'Manual',
+      faults: 1,
+    },
+  ),
   mutation(
     'select by itself in a manual pool',
     '7 manual',
     'rollout/drivers/machines/view.ts',
-    ["isAuto: orchestrationTypeOf(object).value !== 'Manual'", 'isAuto: orchestrationTypeOf(object).value !== undefined'],
+    [
+      "isAuto: orchestrationTypeOf(object).value !== 'Manual'",
+      'isAuto: orchestrationTypeOf(object).value !== undefined',
+    ],
     { mode: 'Manual' },
   ),
-  mutation('forget the taints of others', '8 foreign marks', encode, ['draft.taints = [...existing, {', 'draft.taints = [{'], {
-    taintAfterUpdate: true,
-  }),
+  mutation(
+    'forget the taints of others',
+    '8 foreign marks',
+    encode,
+    ['draft.taints = [...existing, {', 'draft.taints = [{'],
+    {
+      taintAfterUpdate: true,
+    },
+  ),
   mutation(
     'take over a soft taint that was there before',
     '8 foreign marks',
@@ -192,7 +245,13 @@ export const mutations: readonly Mutation[] = [
     ["(taintOwnerOf(node) ?? '') : owner", 'owner : owner'],
     { nodes: 2 },
   ),
-  mutation('leave the soft taint on an updated node', '9 progress', 'node-state/node/taints.ts', ['!isSoftTaint(taint))', 'taint)'], {}),
+  mutation(
+    'leave the soft taint on an updated node',
+    '9 progress',
+    'node-state/node/taints.ts',
+    ['!isSoftTaint(taint))', 'taint)'],
+    {},
+  ),
   mutation(
     'forget what the autoscaler annotation was',
     '9 progress',
@@ -204,18 +263,39 @@ export const mutations: readonly Mutation[] = [
     'wait for evictions for ever',
     '9 progress',
     'rollout/core/steps/drain-progress.ts',
-    ['timeoutOf(each.settings.drainTimeout, policy.drainTimeoutMilliseconds)', 'Number.MAX_SAFE_INTEGER'],
+    [
+      'timeoutOf(each.settings.drainTimeout, policy.drainTimeoutMilliseconds)',
+      'Number.MAX_SAFE_INTEGER',
+    ],
     { evictions: 'are always refused', deadlines: true },
   ),
-  mutation('never give up on an agent', '9 progress', 'rollout/core/steps/update.ts', ['if (!isOver || ', 'if (true || '], {
-    agent: 'silent',
-    deadlines: true,
-    faults: 2,
-  }),
-  mutation('take up no slot that a dead process recorded', '9 progress', select, ['=> pendingGrant(rollout, each))', '=> undefined)'], {
-    faults: 1,
-  }),
-  mutation('wait for a node that was set aside', '9 progress', track, ['context.setAside?.has(name) || ', ''], { faults: 1 }),
+  mutation(
+    'never give up on an agent',
+    '9 progress',
+    'rollout/core/steps/update.ts',
+    ['if (!isOver || ', 'if (true || '],
+    {
+      agent: 'silent',
+      deadlines: true,
+      faults: 2,
+    },
+  ),
+  mutation(
+    'take up no slot that a dead process recorded',
+    '9 progress',
+    select,
+    ['=> pendingGrant(rollout, each))', '=> undefined)'],
+    {
+      faults: 1,
+    },
+  ),
+  mutation(
+    'wait for a node that was set aside',
+    '9 progress',
+    track,
+    ['context.setAside?.has(name) || ', ''],
+    { faults: 1 },
+  ),
   mutation(
     'give the slot of a lost node to another',
     '10 lost',
@@ -227,7 +307,10 @@ export const mutations: readonly Mutation[] = [
     'forget a node that disappears',
     '10 lost',
     track,
-    ['if (found === undefined) return followAbsent(context, progress, roles, track);', 'if (found === undefined) return [];'],
+    [
+      'if (found === undefined) return followAbsent(context, progress, roles, track);',
+      'if (found === undefined) return [];',
+    ],
     { faults: 1 },
   ),
   mutation(

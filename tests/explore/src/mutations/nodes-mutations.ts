@@ -4,16 +4,35 @@ import { type Mutation, mutation } from './mutations.js';
 const driver = 'rollout/drivers/nodes/driver.ts';
 const plan = 'rollout/drivers/nodes/plan.ts';
 
-const pool = (size: Partial<Configuration>): Partial<Configuration> => ({ withoutMachines: 'by note', faults: 1, ...size });
+const pool = (size: Partial<Configuration>): Partial<Configuration> => ({
+  withoutMachines: 'by note',
+  faults: 1,
+  ...size,
+});
 
 export const nodesMutations: readonly Mutation[] = [
-  mutation('planNodes records no slots', '1 limit', plan, [', ...selection.selected }', ' }'], pool({ nodes: 2, lag: 1 })),
-  mutation('planNodes takes a cordoned node for available', '1 limit', driver, [' && !found.cordoned', ''], pool({ nodes: 2 })),
+  mutation(
+    'planNodes records no slots',
+    '1 limit',
+    plan,
+    [', ...selection.selected }', ' }'],
+    pool({ nodes: 2, lag: 1 }),
+  ),
+  mutation(
+    'planNodes takes a cordoned node for available',
+    '1 limit',
+    driver,
+    [' && !found.cordoned', ''],
+    pool({ nodes: 2 }),
+  ),
   mutation(
     'planNodes notes the target of today for the success of an earlier one',
     '4 target',
     'rollout/drivers/nodes/success.ts',
-    ["isNamed ? { is: 'confirmed', target: claimed }", "isNamed ? { is: 'confirmed', target: target! }"],
+    [
+      "isNamed ? { is: 'confirmed', target: claimed }",
+      "isNamed ? { is: 'confirmed', target: target! }",
+    ],
     pool({}),
   ),
   mutation(
@@ -23,8 +42,20 @@ export const nodesMutations: readonly Mutation[] = [
     ['if (isOutdatedClaim(each)) return', 'if (false) return'],
     pool({}),
   ),
-  mutation("planNodes ignores the caller's gates", '7 consent', driver, ['options.gates ?? []', '[]'], pool({})),
-  mutation('planNodes keeps a node that left the pool', '9 progress', plan, ['decideEach(left, ', 'decideEach([], '], pool({})),
+  mutation(
+    "planNodes ignores the caller's gates",
+    '7 consent',
+    driver,
+    ['options.gates ?? []', '[]'],
+    pool({}),
+  ),
+  mutation(
+    'planNodes keeps a node that left the pool',
+    '9 progress',
+    plan,
+    ['decideEach(left, ', 'decideEach([], '],
+    pool({}),
+  ),
   mutation(
     'planNodes is complete before the last node is back',
     '9 complete',
@@ -32,7 +63,13 @@ export const nodesMutations: readonly Mutation[] = [
     ['state: isUnfinished ?', "state: isUpdated ? 'done' : isUnfinished ?"],
     pool({ faults: 0 }),
   ),
-  mutation('planNodes forgets a lost node', '10 lost', driver, ['progress: record?.progress,', 'progress: undefined,'], pool({})),
+  mutation(
+    'planNodes forgets a lost node',
+    '10 lost',
+    driver,
+    ['progress: record?.progress,', 'progress: undefined,'],
+    pool({}),
+  ),
   mutation(
     'planNodes judges a canary by the cache',
     '11 canary',

@@ -11,7 +11,11 @@ export async function runMutations(only: string): Promise<number> {
   const mutations = allMutations.filter(({ name }) => name.includes(only));
   let survived = 0;
   for (const mutation of mutations) {
-    const { findings, states, milliseconds } = await exploreOne({ configuration: mutation.shownBy, subject: mutate(mutation), seed: 1 });
+    const { findings, states, milliseconds } = await exploreOne({
+      configuration: mutation.shownBy,
+      subject: mutate(mutation),
+      seed: 1,
+    });
     const [finding] = findings;
     const isCaught = finding?.problem.startsWith(mutation.breaks) === true;
     if (!isCaught) survived += 1;

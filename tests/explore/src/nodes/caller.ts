@@ -1,5 +1,12 @@
 import { type Node, resources } from '@gardener-inplace/api';
-import type { Gate, NodesOptions, NodesPlan, NodesSnapshot, SetAside, Write } from '@gardener-inplace/state-machine';
+import type {
+  Gate,
+  NodesOptions,
+  NodesPlan,
+  NodesSnapshot,
+  SetAside,
+  Write,
+} from '@gardener-inplace/state-machine';
 import { policyOf } from '../model/configuration.js';
 import { classNameOf, type Decided, type Model, versionOfClass } from '../model/model.js';
 import { snapshotOf } from '../model/plan.js';
@@ -19,9 +26,11 @@ export const leftLabel = 'example.com/left';
 /** The caller's gate keeps a node with this label from starting. */
 export const backupLabel = 'example.com/backup';
 
-const settingsOf = ({ control }: Pick<Stores, 'control'>): Stored => control.contents.get(settingsKey)!.object;
+const settingsOf = ({ control }: Pick<Stores, 'control'>): Stored =>
+  control.contents.get(settingsKey)!.object;
 
-export const targetOf = (stores: Pick<Stores, 'control'>): string => classNameOf(settingsOf(stores))!;
+export const targetOf = (stores: Pick<Stores, 'control'>): string =>
+  classNameOf(settingsOf(stores))!;
 
 export const setAsideOf = (stores: Pick<Stores, 'control'>): Readonly<Record<string, SetAside>> =>
   (settingsOf(stores).spec?.['setAside'] ?? {}) as Record<string, SetAside>;
@@ -29,9 +38,16 @@ export const setAsideOf = (stores: Pick<Stores, 'control'>): Readonly<Record<str
 const recordOf = ({ control }: Stores): Stored => control.contents.get(recordKey)!.object;
 
 const backup: Gate = ({ metadata }) =>
-  metadata?.labels?.[backupLabel] === undefined ? undefined : { code: 'BACKUP', cause: 'a backup is running' };
+  metadata?.labels?.[backupLabel] === undefined
+    ? undefined
+    : { code: 'BACKUP', cause: 'a backup is running' };
 
-export function planOf({ subject, configuration }: Model, seen: Stores, refusals: Refusals, clock: number): NodesPlan {
+export function planOf(
+  { subject, configuration }: Model,
+  seen: Stores,
+  refusals: Refusals,
+  clock: number,
+): NodesPlan {
   const { nodes, pods = [], evictions } = snapshotOf(seen, refusals);
   const isMember = ({ metadata }: Node): boolean => metadata?.labels?.[leftLabel] === undefined;
   const target = targetOf(seen);
@@ -51,7 +67,12 @@ export function planOf({ subject, configuration }: Model, seen: Stores, refusals
       isUpdated: ({ status }) => status?.nodeInfo?.kubeletVersion === versionOfClass(target),
     }),
   };
-  return subject.planNodes(snapshot, { ...policyOf(configuration), maxUnavailable: configuration.maxUnavailable }, timeOf(clock), options);
+  return subject.planNodes(
+    snapshot,
+    { ...policyOf(configuration), maxUnavailable: configuration.maxUnavailable },
+    timeOf(clock),
+    options,
+  );
 }
 
 /** What the caller has to do: store the record if it has changed, and then send the writes. */
@@ -68,6 +89,7 @@ export function decide(model: Model, seen: Stores, refusals: Refusals, clock: nu
     body: { metadata: { resourceVersion, annotations: { [recordAnnotation]: record } } },
   };
   const kind = decisions.some((each) => each.kind === 'select') ? 'select' : 'record';
-  const first = record === annotations?.[recordAnnotation] ? [] : [{ kind, writes: [store] } as const];
+  const first =
+    record === annotations?.[recordAnnotation] ? [] : [{ kind, writes: [store] } as const];
   return { decisions: [...first, ...decisions], reliesOn, isComplete };
 }

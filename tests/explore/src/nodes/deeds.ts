@@ -13,10 +13,20 @@ import { backupLabel, leftLabel, setAsideOf, settingsKey, targetOf } from './cal
 /** What can happen only to a pool without Machines. */
 export const deeds = (_: Model, state: State, faultsLeft: number): readonly Deed[] => [
   ...afterDeletions(state),
-  ...(faultsLeft > 0 ? [...newTargets(state), ...ofKind(state.target, 'Node').flatMap((node) => requests(state, node))] : []),
+  ...(faultsLeft > 0
+    ? [
+        ...newTargets(state),
+        ...ofKind(state.target, 'Node').flatMap((node) => requests(state, node)),
+      ]
+    : []),
 ];
 
-const fault = (words: string, change: Change): Deed => ({ actor: 'person', words: () => words, change, faults: 1 });
+const fault = (words: string, change: Change): Deed => ({
+  actor: 'person',
+  words: () => words,
+  change,
+  faults: 1,
+});
 
 /** A deleted node registers again, or never. */
 const afterDeletions = (state: State): readonly Deed[] =>
@@ -24,11 +34,17 @@ const afterDeletions = (state: State): readonly Deed[] =>
     if (nodeNamed(state, name) !== undefined) return [];
     const registrations = (host.registrations ?? 0) + 1;
     const uid = `uid-${name}-${registrations}`;
-    const target = added(state.target, `${uid} ${host.system}`, () => nodeOf(name, uid, host.system));
+    const target = added(state.target, `${uid} ${host.system}`, () =>
+      nodeOf(name, uid, host.system),
+    );
     const hosts = withHost(state.hosts, name, { ...host, registrations });
     return [
       { actor: 'kubelet', words: () => `registers ${name} again`, change: { target, hosts } },
-      { actor: 'provider', words: () => `takes the host of ${name} away`, change: { hosts: withHost(state.hosts, name, undefined) } },
+      {
+        actor: 'provider',
+        words: () => `takes the host of ${name} away`,
+        change: { hosts: withHost(state.hosts, name, undefined) },
+      },
     ];
   });
 
@@ -36,14 +52,26 @@ const afterDeletions = (state: State): readonly Deed[] =>
 const newTargets = (state: State): readonly Deed[] =>
   classes
     .filter((name) => name !== targetOf(state))
-    .map((name) => fault(`wants ${name}`, { control: edited(state.control, settingsKey, { spec: { class: { name } } }), lost: [] }));
+    .map((name) =>
+      fault(`wants ${name}`, {
+        control: edited(state.control, settingsKey, { spec: { class: { name } } }),
+        lost: [],
+      }),
+    );
 
 /** Each request can be made, and taken back. */
 function requests(state: State, { key, object: { metadata } }: Content): readonly Deed[] {
   const name = metadata.name!;
-  const toggle = (field: 'labels' | 'annotations', mark: string, [on, off]: readonly [string, string], more: Change = {}): Deed => {
+  const toggle = (
+    field: 'labels' | 'annotations',
+    mark: string,
+    [on, off]: readonly [string, string],
+    more: Change = {},
+  ): Deed => {
     const isSet = metadata[field]?.[mark] !== undefined;
-    const target = edited(state.target, key, { metadata: { [field]: { [mark]: isSet ? null : 'yes' } } });
+    const target = edited(state.target, key, {
+      metadata: { [field]: { [mark]: isSet ? null : 'yes' } },
+    });
     return fault(`${isSet ? off : on} ${name}`, { target, ...more });
   };
   return [
@@ -58,7 +86,10 @@ function requests(state: State, { key, object: { metadata } }: Content): readonl
 
 function excused({ hosts, lost }: State, name: string): Change {
   const host = hosts.byNode[name];
-  return { hosts: withHost(hosts, name, host && { ...host, isExcused: true }), lost: lost.filter((each) => each !== name) };
+  return {
+    hosts: withHost(hosts, name, host && { ...host, isExcused: true }),
+    lost: lost.filter((each) => each !== name),
+  };
 }
 
 const setAside = (state: State, name: string, entry: SetAside | null): Change => ({
@@ -69,7 +100,9 @@ const setAside = (state: State, name: string, entry: SetAside | null): Change =>
 /** What a person does about a pool that has come to rest and misses a node. */
 export const remedies = (_: Model, state: State): readonly Deed[] =>
   poolFacts(state)
-    .tracked.filter(({ name }) => nodeNamed(state, name) === undefined && setAsideOf(state)[name] === undefined)
+    .tracked.filter(
+      ({ name }) => nodeNamed(state, name) === undefined && setAsideOf(state)[name] === undefined,
+    )
     .map(({ name }) => ({
       actor: 'person',
       words: () => `sets ${name} aside as gone for good`,
@@ -88,11 +121,14 @@ export function isAccountedFor({ configuration }: Model, state: State, name: str
   const node = state.target.contents.get(`Node/${name}`);
   if (node === undefined) return false;
   const { claim, kubeletVersion, reached } = nodeFacts(node);
-  const hasSlot = poolFacts(state).tracked.some((each) => each.uid === node.object.metadata.uid && each.state === 'updating');
+  const hasSlot = poolFacts(state).tracked.some(
+    (each) => each.uid === node.object.metadata.uid && each.state === 'updating',
+  );
   return (
     hasSlot ||
     claim !== undefined ||
     reached === targetOf(state) ||
-    (configuration.withoutMachines === 'by kubelet version' && kubeletVersion === versionOfClass(targetOf(state)))
+    (configuration.withoutMachines === 'by kubelet version' &&
+      kubeletVersion === versionOfClass(targetOf(state)))
   );
 }

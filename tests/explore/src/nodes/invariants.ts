@@ -20,9 +20,11 @@ const isAside = (stores: Stores, name: string): boolean => setAsideOf(stores)[na
 const membersOf = (stores: Stores): readonly NodeFacts[] =>
   nodesOf(stores).filter(({ name }) => !has(stores, name, leftLabel) && !isAside(stores, name));
 
-const claimed = (stores: Stores): readonly string[] => nodesOf(stores).flatMap(({ name, claim }) => (claim === undefined ? [] : name));
+const claimed = (stores: Stores): readonly string[] =>
+  nodesOf(stores).flatMap(({ name, claim }) => (claim === undefined ? [] : name));
 
-const newlyClaimed = (before: Stores, after: Stores): readonly string[] => claimed(after).filter((name) => !claimed(before).includes(name));
+const newlyClaimed = (before: Stores, after: Stores): readonly string[] =>
+  claimed(after).filter((name) => !claimed(before).includes(name));
 
 /**
  * 1. Claimed nodes never outnumber the limit, and a new slot needs room in what the caller had seen. 10. A lost node counts as claimed.
@@ -34,31 +36,49 @@ export const limit: Invariant = (before, step, { configuration: { maxUnavailable
   const counts = (name: string): boolean => next.hosts.byNode[name]?.isExcused !== true;
   if (newlyClaimed(before, next).some(counts)) {
     const away = claimed(next).filter(counts);
-    if (away.length > maxUnavailable) return [`1 limit: ${away.join(', ')} are claimed where ${maxUnavailable} may be`];
-    if (away.length + next.lost.length > maxUnavailable) return [`10 lost: another node got the slot that ${next.lost.join()} must keep`];
+    if (away.length > maxUnavailable)
+      return [`1 limit: ${away.join(', ')} are claimed where ${maxUnavailable} may be`];
+    if (away.length + next.lost.length > maxUnavailable)
+      return [`10 lost: another node got the slot that ${next.lost.join()} must keep`];
   }
   if (seen === undefined) return [];
-  const granted = poolFacts(next).recorded.filter((name) => !poolFacts(before).recorded.includes(name) && !claimed(seen).includes(name));
-  const away = membersOf(seen).filter(({ name, claim, isCordoned }) => claim !== undefined || isCordoned || granted.includes(name));
-  return granted.length > 0 && away.length > maxUnavailable ? [`1 limit: ${granted.join(', ')} got a slot that was seen to be used`] : [];
+  const granted = poolFacts(next).recorded.filter(
+    (name) => !poolFacts(before).recorded.includes(name) && !claimed(seen).includes(name),
+  );
+  const away = membersOf(seen).filter(
+    ({ name, claim, isCordoned }) => claim !== undefined || isCordoned || granted.includes(name),
+  );
+  return granted.length > 0 && away.length > maxUnavailable
+    ? [`1 limit: ${granted.join(', ')} got a slot that was seen to be used`]
+    : [];
 };
 
 /** 4. A target is noted on a node only if that system is on its disk. Only a claimed node may lose its note. */
 export const tieToTarget: Invariant = (before, step) =>
   (isOurs(step) ? nodesOf(step.next) : [])
     .filter(({ reached, claim }) => reached !== undefined || claim === undefined)
-    .filter(({ name, reached }) => reached !== nodeNamed(before, name)?.reached && reached !== before.hosts.byNode[name]?.system)
-    .map(({ name, reached }) => `4 target: ${name} is noted to have ${reached} but runs ${before.hosts.byNode[name]?.system}`);
+    .filter(
+      ({ name, reached }) =>
+        reached !== nodeNamed(before, name)?.reached &&
+        reached !== before.hosts.byNode[name]?.system,
+    )
+    .map(
+      ({ name, reached }) =>
+        `4 target: ${name} is noted to have ${reached} but runs ${before.hosts.byNode[name]?.system}`,
+    );
 
 /** 6. A failed node keeps its claim while it is in the pool, and a spent failure budget stops new slots. */
 export const halt: Invariant = (before, step, { configuration: { failureBudget = Infinity } }) => {
   const { next, seen } = step;
   if (!isOurs(step)) return [];
-  const failedIn = (stores: Stores) => membersOf(stores).filter(({ result, claim }) => result === 'failed' && claim !== undefined);
+  const failedIn = (stores: Stores) =>
+    membersOf(stores).filter(({ result, claim }) => result === 'failed' && claim !== undefined);
   const freed = failedIn(before).filter(({ name }) => nodeNamed(next, name)?.claim === undefined);
   if (freed.length > 0) return freed.map(({ name }) => `6 halt: ${name} failed and was given back`);
   if (seen === undefined || failedIn(seen).length <= failureBudget) return [];
-  const isGranted = poolFacts(next).recorded.some((name) => !poolFacts(before).recorded.includes(name) && !claimed(seen).includes(name));
+  const isGranted = poolFacts(next).recorded.some(
+    (name) => !poolFacts(before).recorded.includes(name) && !claimed(seen).includes(name),
+  );
   return isGranted ? ['6 halt: a node got a slot although too many had failed'] : [];
 };
 
@@ -67,14 +87,20 @@ export const consent: Invariant = (before, step) =>
   (isOurs(step) ? newlyClaimed(before, step.next) : []).flatMap((name) => {
     const mark = [holdAnnotation, backupLabel, leftLabel].find((each) => has(before, name, each));
     if (mark !== undefined) return `7 consent: ${name} is claimed although it has ${mark}`;
-    return step.seen !== undefined && isAside(step.seen, name) ? `7 consent: ${name} is claimed although it is set aside` : [];
+    return step.seen !== undefined && isAside(step.seen, name)
+      ? `7 consent: ${name} is claimed although it is set aside`
+      : [];
   });
 
 /** 9. On current objects, `isComplete` means that no node is lost, and that each runs the target and is back in service. */
 export const completion: Invariant = (_, { next }, model) => {
   const open = membersOf(next).filter(({ name, claim, cordonOwner }) => {
     const { system, run } = next.hosts.byNode[name] ?? {};
-    return claim !== undefined || cordonOwner !== undefined || (system !== targetOf(next) && run === undefined);
+    return (
+      claim !== undefined ||
+      cordonOwner !== undefined ||
+      (system !== targetOf(next) && run === undefined)
+    );
   });
   const names = [...open.map(({ name }) => name), ...next.lost];
   return names.length > 0 && planFor(model, next, next.refusals, next.clock).isComplete === true
@@ -82,7 +108,8 @@ export const completion: Invariant = (_, { next }, model) => {
     : [];
 };
 
-const isMissing = (state: State, name: string): boolean => nodeNamed(state, name) === undefined && !isAside(state, name);
+const isMissing = (state: State, name: string): boolean =>
+  nodeNamed(state, name) === undefined && !isAside(state, name);
 
 const ownReasons: Reasons = {
   ...reasons,
@@ -98,8 +125,10 @@ const ownReasons: Reasons = {
 /** 9. At rest each node is updated and clean, or waits for a reason that holds. 10. A lost node is reported. */
 export function judge(model: Model, state: State, isHelped: boolean): readonly string[] {
   const { nodes, isComplete, requeueAfter } = planOf(model, state, state.refusals, state.clock);
-  const isDone = ({ waitsFor }: NodeReport): boolean => waitsFor === 'DONE' || waitsFor === 'SET_ASIDE';
-  const isReported = (name: string): boolean => nodes.some(({ node, waitsFor }) => node === name && waitsFor === 'NODE_LOST');
+  const isDone = ({ waitsFor }: NodeReport): boolean =>
+    waitsFor === 'DONE' || waitsFor === 'SET_ASIDE';
+  const isReported = (name: string): boolean =>
+    nodes.some(({ node, waitsFor }) => node === name && waitsFor === 'NODE_LOST');
   const isOpen = !isComplete && nodes.length > 0;
   // A failed node stays cordoned when it leaves the pool. Unless it is set aside, the plan has to go on reporting it.
   const stays = (name: string): boolean =>
@@ -109,18 +138,38 @@ export function judge(model: Model, state: State, isHelped: boolean): readonly s
   const left = nodesOf(state).filter(({ name }) => has(state, name, leftLabel) && !stays(name));
   return [
     ...notGivenBack(state),
-    ...state.lost.filter((name) => !isReported(name)).map((name) => `10 lost: ${name} is not reported as lost`),
+    ...state.lost
+      .filter((name) => !isReported(name))
+      .map((name) => `10 lost: ${name} is not reported as lost`),
     ...nodes
       .filter(({ node }) => !isHelped && isMissing(state, node))
       .map(({ node }) => `9 progress: ${node} is lost, and cannot be set aside`),
-    ...nodes.flatMap((each) => (each.waitsFor === 'DONE' ? unclean(state, each.node) : unjustified(model, state, each, ownReasons))),
+    ...nodes.flatMap((each) =>
+      each.waitsFor === 'DONE'
+        ? unclean(state, each.node)
+        : unjustified(model, state, each, ownReasons),
+    ),
     ...left
-      .filter(({ claim, cordonOwner, isReadyMarked }) => claim !== undefined || cordonOwner !== undefined || isReadyMarked)
+      .filter(
+        ({ claim, cordonOwner, isReadyMarked }) =>
+          claim !== undefined || cordonOwner !== undefined || isReadyMarked,
+      )
       .map(({ name }) => `9 progress: ${name} has left the pool and is not given back`),
     ...nodesOf(state)
-      .filter(({ name }) => hasOurTaint(state, name) && !stays(name) && (has(state, name, leftLabel) || isAside(state, name)))
-      .map(({ name }) => `9 progress: the rollout goes on without ${name}, but its soft taint stays`),
-    ...(isOpen && nodes.every(isDone) ? ['9 progress: every node is done, but the plan is not complete'] : []),
-    ...(isOpen && requeueAfter === undefined ? ['9 progress: the plan is not complete, and asks for no other'] : []),
+      .filter(
+        ({ name }) =>
+          hasOurTaint(state, name) &&
+          !stays(name) &&
+          (has(state, name, leftLabel) || isAside(state, name)),
+      )
+      .map(
+        ({ name }) => `9 progress: the rollout goes on without ${name}, but its soft taint stays`,
+      ),
+    ...(isOpen && nodes.every(isDone)
+      ? ['9 progress: every node is done, but the plan is not complete']
+      : []),
+    ...(isOpen && requeueAfter === undefined
+      ? ['9 progress: the plan is not complete, and asks for no other']
+      : []),
   ];
 }

@@ -30,7 +30,8 @@ interface Visit {
   readonly sources: Visit[];
 }
 
-const traceOf = ({ from, words }: Visit): readonly string[] => (from === undefined ? [] : [...traceOf(from), words]);
+const traceOf = ({ from, words }: Visit): readonly string[] =>
+  from === undefined ? [] : [...traceOf(from), words];
 
 /** Visits every state breadth-first, so a broken invariant comes with its shortest trace. */
 export function breadthFirst<State>({ name, cap, start, textOf, stepsOf }: Graph<State>): Outcome {
@@ -43,7 +44,14 @@ export function breadthFirst<State>({ name, cap, start, textOf, stepsOf }: Graph
   let transitions = 0;
   const outcome = (...findings: readonly Finding[]): Outcome => {
     const end = findings.length === 0 ? 'exhausted' : 'broken';
-    return { name, end, states: visits.size, transitions, findings, milliseconds: performance.now() - begun };
+    return {
+      name,
+      end,
+      states: visits.size,
+      transitions,
+      findings,
+      milliseconds: performance.now() - begun,
+    };
   };
 
   for (const entry of queue) {
@@ -63,5 +71,7 @@ export function breadthFirst<State>({ name, cap, start, textOf, stepsOf }: Graph
   }
   for (const { sources } of canFinish) for (const source of sources) canFinish.add(source);
   const stuck = [...visits.values()].find((visit) => !canFinish.has(visit));
-  return stuck === undefined ? outcome() : outcome({ problem: 'progress: the rollout can never finish', trace: traceOf(stuck) });
+  return stuck === undefined
+    ? outcome()
+    : outcome({ problem: 'progress: the rollout can never finish', trace: traceOf(stuck) });
 }

@@ -47,7 +47,9 @@ export function explore(subject: Subject, configuration: Configuration): Outcome
   });
   const broken = (problems: readonly string[], number: number, last?: Step): Outcome => {
     const way = traceOf(model, start, origins, number);
-    return outcome('broken', [{ problem: problems.join('; '), trace: last === undefined ? way : [...way, lineOf(last)] }]);
+    return outcome('broken', [
+      { problem: problems.join('; '), trace: last === undefined ? way : [...way, lineOf(last)] },
+    ]);
   };
 
   for (const [used, layer] of layers.entries()) {
@@ -72,7 +74,11 @@ export function explore(subject: Subject, configuration: Configuration): Outcome
       examined += 1;
       let isAtRest = true;
       let isHelped = false;
-      for (const [ordinal, step] of stepsFrom(model, state, configuration.faults - used).entries()) {
+      for (const [ordinal, step] of stepsFrom(
+        model,
+        state,
+        configuration.faults - used,
+      ).entries()) {
         transitions += 1;
         const problems = brokenBy(model, state, step);
         if (problems.length > 0) return broken(problems, number, step);
@@ -108,7 +114,12 @@ export const lineOf = ({ actor, words, faults = 0 }: Step): string =>
   `${actor} ${words()}${faults === 0 ? '' : faults === 1 ? ' [fault]' : ` [${faults} faults]`}`;
 
 /** Takes the same steps again, this time in words. */
-function traceOf(model: Model, start: State, { parent, ordinal, faults }: Origins, end: number): readonly string[] {
+function traceOf(
+  model: Model,
+  start: State,
+  { parent, ordinal, faults }: Origins,
+  end: number,
+): readonly string[] {
   const numbers: number[] = [];
   for (let number = end; number > 0; number = parent[number]!) numbers.unshift(number);
   const lines: string[] = [];

@@ -40,7 +40,12 @@ export function restless({ from, to, rests }: Paths, count: number): number | un
 const patience = 5000;
 
 /** Lets chance decide who goes on, without faults, until nobody has anything to do. Says what is wrong with the end. */
-export function walkToRest(model: Model, start: State, random: () => number, known: Set<string>): readonly string[] {
+export function walkToRest(
+  model: Model,
+  start: State,
+  random: () => number,
+  known: Set<string>,
+): readonly string[] {
   const path: string[] = [];
   let state = start;
   for (let turn = 0; turn < patience; turn += 1) {
@@ -49,7 +54,10 @@ export function walkToRest(model: Model, start: State, random: () => number, kno
     path.push(key);
     const steps = stepsFrom(model, state, 0);
     const step = steps[Math.floor(random() * steps.length)];
-    const problems = step === undefined || step.isRemedy === true ? model.world.judge(model, state, step !== undefined) : [];
+    const problems =
+      step === undefined || step.isRemedy === true
+        ? model.world.judge(model, state, step !== undefined)
+        : [];
     if (problems.length > 0) return problems;
     if (step === undefined) break;
     state = step.next;

@@ -19,7 +19,10 @@ export function walk(subject: Subject, configuration: Configuration, seed: numbe
   const model = modelOf(subject, configuration);
   const random = randomFrom(seed);
   // What goes on without faults sees what is stored now.
-  const calm: Model = { ...model, configuration: { ...configuration, lag: 0, decisions: 'in order' } };
+  const calm: Model = {
+    ...model,
+    configuration: { ...configuration, lag: 0, decisions: 'in order' },
+  };
   const visited = new Set<string>();
   const restful = new Set<string>();
   let transitions = 0;
@@ -38,7 +41,9 @@ export function walk(subject: Subject, configuration: Configuration, seed: numbe
     const trace: string[] = [];
     for (let taken = 0; taken < length; taken += 1) {
       const isReckless = faultsLeft > 0 && random() < recklessness;
-      const steps = stepsFrom(model, state, isReckless ? faultsLeft : 0).filter(({ faults = 0 }) => faults > 0 === isReckless);
+      const steps = stepsFrom(model, state, isReckless ? faultsLeft : 0).filter(
+        ({ faults = 0 }) => faults > 0 === isReckless,
+      );
       const step = steps[Math.floor(random() * steps.length)];
       if (step === undefined) {
         // Nobody has anything to do: only a fault can change that.
@@ -54,7 +59,12 @@ export function walk(subject: Subject, configuration: Configuration, seed: numbe
       const key = stateKey(state);
       if (visited.has(key)) continue;
       visited.add(key);
-      const stuck = walkToRest(calm, { ...state, pastControl: [], pastTarget: [] }, random, restful);
+      const stuck = walkToRest(
+        calm,
+        { ...state, pastControl: [], pastTarget: [] },
+        random,
+        restful,
+      );
       if (stuck.length > 0) return outcome([{ problem: stuck.join('; '), trace }]);
     }
   }

@@ -49,7 +49,13 @@ export function internText(text: string): Content {
   const id = byText.size + 1;
   const parsed = JSON.parse(text) as Stored;
   const object = { ...parsed, metadata: { ...parsed.metadata, resourceVersion: String(id) } };
-  const content = { id, key: `${parsed.kind}/${parsed.metadata.name}`, object, text, ticks: ticksIn(text) };
+  const content = {
+    id,
+    key: `${parsed.kind}/${parsed.metadata.name}`,
+    object,
+    text,
+    ticks: ticksIn(text),
+  };
   byText.set(text, content);
   return content;
 }
@@ -62,8 +68,14 @@ function normalized(object: Stored): Stored {
   const annotations = metadata.annotations;
   const since = annotations?.[readySince];
   const kept =
-    since === undefined || since === longAgo ? metadata : { ...metadata, annotations: { ...annotations, [readySince]: someTime } };
-  return { ...object, metadata: kept, ...(object.status === undefined ? {} : { status: plainStatus(object) }) };
+    since === undefined || since === longAgo
+      ? metadata
+      : { ...metadata, annotations: { ...annotations, [readySince]: someTime } };
+  return {
+    ...object,
+    metadata: kept,
+    ...(object.status === undefined ? {} : { status: plainStatus(object) }),
+  };
 }
 
 type Row = Readonly<Record<string, unknown>>;
@@ -71,13 +83,22 @@ type Row = Readonly<Record<string, unknown>>;
 function plainStatus({ kind, status = {} }: Stored): Row {
   if (kind === 'Node') {
     const conditions = (status['conditions'] ?? []) as readonly Row[];
-    return { ...status, conditions: conditions.map(({ type, status: is, reason }) => ({ type, status: is, reason })) };
+    return {
+      ...status,
+      conditions: conditions.map(({ type, status: is, reason }) => ({ type, status: is, reason })),
+    };
   }
   if (kind === 'Machine') {
     const { type, state, description } = (status['lastOperation'] ?? {}) as Row;
     // The decider reads whether an update is under way and for which claim. Writing that is what makes a former leader's move too late.
-    const operation = type === 'InPlaceUpdate' && state === 'Processing' ? { lastOperation: { type, state, description } } : {};
-    return { currentStatus: { phase: (status['currentStatus'] as Row | undefined)?.['phase'] }, ...operation };
+    const operation =
+      type === 'InPlaceUpdate' && state === 'Processing'
+        ? { lastOperation: { type, state, description } }
+        : {};
+    return {
+      currentStatus: { phase: (status['currentStatus'] as Row | undefined)?.['phase'] },
+      ...operation,
+    };
   }
   const { phase, conditions, containerStatuses } = status;
   return kind === 'Pod' ? { phase, conditions, containerStatuses } : {};

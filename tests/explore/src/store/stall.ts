@@ -23,6 +23,9 @@ export const writesWithoutStall = <W extends Write>(
     const text = body.metadata?.annotations?.[key];
     if (typeof text !== 'string') return write;
     const record = withoutStall(text);
-    const metadata = { ...body.metadata, annotations: { ...body.metadata?.annotations, [key]: record } };
+    const metadata = {
+      ...body.metadata,
+      annotations: { ...body.metadata?.annotations, [key]: record },
+    };
     return isStored(record, write.object.name) ? [] : { ...write, body: { ...body, metadata } };
   });

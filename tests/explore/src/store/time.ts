@@ -9,7 +9,8 @@ const pattern = /202([56])-01-01T00:(\d\d):00Z/g;
 export const timeOf = (tick: number): string =>
   `${tick < 0 ? 2025 : 2026}-01-01T00:${String(tick < 0 ? tick + aged : tick).padStart(2, '0')}:00Z`;
 
-const tickOf = (year: string, minute: string): number => (year === '5' ? Number(minute) - aged : Number(minute));
+const tickOf = (year: string, minute: string): number =>
+  year === '5' ? Number(minute) - aged : Number(minute);
 
 export const ticksIn = (text: string): readonly number[] => [
   ...new Set([...text.matchAll(pattern)].map(([, year, minute]) => tickOf(year!, minute!))),
@@ -46,7 +47,10 @@ export function areInOrder(ticks: ReadonlySet<number>): boolean {
  * Names that put moments in order: 0, 1, 2 … for those whose deadlines run, -32, -31 … for older ones. With `isOver` every moment becomes
  * an old one.
  */
-export function namesInOrder(ticks: ReadonlySet<number>, isOver = false): ReadonlyMap<number, number> {
+export function namesInOrder(
+  ticks: ReadonlySet<number>,
+  isOver = false,
+): ReadonlyMap<number, number> {
   const sorted = [...ticks].sort((a, b) => a - b);
   const old = isOver ? sorted.length : sorted.filter((tick) => tick < 0).length;
   return new Map(sorted.map((tick, index) => [tick, index < old ? index - aged : index - old]));
@@ -60,4 +64,5 @@ export function nextTick(ticks: ReadonlySet<number>): number {
 }
 
 /** Since when an agent is waited for is told by `someTime`, as it is compared with nothing but the deadline. */
-export const withWaitOver = (text: string): string => text.replace(`ready-since":"${someTime}`, `ready-since":"${longAgo}`);
+export const withWaitOver = (text: string): string =>
+  text.replace(`ready-since":"${someTime}`, `ready-since":"${longAgo}`);

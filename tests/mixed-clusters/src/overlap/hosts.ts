@@ -29,7 +29,9 @@ export class Hosts {
     this.story = story;
     this.offered = new Map(story.pools.map(({ name }) => [name, badVersion]));
     world.target = badVersion;
-    world.hasUpdateFailed = (node) => this.has(node, 'the update fails') && this.installedBy(this.updaterOf(node), node) === badVersion;
+    world.hasUpdateFailed = (node) =>
+      this.has(node, 'the update fails') &&
+      this.installedBy(this.updaterOf(node), node) === badVersion;
     for (const name of applications.slice(0, story.pools.length))
       runApplication(world, { name, kind: 'Deployment', replicas: story.nodes, home: 0, start: 1 });
     for (const node of world.names) {
@@ -42,16 +44,20 @@ export class Hosts {
 
   isOutdated = (pool: string, node: string): boolean => {
     const { cause, isAnyRebootEnough, pools } = this.story;
-    const onlyReboots = cause === 'the kernel' && pools.some(({ name, hasTarget }) => name === pool && !hasTarget);
-    const version = onlyReboots && isAnyRebootEnough ? this.world.versionOf(node) : this.installedBy(pool, node);
+    const onlyReboots =
+      cause === 'the kernel' && pools.some(({ name, hasTarget }) => name === pool && !hasTarget);
+    const version =
+      onlyReboots && isAnyRebootEnough ? this.world.versionOf(node) : this.installedBy(pool, node);
     return version < this.offered.get(pool)!;
   };
 
   /** Whether the Node itself shows that it is worse than before. */
-  isDegraded = (node: string): boolean => this.showingFault.has(node) && this.story.fault !== 'applications crash';
+  isDegraded = (node: string): boolean =>
+    this.showingFault.has(node) && this.story.fault !== 'applications crash';
 
   /** The pool whose claim the node has. */
-  updaterOf = (node: string): string => decodeNode(this.world.node(node)).marks.claim?.target.split(':')[1] ?? '';
+  updaterOf = (node: string): string =>
+    decodeNode(this.world.node(node)).marks.claim?.target.split(':')[1] ?? '';
 
   offerFix(pool: string): void {
     this.offered.set(pool, fixedVersion);
@@ -70,13 +76,16 @@ export class Hosts {
    * the others. And if this happens to two pools, each takes its own fix for a bad version.
    */
   beyondUpdates(): readonly string[] {
-    const nodes = [...this.showingFault].filter((node) => this.installedBy(this.lastUpdaters.get(node)!, node) === fixedVersion);
+    const nodes = [...this.showingFault].filter(
+      (node) => this.installedBy(this.lastUpdaters.get(node)!, node) === fixedVersion,
+    );
     const pools = new Set(nodes.map((node) => this.lastUpdaters.get(node)));
     return pools.size > 1 ? nodes : nodes.filter(this.isDegraded);
   }
 
   removeBadPackages(node: string): void {
-    for (const { name } of this.story.pools) if (this.installedBy(name, node) === badVersion) this.installed.delete(`${name}/${node}`);
+    for (const { name } of this.story.pools)
+      if (this.installedBy(name, node) === badVersion) this.installed.delete(`${name}/${node}`);
   }
 
   private installedBy(pool: string, node: string): number {
@@ -85,7 +94,8 @@ export class Hosts {
 
   private has(node: string, fault: Fault): boolean {
     const { world, story } = this;
-    if (fault !== story.fault || world.minute < story.showsAt || world.isFaultRepaired) return false;
+    if (fault !== story.fault || world.minute < story.showsAt || world.isFaultRepaired)
+      return false;
     if (story.cause === 'the kernel') return world.versionOf(node) === badVersion;
     return story.pools.some(({ name }) => this.installedBy(name, node) === badVersion);
   }
@@ -109,9 +119,16 @@ export class Hosts {
     const otherTaints = world.node(node).spec?.taints?.filter(({ key }) => key !== taint.key) ?? [];
     world.store.patch('nodes', node, {
       spec: { taints: this.has(node, 'a taint appears') ? [...otherTaints, taint] : otherTaints },
-      status: { allocatable: { 'nvidia.com/gpu': this.has(node, 'the GPUs are lost') ? '0' : '8' } },
+      status: {
+        allocatable: { 'nvidia.com/gpu': this.has(node, 'the GPUs are lost') ? '0' : '8' },
+      },
     });
-    world.setCondition(node, 'KernelDeadlock', this.has(node, 'a condition turns bad') ? 'True' : 'False', 'Checked');
+    world.setCondition(
+      node,
+      'KernelDeadlock',
+      this.has(node, 'a condition turns bad') ? 'True' : 'False',
+      'Checked',
+    );
     if (this.has(node, 'the node dies')) world.takeDown(node);
     else world.revive(node);
   }
@@ -119,10 +136,14 @@ export class Hosts {
   /** A bad kernel crashes the first application. The bad package of each pool crashes another one. */
   private troubleOf({ app }: ModelPod, node: string): Trouble | undefined {
     const { story } = this;
-    if (app === 'network') return this.has(node, 'the network agent crashes') ? 'crashes' : undefined;
+    if (app === 'network')
+      return this.has(node, 'the network agent crashes') ? 'crashes' : undefined;
     if (!this.has(node, 'applications crash')) return undefined;
     const index = applications.indexOf(app);
-    const isHit = story.cause === 'the kernel' ? index === 0 : this.installedBy(story.pools[index]!.name, node) === badVersion;
+    const isHit =
+      story.cause === 'the kernel'
+        ? index === 0
+        : this.installedBy(story.pools[index]!.name, node) === badVersion;
     return isHit ? 'crashes' : undefined;
   }
 }

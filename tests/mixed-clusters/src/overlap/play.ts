@@ -54,7 +54,8 @@ class Performance {
     for (; this.breaches.size === 0; this.advance()) {
       const plans = this.act();
       const areComplete = plans.every(({ isComplete }) => isComplete);
-      const isFinished = areComplete && !this.hasOutdatedHost() && !world.names.some(world.isCordoned);
+      const isFinished =
+        areComplete && !this.hasOutdatedHost() && !world.names.some(world.isCordoned);
       const isOver = isFinished || world.minute >= lastFixAt + longestRollout;
       if (world.minute < lastFixAt) continue;
       if (world.minute >= this.chronicle.lastChangeAt + quietMinutes) this.answerCalls(plans);
@@ -85,7 +86,9 @@ class Performance {
     chronicle.observe(mostUrgent(plans));
     this.hold(noCircle, world.circles.found === undefined, world.circles.found);
     this.hold('no pod is deleted', world.killed.length === 0, world.killed.join(', '));
-    const taken = world.names.filter((node) => world.isCordoned(node) && !cordonedBefore.includes(node));
+    const taken = world.names.filter(
+      (node) => world.isCordoned(node) && !cordonedBefore.includes(node),
+    );
     this.watchLimits(taken);
     if (world.minute < chronicle.lastChangeAt + longestSilence) return plans;
     const hasSaidSo = plans.every((plan) => plan.isComplete || isBlocked(plan));
@@ -100,7 +103,12 @@ class Performance {
     const unavailable = world.names.filter((node) => world.isCordoned(node) || world.isDown(node));
     for (const { name, limit } of this.story.pools) {
       const hasWork = world.names.some((node) => hosts.isOutdated(name, node));
-      if (hasWork) this.hold('the limit of each pool holds', unavailable.length <= limit, `${unavailable.join(', ')} in pool ${name}`);
+      if (hasWork)
+        this.hold(
+          'the limit of each pool holds',
+          unavailable.length <= limit,
+          `${unavailable.join(', ')} in pool ${name}`,
+        );
     }
   }
 
@@ -109,10 +117,13 @@ class Performance {
     const { world, hosts } = this;
     this.chronicle.log(`${name} gets its fix`);
     hosts.offerFix(name);
-    if (hasTarget) this.pools.patch(name, { metadata: { generation: 2 }, spec: { target: 'fixed' } });
+    if (hasTarget)
+      this.pools.patch(name, { metadata: { generation: 2 }, spec: { target: 'fixed' } });
     const isLastFix = name === this.story.pools.at(-1)!.name;
     if (isLastFix && this.story.fault === 'the node dies') world.isFaultRepaired = true;
-    const failed = world.names.filter((node) => decodeNode(world.node(node)).phase === 'Failed' && hosts.updaterOf(node) === name);
+    const failed = world.names.filter(
+      (node) => decodeNode(world.node(node)).phase === 'Failed' && hosts.updaterOf(node) === name,
+    );
     for (const node of hasTarget ? [] : failed) {
       const retry = transitionNode(world.node(node), 'retry-requested', { now: world.time() });
       if (retry.ok) clientOf(world).send(retry.patches);
@@ -137,17 +148,23 @@ class Performance {
   }
 
   private hasOutdatedHost(): boolean {
-    return this.story.pools.some(({ name }) => this.world.names.some((node) => this.hosts.isOutdated(name, node)));
+    return this.story.pools.some(({ name }) =>
+      this.world.names.some((node) => this.hosts.isOutdated(name, node)),
+    );
   }
 
   private describe(plans: readonly Plan[]): string {
-    const waits = plans.map(({ poolStatus }) => (poolStatus.needsPerson ?? poolStatus.blocker)?.detail ?? poolStatus.state);
+    const waits = plans.map(
+      ({ poolStatus }) =>
+        (poolStatus.needsPerson ?? poolStatus.blocker)?.detail ?? poolStatus.state,
+    );
     return this.story.pools.map(({ name }, index) => `${name}: ${waits[index]}`).join('\n');
   }
 
   private hold(promise: string, isKept: boolean, detail = ''): void {
     this.tested.add(promise);
-    if (!isKept && !this.breaches.has(promise)) this.breaches.set(promise, `minute ${this.world.minute}: ${detail}`);
+    if (!isKept && !this.breaches.has(promise))
+      this.breaches.set(promise, `minute ${this.world.minute}: ${detail}`);
   }
 }
 

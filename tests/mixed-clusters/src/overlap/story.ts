@@ -39,7 +39,13 @@ export interface OverlapStory {
 /** Any seven seeds in a row have every fault. */
 export function overlapStoryOf(seed: number): OverlapStory {
   const pick = picker(`overlap/${seed}`);
-  const names = pick(['os', 'reboot'], ['reboot', 'os'], ['os', 'reboot'], ['reboot', 'os'], ['os', 'reboot', 'firmware']);
+  const names = pick(
+    ['os', 'reboot'],
+    ['reboot', 'os'],
+    ['os', 'reboot'],
+    ['reboot', 'os'],
+    ['os', 'reboot', 'firmware'],
+  );
   const usualLimit = pick(1, 2, 2, 2, 3);
   const pools = names.map((name) => ({
     name,
@@ -64,7 +70,15 @@ function describePool({ name, limit, hasCanary, hasTarget }: PoolSpec): string {
   return `${name} (${traits.filter(Boolean).join(', ')})`;
 }
 
-export function overlapTitleOf({ nodes, pools, fault, cause, showsAt, betweenFixes, arePlansConcurrent }: OverlapStory): string {
+export function overlapTitleOf({
+  nodes,
+  pools,
+  fault,
+  cause,
+  showsAt,
+  betweenFixes,
+  arePlansConcurrent,
+}: OverlapStory): string {
   return [
     `${pools.map(describePool).join(', ')} on ${nodes} nodes`,
     `${fault} because of ${cause}`,

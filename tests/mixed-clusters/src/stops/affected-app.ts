@@ -33,7 +33,9 @@ export class AffectedApp {
 
   /** The pods that fail because of their node's version. */
   get victims(): ModelPod[] {
-    return this.pods.filter((pod) => this.isBrokenByVersion(pod) && pod.container?.trouble === this.symptom);
+    return this.pods.filter(
+      (pod) => this.isBrokenByVersion(pod) && pod.container?.trouble === this.symptom,
+    );
   }
 
   troubleOf(pod: ModelPod): Trouble | undefined {
@@ -46,7 +48,8 @@ export class AffectedApp {
   isWell(pod: ModelPod): boolean {
     const { world } = this;
     const exit = pod.container?.lastExit;
-    const hasJustCrashed = exit !== undefined && !exit.isByReboot && world.minute - exit.at < longestBackoff;
+    const hasJustCrashed =
+      exit !== undefined && !exit.isByReboot && world.minute - exit.at < longestBackoff;
     return world.isHealthy(pod) && !hasJustCrashed;
   }
 

@@ -24,13 +24,17 @@ export const happenings = {
     calendar.add(world.minute + minutes, () => (app.outage = undefined));
   },
 
-  'an overload of the survivors'({ world, calendar, app }: Stage, { symptom, minutes }: Spell): void {
+  'an overload of the survivors'(
+    { world, calendar, app }: Stage,
+    { symptom, minutes }: Spell,
+  ): void {
     app.overload = symptom;
     calendar.add(world.minute + minutes, () => (app.overload = undefined));
   },
 
   'the removal of the updated nodes'({ world, calendar, app }: Stage): void {
-    for (const name of world.names) if (app.badVersions.has(world.versionOf(name))) scaleDown(world, calendar, name);
+    for (const name of world.names)
+      if (app.badVersions.has(world.versionOf(name))) scaleDown(world, calendar, name);
   },
 
   'the removal of an old node'({ world, calendar }: Stage): void {

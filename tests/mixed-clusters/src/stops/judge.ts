@@ -48,7 +48,9 @@ export class StopJudge {
     this.watchWayBack(status);
     if (this.verdict?.follow() === false) this.verdict = undefined;
     if (this.verdict !== undefined) return this.watchStop(this.verdict, status);
-    this.verdict = this.suspicion.follow(status.needsPerson?.action?.workload === `apps/${this.setting.app.name}`);
+    this.verdict = this.suspicion.follow(
+      status.needsPerson?.action?.workload === `apps/${this.setting.app.name}`,
+    );
     if (this.verdict === undefined) return;
     this.verdicts += 1;
     this.happening = undefined;
@@ -56,32 +58,46 @@ export class StopJudge {
 
   hold(promise: string, isKept: boolean, detail = ''): void {
     this.tested.add(promise);
-    if (!isKept && !this.breaches.has(promise)) this.breaches.set(promise, `minute ${this.setting.world.minute}: ${detail}`);
+    if (!isKept && !this.breaches.has(promise))
+      this.breaches.set(promise, `minute ${this.setting.world.minute}: ${detail}`);
   }
 
   private watchStop(verdict: Verdict, { state, needsPerson }: PoolStatus): void {
     const { world } = this.setting;
     const started = world.updates.slice(this.updatesBefore).map(({ node }) => node);
     const forbidden = started.filter((node) => !verdict.admit(node));
-    this.hold(this.promiseOfStop(), forbidden.length === 0, `${forbidden.join(', ')} updated, verdict since minute ${verdict.at}`);
+    this.hold(
+      this.promiseOfStop(),
+      forbidden.length === 0,
+      `${forbidden.join(', ')} updated, verdict since minute ${verdict.at}`,
+    );
     if (verdict.hasLaterVersion) return;
     // Once a pool has gone on, its drains are no retrials.
-    if (!this.breaches.has(this.promiseOfStop()) && !this.breaches.has(keepsCalling)) this.watchLastPods(verdict);
+    if (!this.breaches.has(this.promiseOfStop()) && !this.breaches.has(keepsCalling))
+      this.watchLastPods(verdict);
     this.hold('a stopped pool is not complete', state !== 'done');
-    if (world.minute >= verdict.at + callAfterVerdict) this.hold(keepsCalling, needsPerson !== undefined);
+    if (world.minute >= verdict.at + callAfterVerdict)
+      this.hold(keepsCalling, needsPerson !== undefined);
   }
 
   private promiseOfStop(): string {
     if (this.happening !== undefined) return `a stop outlasts ${this.happening}`;
-    return this.suspicion.hasHadOutage ? 'an outage that is over excuses nothing' : 'no node is updated after a verdict';
+    return this.suspicion.hasHadOutage
+      ? 'an outage that is over excuses nothing'
+      : 'no node is updated after a verdict';
   }
 
   private watchLastPods(verdict: Verdict): void {
     const { world, app, ordered } = this.setting;
     const [first] = this.readyBefore;
-    if (first === undefined || verdict.isOnVersion(first) || ordered().includes(first.node!)) return;
+    if (first === undefined || verdict.isOnVersion(first) || ordered().includes(first.node!))
+      return;
     if (this.readyBefore.some(({ node }) => node !== first.node)) return;
-    this.hold('a retrial spares the last ready pods', world.healthy(app.name).length > 0, `${first.name} is evicted from ${first.node}`);
+    this.hold(
+      'a retrial spares the last ready pods',
+      world.healthy(app.name).length > 0,
+      `${first.name} is evicted from ${first.node}`,
+    );
   }
 
   private watchWayBack({ wayBack }: PoolStatus): void {
@@ -89,6 +105,10 @@ export class StopJudge {
     const atRisk = app.pods.filter((pod) => app.isWell(pod) && world.wasUpdatedByPool(pod.node!));
     if (wayBack === undefined || wayBack.pods.length === 0 || atRisk.length === 0) return;
     const named = atRisk.filter((pod) => wayBack.pods.some(({ name }) => name === pod.name));
-    this.hold('the way back deletes no pod that works', named.length === 0, named.map(({ name }) => name).join(', '));
+    this.hold(
+      'the way back deletes no pod that works',
+      named.length === 0,
+      named.map(({ name }) => name).join(', '),
+    );
   }
 }

@@ -22,7 +22,8 @@ export interface Setting {
   readonly ordered: () => readonly string[];
 }
 
-const isFailing = ({ container }: ModelPod): boolean => container?.trouble === 'crashes' || container?.trouble === 'unready';
+const isFailing = ({ container }: ModelPod): boolean =>
+  container?.trouble === 'crashes' || container?.trouble === 'unready';
 
 /** The victims on nodes that the pool has updated, and still watches. */
 const watchedVictims = ({ world, app, takenAway }: Setting): ModelPod[] =>
@@ -47,8 +48,10 @@ export class Suspicion {
     this.hasHadOutage ||= others.some(isFailing);
     // Only a pod on an old node can show that an outage is over.
     const isExcused = this.hasHadOutage && !others.some((pod) => app.isWell(pod));
-    this.failingSince = victim === undefined || isExcused ? undefined : (this.failingSince ?? world.minute);
-    const isDue = world.minute - (this.failingSince ?? Infinity) >= verdictAfter[app.symptom] + spareMinutes;
+    this.failingSince =
+      victim === undefined || isExcused ? undefined : (this.failingSince ?? world.minute);
+    const isDue =
+      world.minute - (this.failingSince ?? Infinity) >= verdictAfter[app.symptom] + spareMinutes;
     if (victim === undefined || !(isDue || isPersonCalled)) return undefined;
     this.failingSince = undefined;
     return new Verdict(this.setting, world.versionOf(victim.node!));
@@ -81,7 +84,10 @@ export class Verdict {
     this.lastFailedVersion = version;
     this.version = version;
     this.tried = new Set([version]);
-    this.exposed = new Set([...world.names.filter((name) => world.versionOf(name) >= version), ...setting.ordered()]);
+    this.exposed = new Set([
+      ...world.names.filter((name) => world.versionOf(name) >= version),
+      ...setting.ordered(),
+    ]);
   }
 
   get hasLaterVersion(): boolean {
@@ -91,7 +97,8 @@ export class Verdict {
   /** Whether the pool has no host left from which it could learn of a later version. */
   get lacksHost(): boolean {
     const { world, seesVersion, takenAway } = this.setting;
-    const isLeft = (name: string): boolean => this.exposed.has(name) && world.wasUpdatedByPool(name) && !takenAway.has(name);
+    const isLeft = (name: string): boolean =>
+      this.exposed.has(name) && world.wasUpdatedByPool(name) && !takenAway.has(name);
     return !seesVersion() && !world.names.some(isLeft);
   }
 
@@ -99,19 +106,28 @@ export class Verdict {
   follow(): boolean {
     const { world, app } = this.setting;
     const victims = watchedVictims(this.setting);
-    for (const pod of app.pods) if (isFailing(pod) && this.isOnVersion(pod)) this.failedPods.add(pod);
-    this.lastFailedVersion = Math.max(this.lastFailedVersion, ...victims.map(({ node }) => world.versionOf(node!)));
+    for (const pod of app.pods)
+      if (isFailing(pod) && this.isOnVersion(pod)) this.failedPods.add(pod);
+    this.lastFailedVersion = Math.max(
+      this.lastFailedVersion,
+      ...victims.map(({ node }) => world.versionOf(node!)),
+    );
     for (const name of world.joined) if (this.hasJoinedWithVersion(name)) this.exposed.add(name);
     if (victims.length > 0) this.lastFailureAt = world.minute;
     const old = app.pods.filter((pod) => !this.isOnVersion(pod));
     const failsOnOldNodes = old.length > 0 && 2 * old.filter(isFailing).length >= old.length;
-    this.uselessSince = app.pods.length === 0 || failsOnOldNodes ? (this.uselessSince ?? world.minute) : undefined;
-    const hasLapsed = this.hasLaterVersion && world.minute - (this.uselessSince ?? Infinity) >= sevenDays;
+    this.uselessSince =
+      app.pods.length === 0 || failsOnOldNodes ? (this.uselessSince ?? world.minute) : undefined;
+    const hasLapsed =
+      this.hasLaterVersion && world.minute - (this.uselessSince ?? Infinity) >= sevenDays;
     const runsOnVersion = victims.length === 0 && app.pods.some((pod) => this.clearsVersion(pod));
     // Pods may go on failing on hosts that still wait for the fix.
     const runsOnFix = world
       .healthy(app.name)
-      .some(({ node }) => world.versionOf(node!) > this.lastFailedVersion && world.wasUpdatedByPool(node!));
+      .some(
+        ({ node }) =>
+          world.versionOf(node!) > this.lastFailedVersion && world.wasUpdatedByPool(node!),
+      );
     return !hasLapsed && !runsOnVersion && !runsOnFix;
   }
 
@@ -119,7 +135,10 @@ export class Verdict {
   admit(node: string): boolean {
     if (this.exposed.has(node)) return true;
     const { world, triesOtherHost } = this.setting;
-    const isAllowed = this.lacksHost && triesOtherHost ? world.minute - this.lastTryAt >= sevenDays : !this.tried.has(world.target);
+    const isAllowed =
+      this.lacksHost && triesOtherHost
+        ? world.minute - this.lastTryAt >= sevenDays
+        : !this.tried.has(world.target);
     this.exposed.add(node);
     this.tried.add(world.target);
     this.lastTryAt = world.minute;

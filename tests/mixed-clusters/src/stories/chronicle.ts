@@ -16,11 +16,20 @@ interface Judgement {
 
 function describeShop(world: World): string {
   const pods = world.pods.filter(({ app, goneAt }) => app === 'shop' && goneAt === undefined);
-  return pods.map((pod) => `${pod.node ?? 'no node'} ${pod.container?.trouble ?? (world.isHealthy(pod) ? 'ready' : 'starts')}`).join(', ');
+  return pods
+    .map(
+      (pod) =>
+        `${pod.node ?? 'no node'} ${pod.container?.trouble ?? (world.isHealthy(pod) ? 'ready' : 'starts')}`,
+    )
+    .join(', ');
 }
 
 function describeNode(world: World, name: string): string {
-  const states = [world.spared.has(name) && 'spared', world.isDown(name) && 'down', world.isCordoned(name) && 'cordoned'];
+  const states = [
+    world.spared.has(name) && 'spared',
+    world.isDown(name) && 'down',
+    world.isCordoned(name) && 'cordoned',
+  ];
   return [name, `v${world.versionOf(name)}`, ...states.filter(Boolean)].join(' ');
 }
 

@@ -33,9 +33,15 @@ export function hasIllNode(world: World, story: Story): boolean {
 export function orderedNodes(world: World, story: Story): string[] {
   // A person's selection is not called off, and machine-controller-manager takes no selection back.
   const isBinding = isByHand(story) || story.kind === 'conductor';
-  return isBinding ? world.names.filter((name) => world.isCordoned(name) && hasLabel(world, name, marks.selected)) : [];
+  return isBinding
+    ? world.names.filter((name) => world.isCordoned(name) && hasLabel(world, name, marks.selected))
+    : [];
 }
 
 /** Whether a pod of `shop` has run for over two hours on a node that the pool has updated. */
 export const hasShopRunLong = (world: World): boolean =>
-  world.healthy('shop').some(({ node, readyAt }) => world.wasUpdatedByPool(node!) && world.minute - readyAt >= provenAfter);
+  world
+    .healthy('shop')
+    .some(
+      ({ node, readyAt }) => world.wasUpdatedByPool(node!) && world.minute - readyAt >= provenAfter,
+    );

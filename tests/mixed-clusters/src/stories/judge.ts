@@ -57,7 +57,8 @@ export class Judge {
     this.hold('no pod is deleted', this.world.killed.length === 0, this.world.killed.join(', '));
     this.hold(noCircle, this.world.circles.found === undefined, this.world.circles.found);
     if (this.story.person === undefined) return this.watchGoodVersion(told);
-    for (const [name, version] of this.world.versions) if (version === firstTarget) this.hadBadVersion.add(name);
+    for (const [name, version] of this.world.versions)
+      if (version === firstTarget) this.hadBadVersion.add(name);
     this.hasVersionRun ||= this.world.names.some(this.world.isUpdated);
     if (!this.hasVersionRun) this.holdSilence(told);
     this.watchHarm();
@@ -75,7 +76,8 @@ export class Judge {
     if (story.person !== undefined) {
       if (this.isFaultHidden() && isFinished && deeds.endedAt === undefined) return;
       this.hold('a person hears of a bad version', deeds.reactedAt !== undefined);
-      if (deeds.endedAt !== undefined) this.hold(`the rollout finishes once a person ${story.person.ending}`, isFinished, call);
+      if (deeds.endedAt !== undefined)
+        this.hold(`the rollout finishes once a person ${story.person.ending}`, isFinished, call);
       return;
     }
     const isExplained = story.incident !== undefined && call?.includes('shop') === true;
@@ -95,8 +97,10 @@ export class Judge {
       this.isShopProven ||= hasShopRunLong(this.world);
       return this.holdSilence(told);
     }
-    if (call !== undefined) this.hold('a call names the broken application', call.includes('apps/shop'), call);
-    if (this.isShopProven) this.hold('two good hours on the version end the blame', told.blamed !== 'apps/shop', call);
+    if (call !== undefined)
+      this.hold('a call names the broken application', call.includes('apps/shop'), call);
+    if (this.isShopProven)
+      this.hold('two good hours on the version end the blame', told.blamed !== 'apps/shop', call);
   }
 
   private holdSilence({ call }: Told): void {
@@ -107,7 +111,9 @@ export class Judge {
   private watchCanary(): void {
     const { world, story, deeds } = this;
     if (!story.hasCanary || !isOneOf(nodeFaults, story.fault)) return;
-    const reached = world.updates.map(({ node }) => node).filter((node) => !deeds.takenAway.has(node) && node !== deeds.mended);
+    const reached = world.updates
+      .map(({ node }) => node)
+      .filter((node) => !deeds.takenAway.has(node) && node !== deeds.mended);
     this.hold('a fault of the node stays on the canary', reached.length <= 1, reached.join(', '));
   }
 
@@ -119,11 +125,15 @@ export class Judge {
     const [next, second] = this.harm === undefined ? [] : this.updatesAfter(this.harm);
     if (next === undefined) return;
     const aloneUntil = next.minute + story.reboot + (story.hasCanary ? soakMinutes : 0);
-    const promise = story.hasCanary ? 'after harm, the next node soaks' : 'after harm, the next node goes alone';
+    const promise = story.hasCanary
+      ? 'after harm, the next node soaks'
+      : 'after harm, the next node goes alone';
     const detail = `${second?.node} follows ${next.node}`;
     this.hold(promise, second === undefined || second.minute >= aloneUntil, detail);
     if (!story.hasCanary || second?.minute !== world.minute) return;
-    const isFailing = victims(world, story).some(({ node, kind }) => node === next.node && kind !== 'Job');
+    const isFailing = victims(world, story).some(
+      ({ node, kind }) => node === next.node && kind !== 'Job',
+    );
     this.hold('after harm, the next node has a trial', !isFailing, detail);
   }
 
@@ -138,16 +148,23 @@ export class Judge {
     this.verdict ??= this.newVerdict();
     if (this.verdict === undefined) return;
     const { at } = this.verdict;
-    if (world.minute >= at + callAfterVerdict) this.hold('a person is called in time', this.hasCalled, `failed long enough at ${at}`);
+    if (world.minute >= at + callAfterVerdict)
+      this.hold('a person is called in time', this.hasCalled, `failed long enough at ${at}`);
     if (!isOneOf(applicationFaults, story.fault)) return;
     const late = this.updatesAfter(this.verdict).filter(({ node }) => node !== deeds.mended);
-    this.hold('no node is updated after a verdict', late.length === 0, `${late[0]?.node}, failed long enough at ${at}`);
+    this.hold(
+      'no node is updated after a verdict',
+      late.length === 0,
+      `${late[0]?.node}, failed long enough at ${at}`,
+    );
   }
 
   /** A node that joined up to date may have a stale image, so no verdict is owed for its pods. */
   private failingPods(): ModelPod[] {
     const { world, story } = this;
-    return victims(world, story).filter(({ node, container }) => container?.trouble !== 'stuck' && world.wasUpdatedByPool(node!));
+    return victims(world, story).filter(
+      ({ node, container }) => container?.trouble !== 'stuck' && world.wasUpdatedByPool(node!),
+    );
   }
 
   private newVerdict(): Moment | undefined {
@@ -157,10 +174,14 @@ export class Judge {
     // These pods have never run, so they have failed since they landed. A DaemonSet's pod was there before.
     const since = Math.min(
       this.failingSince ?? world.minute,
-      ...failing.map(({ node, landedAt = world.minute }) => Math.max(landedAt, world.bootsAt.get(node!)!)),
+      ...failing.map(({ node, landedAt = world.minute }) =>
+        Math.max(landedAt, world.bootsAt.get(node!)!),
+      ),
     );
     this.failingSince = failing.length > 0 ? since : undefined;
-    return world.minute - (this.failingSince ?? Infinity) < verdictAfter[trouble] ? undefined : this.now();
+    return world.minute - (this.failingSince ?? Infinity) < verdictAfter[trouble]
+      ? undefined
+      : this.now();
   }
 
   private updatesAfter({ at, ordered }: Moment): World['updates'] {
@@ -174,24 +195,42 @@ export class Judge {
   private watchRescue(): void {
     const { world, story, deeds } = this;
     if (story.person?.reaction !== 'follows the message' || deeds.reactedAt === undefined) return;
-    const hasOldNode = world.names.some((name) => world.versionOf(name) < firstTarget && !this.verdict?.ordered.includes(name));
+    const hasOldNode = world.names.some(
+      (name) => world.versionOf(name) < firstTarget && !this.verdict?.ordered.includes(name),
+    );
     if (!hasOldNode || world.minute < deeds.reactedAt + rescueMinutes) return;
     const ready = world.healthy('shop').length;
     const { replicas } = story.applications[0]!;
-    this.hold('the steps of the message bring the application back', ready === replicas, `${ready} of ${replicas} pods are ready`);
+    this.hold(
+      'the steps of the message bring the application back',
+      ready === replicas,
+      `${ready} of ${replicas} pods are ready`,
+    );
   }
 
   /** A fix may go to the nodes that have the bad version, and to one canary. The others wait until the application has run on it. */
   private watchFix(): void {
     const { world, story } = this;
-    if (story.person?.ending !== 'fixes' || !isOneOf(applicationFaults, story.fault) || this.hasRunOnFix) return;
-    const canaries = world.updates.map(({ node }) => node).filter((node) => !this.hadBadVersion.has(node));
-    this.hold('a verdict lasts until the application runs on the fix', canaries.length <= 1, canaries.join(', '));
+    if (
+      story.person?.ending !== 'fixes' ||
+      !isOneOf(applicationFaults, story.fault) ||
+      this.hasRunOnFix
+    )
+      return;
+    const canaries = world.updates
+      .map(({ node }) => node)
+      .filter((node) => !this.hadBadVersion.has(node));
+    this.hold(
+      'a verdict lasts until the application runs on the fix',
+      canaries.length <= 1,
+      canaries.join(', '),
+    );
     this.hasRunOnFix = world.healthy('shop').some(({ node }) => world.isUpdated(node!));
   }
 
   private hold(promise: string, isKept: boolean, detail = ''): void {
     this.tested.add(promise);
-    if (!isKept && !this.breaches.has(promise)) this.breaches.set(promise, `minute ${this.world.minute}: ${detail}`);
+    if (!isKept && !this.breaches.has(promise))
+      this.breaches.set(promise, `minute ${this.world.minute}: ${detail}`);
   }
 }

@@ -26,7 +26,8 @@ function troubleByIncident(
   { app, revision, landedAt = -Infinity }: ModelPod,
 ): Trouble | undefined {
   if (app !== 'shop' || incident === undefined) return undefined;
-  if (fault === 'a release of shop crashes') return revision === revisions.next ? 'crashes' : undefined;
+  if (fault === 'a release of shop crashes')
+    return revision === revisions.next ? 'crashes' : undefined;
   if (minute < incident.from || minute >= incident.until) return undefined;
   if (fault === 'shop crashes everywhere') return 'crashes';
   return landedAt >= incident.from ? 'no-image' : undefined;
@@ -48,13 +49,18 @@ function troubleOf(world: World, story: Story, pod: ModelPod, node: string): Tro
 }
 
 /** A container crashes twice in its first minute. The kubelet's back-off then grows to five minutes. */
-function afterExits({ minute }: World, before: ModelContainer, trouble: Trouble | undefined): ModelContainer {
+function afterExits(
+  { minute }: World,
+  before: ModelContainer,
+  trouble: Trouble | undefined,
+): ModelContainer {
   const exited = (times: number, isByReboot = false) => ({
     ...before,
     restarts: before.restarts + times,
     lastExit: { at: minute, isByReboot },
   });
-  if (trouble !== 'crashes') return before.trouble === 'lost' && trouble !== 'lost' ? exited(1, true) : before;
+  if (trouble !== 'crashes')
+    return before.trouble === 'lost' && trouble !== 'lost' ? exited(1, true) : before;
   if (before.trouble !== 'crashes') return exited(2);
   return minute - before.lastExit!.at >= Math.min(5, before.restarts - 1) ? exited(1) : before;
 }
@@ -72,7 +78,10 @@ function runPod(world: World, pod: ModelPod, trouble: Trouble | undefined): void
 }
 
 /** One minute of all kubelets. */
-export function runPods(world: World, troubleOn: (pod: ModelPod, node: string) => Trouble | undefined): void {
+export function runPods(
+  world: World,
+  troubleOn: (pod: ModelPod, node: string) => Trouble | undefined,
+): void {
   for (const pod of world.pods.filter(({ goneAt }) => goneAt === undefined)) {
     if (pod.node === undefined) pod.container = notCreated;
     else runPod(world, pod, world.isDown(pod.node) ? 'lost' : troubleOn(pod, pod.node));
@@ -82,7 +91,8 @@ export function runPods(world: World, troubleOn: (pod: ModelPod, node: string) =
 function killNodes(world: World): void {
   for (const name of world.names.filter((each) => isFaulty(world, each))) {
     const age = world.minute - world.bootsAt.get(name)!;
-    if (age === diesAfter + toleration && world.dead.has(name)) for (const pod of world.podsToDrain(name)) world.stop(pod);
+    if (age === diesAfter + toleration && world.dead.has(name))
+      for (const pod of world.podsToDrain(name)) world.stop(pod);
     if (age === diesAfter) world.takeDown(name);
   }
 }

@@ -64,7 +64,8 @@ export class OnCall {
     const offer = blocker?.action?.type === 'accept' ? blocker : undefined;
     const seen = needsPerson ?? (isWatching ? offer : undefined);
     if (reactedAt === undefined && seen !== undefined) this.react(reaction, seen, wayBack);
-    if (this.draining !== undefined) for (const pod of world.podsToDrain(this.draining)) world.evict(pod);
+    if (this.draining !== undefined)
+      for (const pod of world.podsToDrain(this.draining)) world.evict(pod);
     const sinceReaction = world.minute - (reactedAt ?? Infinity);
     if (sinceReaction === undoesAfter) this.undo(wayBack);
     if (endedAt === undefined && sinceReaction >= thinksFor) this.end();
@@ -74,7 +75,11 @@ export class OnCall {
     if (world.minute >= endedAt + tidiesAfter) this.tidy(wayBack);
   }
 
-  private react(reaction: Person['reaction'], blocker: Blocker, wayBack: PoolStatus['wayBack']): void {
+  private react(
+    reaction: Person['reaction'],
+    blocker: Blocker,
+    wayBack: PoolStatus['wayBack'],
+  ): void {
     const { world, shop, log } = this.scene;
     const node = blocker.action?.node ?? /node-\d+/.exec(blocker.detail)?.[0];
     if (node === undefined) return;
@@ -153,11 +158,14 @@ export class OnCall {
   private followAdvice(blocker: Blocker | undefined): void {
     const { world, story } = this.scene;
     const { type, node, workload } = blocker?.action ?? {};
-    if (type === 'give-up' && node !== undefined && !world.names.includes(node)) this.setAside(node, { as: 'gone' });
+    if (type === 'give-up' && node !== undefined && !world.names.includes(node))
+      this.setAside(node, { as: 'gone' });
     // Kubernetes evicts no pod of a budget that is short of ready ones, so the failing pods have to be deleted.
-    if (blocker?.detail.includes('unhealthyPodEvictionPolicy')) this.deleteUnready(livePods(world, 'shop'));
+    if (blocker?.detail.includes('unhealthyPodEvictionPolicy'))
+      this.deleteUnready(livePods(world, 'shop'));
     if (type !== 'accept') return;
-    if (this.person.ending === 'accepts' && workload !== undefined) this.setAside(workload, { as: 'accepted' });
+    if (this.person.ending === 'accepts' && workload !== undefined)
+      this.setAside(workload, { as: 'accepted' });
     const isConductor = story.kind === 'conductor';
     // A conductor sees no new target once the nodes that it has updated are gone.
     const isFixUnseen = isConductor && !world.names.some(world.wasUpdatedByPool);
@@ -167,9 +175,16 @@ export class OnCall {
     }
     // These pools make no retrial of their own.
     const needsHelp = isByHand(story) || (isConductor && this.person.neverAccepts === true);
-    if (needsHelp && blocker?.detail.includes('have a new pod of it start')) this.restartOne(workload!.replace('apps/', ''));
+    if (needsHelp && blocker?.detail.includes('have a new pod of it start'))
+      this.restartOne(workload!.replace('apps/', ''));
     // A fix goes to the ill node first.
-    if (this.person.ending === 'fixes' && isByHand(story) && node !== undefined && world.names.includes(node)) select(world, node);
+    if (
+      this.person.ending === 'fixes' &&
+      isByHand(story) &&
+      node !== undefined &&
+      world.names.includes(node)
+    )
+      select(world, node);
   }
 
   /** Only once a node with the fix takes pods. */
@@ -177,23 +192,33 @@ export class OnCall {
     const { world } = this.scene;
     const isFixed = (name: string): boolean => world.isUpdated(name) && !world.isCordoned(name);
     const pods = livePods(world, app);
-    if (this.person.ending !== 'accepts' && world.names.some(isFixed) && pods.every(world.isHealthy) && pods[0]) world.stop(pods[0]);
+    if (
+      this.person.ending !== 'accepts' &&
+      world.names.some(isFixed) &&
+      pods.every(world.isHealthy) &&
+      pods[0]
+    )
+      world.stop(pods[0]);
   }
 
   private tidy(wayBack: PoolStatus['wayBack']): void {
     const { world, story, shop } = this.scene;
     shop.replicas = story.applications[0]!.replicas;
-    for (const name of this.inRepair) if (this.setAside(name, undefined)) this.inRepair.delete(name);
+    for (const name of this.inRepair)
+      if (this.setAside(name, undefined)) this.inRepair.delete(name);
     const rescued = wayBack?.uncordon.filter((each) => this.cordoned.has(each)) ?? [];
     undoWayBack(world, rescued);
     for (const name of rescued) this.cordoned.delete(name);
     for (const name of this.cordoned) {
-      const isInUpdate = hasLabel(world, name, marks.selected) || world.node(name).metadata?.annotations?.[marks.cordonOwner] !== undefined;
+      const isInUpdate =
+        hasLabel(world, name, marks.selected) ||
+        world.node(name).metadata?.annotations?.[marks.cordonOwner] !== undefined;
       if (isInUpdate) continue;
       cordon(world, name, null);
       this.cordoned.delete(name);
     }
-    for (const name of world.names) if (hasLabel(world, name, leftAlone)) label(world, name, { [leftAlone]: null });
+    for (const name of world.names)
+      if (hasLabel(world, name, leftAlone)) label(world, name, { [leftAlone]: null });
   }
 
   private deleteUnready(pods: readonly ModelPod[]): void {
@@ -213,7 +238,9 @@ export class OnCall {
 
   private setAside(name: string, decision: SetAside | undefined): boolean {
     const refusal = this.scene.pool.setAside(name, decision);
-    this.scene.log(`a person sets ${name} aside as ${decision?.as ?? 'nothing'}${refusal === undefined ? '' : `, but gets ${refusal}`}`);
+    this.scene.log(
+      `a person sets ${name} aside as ${decision?.as ?? 'nothing'}${refusal === undefined ? '' : `, but gets ${refusal}`}`,
+    );
     return refusal === undefined;
   }
 }

@@ -26,7 +26,11 @@ const longestDelay = 45;
 
 function clusterOf(story: StopStory) {
   const world = new World(story.nodes);
-  const app = new AffectedApp(world, 'shop', story.fault === 'shop crashes' ? 'crashes' : 'unready');
+  const app = new AffectedApp(
+    world,
+    'shop',
+    story.fault === 'shop crashes' ? 'crashes' : 'unready',
+  );
   world.rebootMinutes = () => story.reboot;
   app.onlyPod = story.onlyPod;
   app.badVersions.add(firstTarget);
@@ -53,8 +57,15 @@ class Performance {
     const { world, app, shop } = clusterOf(story);
     this.story = story;
     this.chronicle = new Chronicle(world);
-    this.pool = stopKinds[story.kind]!(world, story.limit, story.hasCanary ? { canary: 1, soak: `${soakMinutes}m` } : {});
-    this.person = new OnCall({ world, story, shop, pool: this.pool, log: this.chronicle.log }, story.person);
+    this.pool = stopKinds[story.kind]!(
+      world,
+      story.limit,
+      story.hasCanary ? { canary: 1, soak: `${soakMinutes}m` } : {},
+    );
+    this.person = new OnCall(
+      { world, story, shop, pool: this.pool, log: this.chronicle.log },
+      story.person,
+    );
     const { takenAway } = this.person.deeds;
     const judge = new StopJudge({
       world,
@@ -70,7 +81,8 @@ class Performance {
   play(): Outcome {
     const { story, stage, person } = this;
     const { world, calendar, judge } = stage;
-    if (story.earlyOutageAt !== undefined) calendar.add(story.earlyOutageAt, () => happenings['an outage'](stage, story.spell));
+    if (story.earlyOutageAt !== undefined)
+      calendar.add(story.earlyOutageAt, () => happenings['an outage'](stage, story.spell));
     if (story.isSecondPoolEarly) this.pool.askSecondPool?.();
     for (; ; this.advance()) {
       judge.prepare();
@@ -80,7 +92,8 @@ class Performance {
       judge.watch(status);
       judge.hold('no pod is deleted', world.killed.length === 0, world.killed.join(', '));
       if (world.circles.found !== undefined) return outcomeOf(judge, this.chronicle);
-      const isOver = status.state === 'done' && !person.hasNodesToReturn && judge.verdict === undefined;
+      const isOver =
+        status.state === 'done' && !person.hasNodesToReturn && judge.verdict === undefined;
       if (isOver || world.minute >= this.deadline) return this.close(status);
       this.consultPerson(status);
     }
@@ -92,7 +105,8 @@ class Performance {
     const stride = this.person.deeds.endedAt !== undefined && quietFor > 2 * hour ? 6 * hour : 20;
     // Its kubelet has not seen such a pod yet, so it would seem to hang.
     const hasNewPod = world.pods.some(({ createdAt }) => createdAt === world.minute);
-    if (quietFor > longestDelay && !hasNewPod) world.minute = calendar.nextStop(world.minute, stride) - 1;
+    if (quietFor > longestDelay && !hasNewPod)
+      world.minute = calendar.nextStop(world.minute, stride) - 1;
     world.tick();
     calendar.run(world.minute);
   }
@@ -134,8 +148,10 @@ class Performance {
   private expectFinish(): void {
     const { world, judge } = this.stage;
     this.deadline = world.minute + longestRollout;
-    if (needsLapse(this.story)) this.promiseToFinish = 'a later version finishes once the verdict has lapsed';
-    else if (judge.verdict?.lacksHost === true) this.promiseToFinish = 'a fix finishes although no host with the bad version is left';
+    if (needsLapse(this.story))
+      this.promiseToFinish = 'a later version finishes once the verdict has lapsed';
+    else if (judge.verdict?.lacksHost === true)
+      this.promiseToFinish = 'a fix finishes although no host with the bad version is left';
     else return;
     this.deadline += week + day;
   }
@@ -151,7 +167,8 @@ class Performance {
   private close({ state, needsPerson, blocker }: PoolStatus): Outcome {
     const { world, judge } = this.stage;
     const isFinished = state === 'done' && world.names.every(world.isUpdated);
-    if (this.person.deeds.endedAt !== undefined) judge.hold(this.promiseToFinish, isFinished, (needsPerson ?? blocker)?.detail);
+    if (this.person.deeds.endedAt !== undefined)
+      judge.hold(this.promiseToFinish, isFinished, (needsPerson ?? blocker)?.detail);
     return outcomeOf(judge, this.chronicle);
   }
 }

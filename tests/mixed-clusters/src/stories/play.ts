@@ -26,7 +26,11 @@ export function play(story: Story): Outcome {
   const { world, shop } = clusterOf(story);
   const chronicle = new Chronicle(world);
   while (world.minute < 0) world.tick();
-  const pool = kinds[story.kind]!(world, story.limit, story.hasCanary ? { canary: 1, soak: `${soakMinutes}m` } : {});
+  const pool = kinds[story.kind]!(
+    world,
+    story.limit,
+    story.hasCanary ? { canary: 1, soak: `${soakMinutes}m` } : {},
+  );
   const scene = { world, story, pool, shop, log: chronicle.log };
   const hasPause = story.pausedAt !== undefined || story.person?.pauses === true;
   const lastMinute = longestStory + (hasPause ? pauseMinutes : 0);
@@ -37,7 +41,11 @@ export function play(story: Story): Outcome {
   for (; ; world.tick()) {
     pool.act();
     const status = pool.status();
-    told = { isComplete: status.state === 'done', call: status.needsPerson?.detail, blamed: status.blocker?.action?.workload };
+    told = {
+      isComplete: status.state === 'done',
+      call: status.needsPerson?.detail,
+      blamed: status.blocker?.action?.workload,
+    };
     chronicle.observe(status);
     judge.watch(told);
     if (world.circles.found !== undefined) return outcomeOf(judge, chronicle);

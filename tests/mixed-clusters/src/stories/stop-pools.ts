@@ -18,11 +18,19 @@ const inPlacePools =
     const [first, second] = names;
     const asked = new Set([first]);
     const specs = names.map((name) => rebootPool(name, { ...policy, maxUnavailable }));
-    const pools = new InPlacePools(world, specs, (pool, node) => asked.has(pool) && !world.isUpdated(node));
+    const pools = new InPlacePools(
+      world,
+      specs,
+      (pool, node) => asked.has(pool) && !world.isUpdated(node),
+    );
     let plans: readonly Plan[] = [];
     return {
       act() {
-        if (second !== undefined) pools.patch(first, { metadata: { generation: world.target }, spec: { target: `v${world.target}` } });
+        if (second !== undefined)
+          pools.patch(first, {
+            metadata: { generation: world.target },
+            spec: { target: `v${world.target}` },
+          });
         plans = pools.act();
         return plans.every(({ isComplete }) => isComplete);
       },

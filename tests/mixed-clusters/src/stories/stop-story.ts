@@ -2,7 +2,14 @@
 import type { Happening, Spell } from '../stops/happenings.js';
 import { type Picker, picker } from '../world/picker.js';
 import { stopKinds, twoPools } from './stop-pools.js';
-import { type Application, applicationFaults, applicationsOf, isByHand, type Person, type Story } from './story.js';
+import {
+  type Application,
+  applicationFaults,
+  applicationsOf,
+  isByHand,
+  type Person,
+  type Story,
+} from './story.js';
 
 export const firstSeedWithStop = 2000;
 
@@ -44,35 +51,60 @@ export const needsLapse = ({ plot }: Pick<StopStory, 'plot'>): boolean => plot.e
 
 const withShop = (story: StopStory, changes: Partial<Application>): StopStory => ({
   ...story,
-  applications: story.applications.map((each) => (each.name === 'shop' ? { ...each, ...changes } : each)),
+  applications: story.applications.map((each) =>
+    each.name === 'shop' ? { ...each, ...changes } : each,
+  ),
 });
 
-const withPerson = (story: StopStory, changes: Partial<Person>): StopStory => ({ ...story, person: { ...story.person, ...changes } });
+const withPerson = (story: StopStory, changes: Partial<Person>): StopStory => ({
+  ...story,
+  person: { ...story.person, ...changes },
+});
 
-const beginningWith = (story: StopStory, first: Happening): StopStory => ({ ...story, happenings: [first, ...story.happenings] });
+const beginningWith = (story: StopStory, first: Happening): StopStory => ({
+  ...story,
+  happenings: [first, ...story.happenings],
+});
 
 function withPlot(pick: Picker, story: StopStory): StopStory {
   const everywhere = { replicas: story.nodes, home: 0, hasBudget: false };
   const rescue = { reaction: 'follows the message', undoesAfter: 15 } as const;
   switch (story.plot) {
     case 'a dependency fails':
-      return beginningWith(withShop(story, pick({ ...everywhere, replicas: 3 }, everywhere)), 'an outage');
+      return beginningWith(
+        withShop(story, pick({ ...everywhere, replicas: 3 }, everywhere)),
+        'an outage',
+      );
     case 'a dependency fails before the trial':
-      return { ...withShop(story, everywhere), earlyOutageAt: story.reboot + pick(-2, 2), spell: { ...story.spell, minutes: 15 } };
+      return {
+        ...withShop(story, everywhere),
+        earlyOutageAt: story.reboot + pick(-2, 2),
+        spell: { ...story.spell, minutes: 15 },
+      };
     case 'the survivors are overloaded':
       return beginningWith(withShop(story, everywhere), 'an overload of the survivors');
     case 'the autoscaler removes the canary':
       return beginningWith(story, 'the removal of the updated nodes');
     case 'a person rescues and uncordons':
-      return withPerson(withShop(story, { replicas: pick(1, 1, 2), home: 1, hasBudget: false }), rescue);
+      return withPerson(
+        withShop(story, { replicas: pick(1, 1, 2), home: 1, hasBudget: false }),
+        rescue,
+      );
     case 'only one replica fails':
-      return { ...withPerson(withShop(story, { ...everywhere, kind: 'StatefulSet' }), rescue), onlyPod: pick('shop-2', 'shop-3') };
+      return {
+        ...withPerson(withShop(story, { ...everywhere, kind: 'StatefulSet' }), rescue),
+        onlyPod: pick('shop-2', 'shop-3'),
+      };
     case 'a person sets the canary aside':
       return withPerson(story, { reaction: 'sets it aside for repair' });
     case 'a person deletes the canary':
       return withPerson(story, { reaction: 'sets it aside as gone' });
     case 'shop breaks for good':
-      return { ...withShop(story, everywhere), happenings: ['an outage'], spell: { ...story.spell, minutes: Infinity } };
+      return {
+        ...withShop(story, everywhere),
+        happenings: ['an outage'],
+        spell: { ...story.spell, minutes: Infinity },
+      };
     case 'shop is scaled to zero for good':
       return withPerson(story, { reaction: 'scales to zero', tidiesAfter: Infinity });
   }
@@ -96,18 +128,51 @@ export function stopStoryOf(seed: number): StopStory {
     reboot: pick(5, 8),
     applications: applicationsOf(pick, nodes, fault),
     doJobsCrash: pick(true, false, false),
-    person: { isWatching: false, reaction: 'waits', ending: 'fixes', thinksFor: 60, tidiesAfter: pick(0, 20), neverAccepts: true },
-    happenings: pick([], [], ['an outage'], ['an overload of the survivors'], ['the removal of an old node']),
+    person: {
+      isWatching: false,
+      reaction: 'waits',
+      ending: 'fixes',
+      thinksFor: 60,
+      tidiesAfter: pick(0, 20),
+      neverAccepts: true,
+    },
+    happenings: pick(
+      [],
+      [],
+      ['an outage'],
+      ['an overload of the survivors'],
+      ['the removal of an old node'],
+    ),
     spell: { symptom: pick('crashes', 'crashes', 'unready'), minutes: pick(8, 15, 40) },
     isFixBad: !needsLapse({ plot }) && pick(true, false, false, false),
     isSecondPoolEarly: kind === twoPools && pick(true, false, false),
   };
   // machine-controller-manager deletes the pods of a drain that a budget has blocked for two hours.
-  const told = withPlot(pick, withShop(story, { home: pick(0, 1), ...(kind === 'conductor' && { hasBudget: false }) }));
-  return withPerson(told, { thinksFor: Math.max(story.person.thinksFor, startOfHappening(told.happenings.length)) });
+  const told = withPlot(
+    pick,
+    withShop(story, { home: pick(0, 1), ...(kind === 'conductor' && { hasBudget: false }) }),
+  );
+  return withPerson(told, {
+    thinksFor: Math.max(story.person.thinksFor, startOfHappening(told.happenings.length)),
+  });
 }
 
-export function stopTitleOf({ kind, nodes, limit, hasCanary, fault, plot, happenings, isFixBad }: StopStory): string {
+export function stopTitleOf({
+  kind,
+  nodes,
+  limit,
+  hasCanary,
+  fault,
+  plot,
+  happenings,
+  isFixBad,
+}: StopStory): string {
   const pool = `${kind}, ${nodes} nodes, limit ${limit}${hasCanary ? ', canary' : ''}`;
-  return [pool, `fault: ${fault}`, plot, ...happenings, ...(isFixBad ? ['the first fix is bad'] : [])].join('; ');
+  return [
+    pool,
+    `fault: ${fault}`,
+    plot,
+    ...happenings,
+    ...(isFixBad ? ['the first fix is bad'] : []),
+  ].join('; ');
 }

@@ -4,7 +4,11 @@ import { type Picker, picker } from '../world/picker.js';
 import type { Trouble } from '../world/world.js';
 
 /** The version is good. The application `shop` breaks by itself for a while. */
-const incidents = ['new pods of shop cannot be pulled', 'a release of shop crashes', 'shop crashes everywhere'] as const;
+const incidents = [
+  'new pods of shop cannot be pulled',
+  'a release of shop crashes',
+  'shop crashes everywhere',
+] as const;
 export const nodeFaults = ['the network agent crashes', 'no pod starts', 'the node dies'] as const;
 export const applicationFaults = ['shop crashes', 'shop is never ready'] as const;
 export const faults = ['none', ...incidents, ...nodeFaults, ...applicationFaults] as const;
@@ -19,7 +23,12 @@ const aboutNodes = [
 ] as const;
 const aboutShop = ['scales to zero', 'follows the message'] as const;
 const aboutOneHost = ['repairs the host', 'boots the old kernel'] as const;
-export const reactions = [...aboutNodes, ...aboutShop, ...aboutOneHost, 'downgrades the package'] as const;
+export const reactions = [
+  ...aboutNodes,
+  ...aboutShop,
+  ...aboutOneHost,
+  'downgrades the package',
+] as const;
 type Reaction = (typeof reactions)[number];
 
 /** A stale node has an image with the old version, but does not ask for a reboot. */
@@ -78,7 +87,11 @@ export interface Story {
   readonly doJobsCrash: boolean;
   readonly fault: Fault;
   readonly incident?: { readonly from: number; readonly until: number };
-  readonly joining?: { readonly at: number; readonly count: number; readonly as: (typeof waysToJoin)[number] };
+  readonly joining?: {
+    readonly at: number;
+    readonly count: number;
+    readonly as: (typeof waysToJoin)[number];
+  };
   /** When the rollout of a good version is paused. */
   readonly pausedAt?: number;
   /** A good version gets no help. */
@@ -97,7 +110,9 @@ export function applicationsOf(pick: Picker, nodes: number, fault: Fault): reado
     start: pick(1, 1, 2, 4),
     hasBudget: replicas > 1 && pick(true, false),
   });
-  const shopKind = isOneOf(incidents, fault) ? 'Deployment' : pick('Deployment', 'Deployment', 'StatefulSet');
+  const shopKind = isOneOf(incidents, fault)
+    ? 'Deployment'
+    : pick('Deployment', 'Deployment', 'StatefulSet');
   const usual = [
     application('shop', shopKind, pick(1, 2, 3)),
     { ...application('web', 'Deployment', pick(2, 3)), releasedAt: pick(3, 12, 25, 50) },
@@ -105,7 +120,11 @@ export function applicationsOf(pick: Picker, nodes: number, fault: Fault): reado
   ];
   const rare = [
     application('db', 'StatefulSet', 3),
-    { ...application('legacy', 'Deployment', pick(1, 2)), hasBudget: false, always: pick('crashes', 'no-image', 'unready') },
+    {
+      ...application('legacy', 'Deployment', pick(1, 2)),
+      hasBudget: false,
+      always: pick('crashes', 'no-image', 'unready'),
+    },
     { ...application('mail', 'Deployment', pick(1, 2)), crashesFor: pick(1, 2, 3) },
   ];
   return [...usual, ...rare.filter(() => pick(true, true, false))];
@@ -135,7 +154,9 @@ function withMoves(pick: Picker, story: Story): Story {
     return { ...story, pausedAt: 25, incident: { from, until: from + 90 } };
   }
   const pauses = pick(true, false, false);
-  const reaction = doHostsReport ? pick(...aboutOneHost, 'downgrades the package') : pick(...aboutOneHost);
+  const reaction = doHostsReport
+    ? pick(...aboutOneHost, 'downgrades the package')
+    : pick(...aboutOneHost);
   const thinksFor = 90 + (pauses ? pauseMinutes : 0);
   return {
     ...story,
@@ -151,7 +172,14 @@ export function storyOf(seed: number): Story {
   const names = Object.keys(kinds);
   const kind = names[seed % names.length]!;
   const nodes = pick(4, 5, 6);
-  const fault = pick(...faults, 'none', 'shop crashes', 'shop crashes', 'shop crashes', 'shop crashes');
+  const fault = pick(
+    ...faults,
+    'none',
+    'shop crashes',
+    'shop crashes',
+    'shop crashes',
+    'shop crashes',
+  );
   const from = pick(2, 10, 20);
   const story: Story = {
     kind,
@@ -169,7 +197,16 @@ export function storyOf(seed: number): Story {
   return seed < firstSeedWithMoves ? story : withMoves(pick, story);
 }
 
-export function titleOf({ kind, nodes, limit, hasCanary, fault, person, joining, pausedAt }: Story): string {
+export function titleOf({
+  kind,
+  nodes,
+  limit,
+  hasCanary,
+  fault,
+  person,
+  joining,
+  pausedAt,
+}: Story): string {
   const pool = `${kind}, ${nodes} nodes, limit ${limit}${hasCanary ? ', canary' : ''}`;
   return [
     pool,

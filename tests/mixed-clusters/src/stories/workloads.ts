@@ -12,26 +12,35 @@ export interface Spec {
   hasBudget: boolean;
 }
 
-export const livePods = (world: World, app: string): ModelPod[] => world.pods.filter((pod) => pod.app === app && pod.goneAt === undefined);
+export const livePods = (world: World, app: string): ModelPod[] =>
+  world.pods.filter((pod) => pod.app === app && pod.goneAt === undefined);
 
-const homeOf = ({ names }: World, { home }: Application, index: number): string => names[(home + index) % names.length]!;
+const homeOf = ({ names }: World, { home }: Application, index: number): string =>
+  names[(home + index) % names.length]!;
 
 /** A rolling update with a surge of one pod, and none unavailable. Each ReplicaSet replaces its own pods. */
 export function deployment(world: World, application: Application, spec: Spec): () => void {
   const { name: app, start } = application;
-  const podsOf = (revision: string): ModelPod[] => livePods(world, app).filter((pod) => pod.revision === revision);
+  const podsOf = (revision: string): ModelPod[] =>
+    livePods(world, app).filter((pod) => pod.revision === revision);
 
   function scale(revision: string, count: number): void {
     const template: PodTemplate = { app, start, revision };
-    const pods = podsOf(revision).sort((a, b) => Number(world.isHealthy(b)) - Number(world.isHealthy(a)));
+    const pods = podsOf(revision).sort(
+      (a, b) => Number(world.isHealthy(b)) - Number(world.isHealthy(a)),
+    );
     world.replicas[ownerOf(template)] = count;
     for (const pod of pods.slice(count)) world.stop(pod);
-    for (let index = pods.length; index < count; index += 1) world.createPod(template, homeOf(world, application, index));
+    for (let index = pods.length; index < count; index += 1)
+      world.createPod(template, homeOf(world, application, index));
   }
 
   return () => {
     const former = spec.revision === revisions.first ? revisions.next : revisions.first;
-    const missing = Math.max(0, spec.replicas - podsOf(spec.revision).filter(world.isHealthy).length);
+    const missing = Math.max(
+      0,
+      spec.replicas - podsOf(spec.revision).filter(world.isHealthy).length,
+    );
     const kept = Math.min(world.replicas[ownerOf({ app, revision: former })] ?? 0, missing);
     scale(former, kept);
     scale(spec.revision, Math.min(spec.replicas, spec.replicas + 1 - kept));
@@ -47,7 +56,11 @@ function statefulSet(world: World, application: Application, spec: Spec): () => 
     for (const pod of livePods(world, app)) if (!names.includes(pod.name)) world.stop(pod);
     for (const [index, name] of names.entries())
       if (!world.pods.some((pod) => pod.name === name))
-        world.createPod({ app, start, kind: 'StatefulSet' }, homeOf(world, application, index), name);
+        world.createPod(
+          { app, start, kind: 'StatefulSet' },
+          homeOf(world, application, index),
+          name,
+        );
   };
 }
 
@@ -66,7 +79,8 @@ export function runApplication(world: World, application: Application): Spec {
   });
   world.controllers.push(() => {
     if (world.minute === releasedAt) spec.revision = revisions.next;
-    if (scalesEvery !== undefined && world.minute > 0) spec.replicas = replicas + (Math.floor(world.minute / scalesEvery) % 2);
+    if (scalesEvery !== undefined && world.minute > 0)
+      spec.replicas = replicas + (Math.floor(world.minute / scalesEvery) % 2);
     reconcile();
   });
   return spec;
@@ -76,7 +90,11 @@ export function runApplication(world: World, application: Application): Spec {
 function cronJob(world: World, app: string): void {
   world.controllers.push(() => {
     for (const pod of livePods(world, app)) if (world.minute >= pod.createdAt + 4) world.stop(pod);
-    if (world.minute % 15 === 0) world.createPod({ app, kind: 'Job', revision: String(29_000_060 + world.minute) }, world.names[0]!);
+    if (world.minute % 15 === 0)
+      world.createPod(
+        { app, kind: 'Job', revision: String(29_000_060 + world.minute) },
+        world.names[0]!,
+      );
   });
 }
 

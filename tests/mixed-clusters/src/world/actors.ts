@@ -9,8 +9,10 @@ export const leftAlone = 'left-alone';
 
 export const cordon = (world: World, name: string, unschedulable: true | null) =>
   world.store.patch('nodes', name, { spec: { unschedulable } });
-export const label = (world: World, name: string, labels: object) => world.store.patch('nodes', name, { metadata: { labels } });
-export const hasLabel = (world: World, name: string, key: string): boolean => world.node(name).metadata?.labels?.[key] !== undefined;
+export const label = (world: World, name: string, labels: object) =>
+  world.store.patch('nodes', name, { metadata: { labels } });
+export const hasLabel = (world: World, name: string, key: string): boolean =>
+  world.node(name).metadata?.labels?.[key] !== undefined;
 
 /** The kubelet reports the kernel that its host has booted. */
 export function reportKernel(world: World, name: string): void {
@@ -31,7 +33,9 @@ export function runAgents(world: World): void {
     const { phase } = decodeNode(world.node(name));
     if (phase !== 'Ready' && phase !== 'Updating') continue;
     const result = world.hasUpdateFailed(name) ? 'update-failed' : 'update-succeeded';
-    const next = transitionNode(world.node(name), phase === 'Ready' ? 'attempt-started' : result, { now: world.time() });
+    const next = transitionNode(world.node(name), phase === 'Ready' ? 'attempt-started' : result, {
+      now: world.time(),
+    });
     if (next.ok && clientOf(world).send(next.patches) && phase === 'Ready') world.reboot(name);
   }
 }
@@ -45,34 +49,47 @@ export function select(world: World, name: string): void {
 
 /** A person selects nodes in the loop's order, up to the limit. */
 export function selectByHand(world: World, limit: number): void {
-  const open = world.names.filter((each) => (!world.isUpdated(each) || world.isCordoned(each)) && !hasLabel(world, each, leftAlone));
+  const open = world.names.filter(
+    (each) =>
+      (!world.isUpdated(each) || world.isCordoned(each)) && !hasLabel(world, each, leftAlone),
+  );
   for (const name of open.slice(0, limit)) select(world, name);
 }
 
 /** machine-controller-manager drains a selected node, and deletes what is left after two hours. */
 export function machineControllerOf(world: World): () => void {
   const selectedAt = new Map<string, number>();
-  const report = (name: string, reason: string): void => world.setCondition(name, marks.inPlaceCondition, 'True', reason);
-  const otherTaints = (name: string) => world.node(name).spec?.taints?.filter(({ key }) => key !== marks.preferNoSchedule);
+  const report = (name: string, reason: string): void =>
+    world.setCondition(name, marks.inPlaceCondition, 'True', reason);
+  const otherTaints = (name: string) =>
+    world.node(name).spec?.taints?.filter(({ key }) => key !== marks.preferNoSchedule);
   let target: number | undefined;
 
   function markCandidate(name: string): void {
-    const taints = [...(otherTaints(name) ?? []), { key: marks.preferNoSchedule, value: 'True', effect: 'PreferNoSchedule' }];
+    const taints = [
+      ...(otherTaints(name) ?? []),
+      { key: marks.preferNoSchedule, value: 'True', effect: 'PreferNoSchedule' },
+    ];
     label(world, name, { [marks.pool]: 'pool', [marks.candidate]: 'true' });
     world.store.patch('nodes', name, { spec: { taints } });
     report(name, 'CandidateForUpdate');
   }
 
   return () => {
-    if (target !== world.target) world.names.filter((name) => !hasLabel(world, name, marks.candidate)).forEach(markCandidate);
+    if (target !== world.target)
+      world.names.filter((name) => !hasLabel(world, name, marks.candidate)).forEach(markCandidate);
     target = world.target;
     for (const name of world.names.filter((each) => !hasLabel(world, each, marks.pool))) {
       if (world.isUpdated(name)) label(world, name, { [marks.pool]: 'pool' });
       else markCandidate(name);
     }
-    for (const name of world.names.filter((each) => hasLabel(world, each, marks.selected) && !world.isDown(each))) {
+    for (const name of world.names.filter(
+      (each) => hasLabel(world, each, marks.selected) && !world.isDown(each),
+    )) {
       if (world.isUpdated(name)) {
-        world.store.patch('nodes', name, { spec: { taints: otherTaints(name), unschedulable: null } });
+        world.store.patch('nodes', name, {
+          spec: { taints: otherTaints(name), unschedulable: null },
+        });
         label(world, name, { [marks.candidate]: null, [marks.selected]: null });
         report(name, 'UpdateSuccessful');
         selectedAt.delete(name);

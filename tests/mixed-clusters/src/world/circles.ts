@@ -9,7 +9,10 @@ const mostReturns = 10;
 
 /** Each turn of a circle may have new times and versions. */
 const withoutTimes = (object: unknown): string =>
-  JSON.stringify(object ?? null).replace(/"resourceVersion":"\d+"|\d{4}-\d\d-\d\d[T ][\d:.]+|\d{5,}/g, '');
+  JSON.stringify(object ?? null).replace(
+    /"resourceVersion":"\d+"|\d{4}-\d\d-\d\d[T ][\d:.]+|\d{5,}/g,
+    '',
+  );
 
 export class Circles {
   /** Describes the first circle. */
@@ -29,9 +32,14 @@ export class Circles {
 
   noteWrite(name: string, object: unknown): void {
     const key = `${name} ${withoutTimes(object)}`;
-    const recent = (this.visits.get(key) ?? []).filter((minute) => minute > this.minutesPlayed - rememberedMinutes);
+    const recent = (this.visits.get(key) ?? []).filter(
+      (minute) => minute > this.minutesPlayed - rememberedMinutes,
+    );
     this.visits.set(key, [...recent, this.minutesPlayed]);
-    if (recent.length > mostReturns) this.report(`${name} has returned to the same state ${recent.length} times, and no update has begun`);
+    if (recent.length > mostReturns)
+      this.report(
+        `${name} has returned to the same state ${recent.length} times, and no update has begun`,
+      );
   }
 
   report(description: string): void {

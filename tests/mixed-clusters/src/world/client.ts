@@ -2,7 +2,14 @@
 import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { createEvictionMemory } from '@gardener-inplace/controller';
 import type { Write } from '@gardener-inplace/rollout';
-import { type ModelBudget, type ModelContainer, type ModelPod, ownerOf, type Trouble, type World } from './world.js';
+import {
+  type ModelBudget,
+  type ModelContainer,
+  type ModelPod,
+  ownerOf,
+  type Trouble,
+  type World,
+} from './world.js';
 
 const [namespace, hostname] = ['apps', 'kubernetes.io/hostname'];
 const apiVersions: Readonly<Record<string, string>> = {
@@ -17,9 +24,15 @@ const waits: Readonly<Partial<Record<Trouble, string>>> = {
   stuck: 'ContainerCreating',
 };
 
-function containerStatusOf(time: World['time'], { trouble, restarts, lastExit }: ModelContainer, ready: boolean) {
+function containerStatusOf(
+  time: World['time'],
+  { trouble, restarts, lastExit }: ModelContainer,
+  ready: boolean,
+) {
   const reason = trouble && waits[trouble];
-  const exit = lastExit?.isByReboot ? { exitCode: 255, reason: 'Unknown' } : { exitCode: 1, reason: 'Error' };
+  const exit = lastExit?.isByReboot
+    ? { exitCode: 255, reason: 'Unknown' }
+    : { exitCode: 1, reason: 'Error' };
   return {
     name: 'main',
     ready,
@@ -30,10 +43,26 @@ function containerStatusOf(time: World['time'], { trouble, restarts, lastExit }:
 }
 
 function podOf({ time, minute }: World, pod: ModelPod): Pod {
-  const { name, uid, app, role, home, node, kind = 'ReplicaSet', grace = 0.5, goneAt, readyAt, createdAt, revision, container } = pod;
+  const {
+    name,
+    uid,
+    app,
+    role,
+    home,
+    node,
+    kind = 'ReplicaSet',
+    grace = 0.5,
+    goneAt,
+    readyAt,
+    createdAt,
+    revision,
+    container,
+  } = pod;
   const isReady = readyAt <= minute;
   const changedAt = isReady ? readyAt : (container?.unreadySince ?? createdAt);
-  const isPending = container?.restarts === 0 && (container.trouble === 'stuck' || container.trouble === 'no-image');
+  const isPending =
+    container?.restarts === 0 &&
+    (container.trouble === 'stuck' || container.trouble === 'no-image');
   const owner = ownerOf(pod);
   return {
     metadata: {
@@ -42,9 +71,22 @@ function podOf({ time, minute }: World, pod: ModelPod): Pod {
       uid,
       creationTimestamp: time(createdAt),
       labels: { app, role, home, ...(revision !== undefined && { 'pod-template-hash': revision }) },
-      ownerReferences: [{ apiVersion: apiVersions[kind] ?? 'operator.example/v1', kind, name: owner, uid: owner, controller: true }],
-      ...(goneAt !== undefined && { deletionTimestamp: time(goneAt), deletionGracePeriodSeconds: grace * 60 }),
-      ...(pod.isMoving && { annotations: { 'descheduler.alpha.kubernetes.io/eviction-in-progress': 'true' } }),
+      ownerReferences: [
+        {
+          apiVersion: apiVersions[kind] ?? 'operator.example/v1',
+          kind,
+          name: owner,
+          uid: owner,
+          controller: true,
+        },
+      ],
+      ...(goneAt !== undefined && {
+        deletionTimestamp: time(goneAt),
+        deletionGracePeriodSeconds: grace * 60,
+      }),
+      ...(pod.isMoving && {
+        annotations: { 'descheduler.alpha.kubernetes.io/eviction-in-progress': 'true' },
+      }),
     },
     spec: {
       containers: [{ name: 'main' }],
@@ -53,14 +95,25 @@ function podOf({ time, minute }: World, pod: ModelPod): Pod {
       ...(node !== undefined && { nodeName: node }),
       ...(pod.isCritical && { priority: 2_000_001_000, priorityClassName: 'system-node-critical' }),
       ...(pod.tie === 'selector' && { nodeSelector: { [hostname]: home } }),
-      ...(pod.tie === 'volume' && { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: name } }] }),
+      ...(pod.tie === 'volume' && {
+        volumes: [{ name: 'data', persistentVolumeClaim: { claimName: name } }],
+      }),
     },
     status:
       node === undefined
-        ? { phase: 'Pending', conditions: [{ type: 'PodScheduled', status: 'False', reason: 'Unschedulable' }] }
+        ? {
+            phase: 'Pending',
+            conditions: [{ type: 'PodScheduled', status: 'False', reason: 'Unschedulable' }],
+          }
         : {
             phase: isPending ? 'Pending' : 'Running',
-            conditions: [{ type: 'Ready', status: isReady ? 'True' : 'False', lastTransitionTime: time(changedAt) }],
+            conditions: [
+              {
+                type: 'Ready',
+                status: isReady ? 'True' : 'False',
+                lastTransitionTime: time(changedAt),
+              },
+            ],
             ...(container && { containerStatuses: [containerStatusOf(time, container, isReady)] }),
           },
   };
@@ -70,7 +123,13 @@ const volumeOf = ({ name, home }: ModelPod): object => ({
   metadata: { name },
   spec: {
     claimRef: { namespace, name },
-    nodeAffinity: { required: { nodeSelectorTerms: [{ matchExpressions: [{ key: hostname, operator: 'In', values: [home] }] }] } },
+    nodeAffinity: {
+      required: {
+        nodeSelectorTerms: [
+          { matchExpressions: [{ key: hostname, operator: 'In', values: [home] }] },
+        ],
+      },
+    },
   },
 });
 
@@ -80,7 +139,13 @@ function budgetOf(world: World, budget: ModelBudget): PodDisruptionBudget {
     status.disruptionsAllowed > 0
       ? { status: 'True' as const, reason: 'SufficientPods' }
       : { status: 'False' as const, reason: 'InsufficientPods' };
-  const conditions = [{ type: 'DisruptionAllowed', ...state, lastTransitionTime: world.time(world.lastTransition(budget)) }];
+  const conditions = [
+    {
+      type: 'DisruptionAllowed',
+      ...state,
+      lastTransitionTime: world.time(world.lastTransition(budget)),
+    },
+  ];
   return {
     metadata: { name: budget.name, namespace, uid: budget.name, generation: 1 },
     spec: { ...budget.spec, selector: { matchLabels: budget.selector } },
@@ -95,7 +160,15 @@ export function clientOf(world: World) {
   const cache = new Map<string, Pod>();
 
   function cachedPod(pod: ModelPod): Pod {
-    const key = [pod.uid, pod.role, pod.node, pod.readyAt <= world.minute, pod.goneAt, pod.isMoving, JSON.stringify(pod.container)].join();
+    const key = [
+      pod.uid,
+      pod.role,
+      pod.node,
+      pod.readyAt <= world.minute,
+      pod.goneAt,
+      pod.isMoving,
+      JSON.stringify(pod.container),
+    ].join();
     if (!cache.has(key)) cache.set(key, podOf(world, pod));
     return cache.get(key)!;
   }

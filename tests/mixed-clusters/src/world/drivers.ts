@@ -48,7 +48,11 @@ export interface Pool extends Rollout {
 }
 
 type Canary = { readonly canary?: number; readonly soak?: string };
-export type Driver<T extends Rollout = Rollout> = (world: World, maxUnavailable: number, policy?: Canary) => T;
+export type Driver<T extends Rollout = Rollout> = (
+  world: World,
+  maxUnavailable: number,
+  policy?: Canary,
+) => T;
 type Orchestration = 'Auto' | 'Manual';
 
 /** For each node in turn: `kubectl drain` without a timeout, reboot, uncordon. */
@@ -69,13 +73,21 @@ export function settle(world: World, pass: () => boolean): void {
 }
 
 /** Returns the pool with the status of a plan. Like the controller, it writes only a status that has changed. */
-export function withStatus(world: World, pool: InPlacePool, status: NonNullable<InPlacePool['status']>): InPlacePool {
-  if (JSON.stringify(status) !== JSON.stringify(pool.status)) world.circles.noteWrite(`inplacepools/${pool.metadata!.name!}`, status);
+export function withStatus(
+  world: World,
+  pool: InPlacePool,
+  status: NonNullable<InPlacePool['status']>,
+): InPlacePool {
+  if (JSON.stringify(status) !== JSON.stringify(pool.status))
+    world.circles.noteWrite(`inplacepools/${pool.metadata!.name!}`, status);
   return { ...pool, status };
 }
 
 /** A decision may take two writes, so this asks until there is none. */
-export function decide(ask: () => Result<Write | undefined>, send: (writes: readonly Write[]) => unknown): string | undefined {
+export function decide(
+  ask: () => Result<Write | undefined>,
+  send: (writes: readonly Write[]) => unknown,
+): string | undefined {
   for (let count = 0; count < 3; count += 1) {
     const result = ask();
     if (!result.ok) return result.error.code;
@@ -89,22 +101,31 @@ const leaseOf = ({ store }: World) => store.list<ConductorSnapshot['lease']>('le
 
 /** A node that has joined gets a Machine in the set of its version. */
 function addMachines({ store, names, versionOf, time }: World): void {
-  const known = new Set(store.list<Machine>('machines').map(({ metadata }) => metadata!.labels!['node']));
+  const known = new Set(
+    store.list<Machine>('machines').map(({ metadata }) => metadata!.labels!['node']),
+  );
   for (const name of names.filter((each) => !known.has(each))) {
-    const set = store.list<MachineSet>('machinesets').find(({ spec }) => spec.template?.spec?.class?.name === `metal-v${versionOf(name)}`)!;
+    const set = store
+      .list<MachineSet>('machinesets')
+      .find(({ spec }) => spec.template?.spec?.class?.name === `metal-v${versionOf(name)}`)!;
     store.create('machines', machineIn(set, name), time());
-    store.patch('machinesets', set.metadata!.name!, { spec: { replicas: (set.spec.replicas ?? 0) + 1 } });
+    store.patch('machinesets', set.metadata!.name!, {
+      spec: { replicas: (set.spec.replicas ?? 0) + 1 },
+    });
   }
 }
 
 /** Gardener passes a new version on to the MachineDeployment, whose replicas follow the nodes that come and go. */
 function followWorld({ store, names, target }: World): void {
   for (const { metadata } of store.list<Machine>('machines'))
-    if (!names.includes(metadata!.labels!['node']!)) store.table('machines').delete(metadata!.name!);
+    if (!names.includes(metadata!.labels!['node']!))
+      store.table('machines').delete(metadata!.name!);
   const { spec } = store.list<MachineDeployment>('machinedeployments')[0]!;
   const name = `metal-v${target}`;
   if (spec.replicas === names.length && spec.template.spec?.class?.name === name) return;
-  store.patch('machinedeployments', 'pool', { spec: { replicas: names.length, template: { spec: { class: { name } } } } });
+  store.patch('machinedeployments', 'pool', {
+    spec: { replicas: names.length, template: { spec: { class: { name } } } },
+  });
 }
 
 const machines =
@@ -113,9 +134,16 @@ const machines =
     const { store } = world;
     const { read, send } = clientOf(world);
     const pool = poolOf(world.names.length);
-    const objects = { machinedeployments: pool.deployments, machinesets: pool.machineSets, machines: pool.machines };
-    for (const [plural, list] of Object.entries(objects)) for (const each of list) store.create(plural, each, world.time(-1440));
-    store.patch('machinedeployments', 'pool', { spec: { strategy: { inPlaceUpdate: { maxUnavailable, orchestrationType } } } });
+    const objects = {
+      machinedeployments: pool.deployments,
+      machinesets: pool.machineSets,
+      machines: pool.machines,
+    };
+    for (const [plural, list] of Object.entries(objects))
+      for (const each of list) store.create(plural, each, world.time(-1440));
+    store.patch('machinedeployments', 'pool', {
+      spec: { strategy: { inPlaceUpdate: { maxUnavailable, orchestrationType } } },
+    });
     const snapshot = ({ pods, ...rest } = read()): PoolSnapshot => ({
       ...rest,
       pods: pods.filter(({ spec }) => spec?.nodeName !== undefined),
@@ -137,12 +165,18 @@ const machines =
             .map(({ writes }) => send(writes))
             .includes(true);
         });
-        return world.names.every(world.isUpdated) && explain(snapshot(), policy, world.time()).isComplete;
+        return (
+          world.names.every(world.isUpdated) && explain(snapshot(), policy, world.time()).isComplete
+        );
       },
       status: () => statusOfPool(snapshot(), policy, world.time()),
       setPaused: (paused) => void store.patch('machinedeployments', 'pool', { spec: { paused } }),
       setAside: (name, decision) =>
-        decide(() => setAsideWrite(named(), name, decision, { now: world.time(), lease: leaseOf(world) }), send),
+        decide(
+          () =>
+            setAsideWrite(named(), name, decision, { now: world.time(), lease: leaseOf(world) }),
+          send,
+        ),
     };
   };
 
@@ -155,7 +189,11 @@ const conductor: Driver<Pool> = (world, maxUnavailable, policy) => {
       settle(world, () => {
         reconcileMachines();
         const snapshot = { ...read(), otherNodes: [], pool: 'pool', lease: leaseOf(world) };
-        const { writes, state, poolStatus } = planConductor(snapshot, { ...policy, maxUnavailable }, world.time());
+        const { writes, state, poolStatus } = planConductor(
+          snapshot,
+          { ...policy, maxUnavailable },
+          world.time(),
+        );
         plan = { state, poolStatus };
         send(writes);
         return writes.length > 0;
@@ -165,10 +203,18 @@ const conductor: Driver<Pool> = (world, maxUnavailable, policy) => {
     status: () => plan!.poolStatus,
     // A conductor has no pause, so a person holds every node.
     setPaused(isPaused) {
-      for (const name of world.names) world.store.patch('nodes', name, holdPatch(isPaused ? {} : undefined));
+      for (const name of world.names)
+        world.store.patch('nodes', name, holdPatch(isPaused ? {} : undefined));
     },
     setAside: (name, decision) =>
-      decide(() => setAsideWrite(nodePools(read())[0]!, name, decision, { now: world.time(), lease: leaseOf(world) }), send),
+      decide(
+        () =>
+          setAsideWrite(nodePools(read())[0]!, name, decision, {
+            now: world.time(),
+            lease: leaseOf(world),
+          }),
+        send,
+      ),
   };
 };
 
@@ -183,12 +229,25 @@ const nodes: Driver<Pool> = (world, maxUnavailable, policy) => {
       settle(world, () => {
         runAgents(world);
         const record = plan?.record;
-        const snapshot = { ...read(), otherNodes: [], target: `v${world.target}`, record, setAside: Object.fromEntries(decisions) };
+        const snapshot = {
+          ...read(),
+          otherNodes: [],
+          target: `v${world.target}`,
+          record,
+          setAside: Object.fromEntries(decisions),
+        };
         // Only the caller can tell which version a node has joined with.
         const options = world.joined.size > 0 ? { isUpdated } : {};
-        plan = planNodes({ ...snapshot, steering }, { ...policy, maxUnavailable }, world.time(), options);
+        plan = planNodes(
+          { ...snapshot, steering },
+          { ...policy, maxUnavailable },
+          world.time(),
+          options,
+        );
         if (plan.record !== record) world.circles.noteWrite('the record', plan.record);
-        return plan.decisions.map(({ writes }) => send(writes)).includes(true) || plan.record !== record;
+        return (
+          plan.decisions.map(({ writes }) => send(writes)).includes(true) || plan.record !== record
+        );
       });
       return plan!.isComplete;
     },
@@ -207,10 +266,15 @@ function reportHosts(world: World, pool: InPlacePool, hasChanged: boolean): void
   const areAllDue = hasChanged || world.minute % 360 === 0;
   const isDowngraded = (name: string): boolean =>
     world.versionOf(name) < world.target && hostReportOf(world.node(name))?.state === 'up-to-date';
-  const isDue = (name: string): boolean => areAllDue || isDowngraded(name) || world.bootsAt.get(name) === world.minute;
+  const isDue = (name: string): boolean =>
+    areAllDue || isDowngraded(name) || world.bootsAt.get(name) === world.minute;
   for (const name of world.names.filter(isDue)) {
     const { revision } = assignmentOf(world.node(name), [pool]);
-    const report = JSON.stringify({ revision, state: world.isUpdated(name) ? 'up-to-date' : 'outdated', at: world.time() });
+    const report = JSON.stringify({
+      revision,
+      state: world.isUpdated(name) ? 'up-to-date' : 'outdated',
+      at: world.time(),
+    });
     world.store.patch('nodes', name, { metadata: { annotations: { [marks.hostReport]: report } } });
   }
 }
@@ -221,18 +285,31 @@ const inPlacePool =
     const { read, send } = clientOf(world);
     let pool: InPlacePool = {
       metadata: { name: 'pool', generation: 1 },
-      spec: { nodeSelector: {}, upToDate: ['check'], reboot: 'Always', orchestrationType, policy: { ...policy, maxUnavailable } },
+      spec: {
+        nodeSelector: {},
+        upToDate: ['check'],
+        reboot: 'Always',
+        orchestrationType,
+        policy: { ...policy, maxUnavailable },
+      },
     };
     let { target } = world;
     let plan: ReturnType<typeof planInPlacePool> | undefined;
-    const snapshot = () => ({ ...read(), pool, pools: [pool], review: { errors: [], refusals: {} } });
+    const snapshot = () => ({
+      ...read(),
+      pool,
+      pools: [pool],
+      review: { errors: [], refusals: {} },
+    });
     const patchPool = (body: object) => (pool = mergePatch(pool, body) as InPlacePool);
-    const sendToPool = (writes: readonly Write[]) => writes.map((write) => 'body' in write && patchPool(write.body));
+    const sendToPool = (writes: readonly Write[]) =>
+      writes.map((write) => 'body' in write && patchPool(write.body));
     return {
       act() {
         const hasChanged = target !== world.target;
         target = world.target;
-        if (hasChanged) patchPool({ metadata: { generation: target }, spec: { target: `v${target}` } });
+        if (hasChanged)
+          patchPool({ metadata: { generation: target }, spec: { target: `v${target}` } });
         reportHosts(world, pool, hasChanged);
         settle(world, () => {
           runAgents(world);
@@ -240,13 +317,17 @@ const inPlacePool =
           const record = pool.status?.record;
           plan = planInPlacePool(snapshot(), world.time());
           pool = withStatus(world, pool, plan.status);
-          return plan.decisions.map(({ writes }) => send(writes)).includes(true) || plan.status.record !== record;
+          return (
+            plan.decisions.map(({ writes }) => send(writes)).includes(true) ||
+            plan.status.record !== record
+          );
         });
         return plan!.isComplete;
       },
       status: () => plan!.poolStatus,
       setPaused: (paused) => void patchPool({ spec: { paused } }),
-      setAside: (name, decision) => decide(() => setAsideWrite(snapshot(), name, decision, { now: world.time() }), sendToPool),
+      setAside: (name, decision) =>
+        decide(() => setAsideWrite(snapshot(), name, decision, { now: world.time() }), sendToPool),
     };
   };
 

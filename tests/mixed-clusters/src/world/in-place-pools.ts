@@ -2,7 +2,12 @@
 import { type InPlacePool, marks } from '@gardener-inplace/api';
 import { mergePatch } from '@gardener-inplace/api/helpers';
 import { assignmentOf, hostReportOf, poolView } from '@gardener-inplace/node-state/agent';
-import { type PoolStatus, type SetAside, setAsideWrite, type Write } from '@gardener-inplace/rollout';
+import {
+  type PoolStatus,
+  type SetAside,
+  setAsideWrite,
+  type Write,
+} from '@gardener-inplace/rollout';
 import { planInPlacePool } from '@gardener-inplace/rollout/nodes';
 import { reportKernel, runAgents } from './actors.js';
 import { hour } from './calendar.js';
@@ -59,7 +64,8 @@ export class InPlacePools {
     const refusals = [...this.pools.keys()].map((pool) =>
       decide(
         () => setAsideWrite(this.snapshotOf(pool), name, decision, { now: this.world.time() }),
-        (writes: readonly Write[]) => writes.map((write) => 'body' in write && this.patch(pool, write.body)),
+        (writes: readonly Write[]) =>
+          writes.map((write) => 'body' in write && this.patch(pool, write.body)),
       ),
     );
     return refusals.find(Boolean);
@@ -88,7 +94,12 @@ export class InPlacePools {
   }
 
   private snapshotOf(pool: string) {
-    return { ...this.client.read(), pool: this.pools.get(pool)!, pools: [...this.pools.values()], review: { errors: [], refusals: {} } };
+    return {
+      ...this.client.read(),
+      pool: this.pools.get(pool)!,
+      pools: [...this.pools.values()],
+      review: { errors: [], refusals: {} },
+    };
   }
 
   private plan(pool: string): Plan {
@@ -99,7 +110,10 @@ export class InPlacePools {
   private carryOut(name: string, plan: Plan): boolean {
     const pool = this.pools.get(name)!;
     this.pools.set(name, withStatus(this.world, pool, plan.status));
-    return plan.decisions.map(({ writes }) => this.client.send(writes)).includes(true) || plan.status.record !== pool.status?.record;
+    return (
+      plan.decisions.map(({ writes }) => this.client.send(writes)).includes(true) ||
+      plan.status.record !== pool.status?.record
+    );
   }
 
   /** An agent reports each change, and otherwise every six hours. */
@@ -112,7 +126,14 @@ export class InPlacePools {
     const last = hostReportOf(node);
     const isUnchanged = last?.state === state && last.revision === revision;
     if (isUnchanged && last.at > world.time(world.minute - 6 * hour)) return;
-    const report = JSON.stringify({ revision, state, at: world.time(), ...(isShared && { agentLevel: sharingLevel }) });
-    world.store.patch('nodes', name, { metadata: { annotations: { [keyOf(marks.hostReport)]: report } } });
+    const report = JSON.stringify({
+      revision,
+      state,
+      at: world.time(),
+      ...(isShared && { agentLevel: sharingLevel }),
+    });
+    world.store.patch('nodes', name, {
+      metadata: { annotations: { [keyOf(marks.hostReport)]: report } },
+    });
   }
 }

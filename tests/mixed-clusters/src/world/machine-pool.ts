@@ -12,8 +12,14 @@ const deployment = (className: string, replicas: number): MachineDeployment => (
   spec: {
     replicas,
     selector: { matchLabels: { name: 'pool' } },
-    strategy: { type: 'InPlaceUpdate', inPlaceUpdate: { maxUnavailable: '10%', maxSurge: 0, orchestrationType: 'Auto' } },
-    template: { metadata: { labels: { name: 'pool' } }, spec: { class: { kind: 'MachineClass', name: className } } },
+    strategy: {
+      type: 'InPlaceUpdate',
+      inPlaceUpdate: { maxUnavailable: '10%', maxSurge: 0, orchestrationType: 'Auto' },
+    },
+    template: {
+      metadata: { labels: { name: 'pool' } },
+      spec: { class: { kind: 'MachineClass', name: className } },
+    },
   },
 });
 
@@ -28,7 +34,9 @@ const setFor = (name: string, replicas: number, of: MachineDeployment): MachineS
       namespace: 'shoot',
       uid: `uid-${name}`,
       labels,
-      ownerReferences: [{ apiVersion, kind: 'MachineDeployment', name: 'pool', uid: 'uid-pool', controller: true }],
+      ownerReferences: [
+        { apiVersion, kind: 'MachineDeployment', name: 'pool', uid: 'uid-pool', controller: true },
+      ],
     },
     spec: { replicas, selector: { matchLabels: labels }, template: of.spec.template },
   };
@@ -42,7 +50,9 @@ const machine = (index: number): Machine => ({
     namespace: 'shoot',
     uid: `uid-machine-${index}`,
     labels: { name: 'pool', node: `node-${index}` },
-    ownerReferences: [{ apiVersion, kind: 'MachineSet', name: 'pool-old', uid: 'uid-pool-old', controller: true }],
+    ownerReferences: [
+      { apiVersion, kind: 'MachineSet', name: 'pool-old', uid: 'uid-pool-old', controller: true },
+    ],
   },
   spec: { class: { kind: 'MachineClass', name: 'metal-v1' } },
   status: { currentStatus: { phase: 'Running' } },
@@ -56,7 +66,15 @@ export const machineIn = ({ metadata, spec }: MachineSet, nodeName: string): Mac
     name: nodeName.replace('node', 'machine'),
     namespace: 'shoot',
     labels: { ...metadata?.labels, node: nodeName },
-    ownerReferences: [{ apiVersion, kind: 'MachineSet', name: metadata!.name!, uid: metadata!.uid!, controller: true }],
+    ownerReferences: [
+      {
+        apiVersion,
+        kind: 'MachineSet',
+        name: metadata!.name!,
+        uid: metadata!.uid!,
+        controller: true,
+      },
+    ],
   },
   spec: { class: spec.template!.spec!.class! },
   status: { currentStatus: { phase: 'Running' } },
@@ -65,7 +83,11 @@ export const machineIn = ({ metadata, spec }: MachineSet, nodeName: string): Mac
 const node = (index: number): Node => ({
   apiVersion: 'v1',
   kind: 'Node',
-  metadata: { name: `node-${index}`, uid: `uid-node-${index}`, labels: { 'topology.kubernetes.io/zone': `zone-${index % 3}` } },
+  metadata: {
+    name: `node-${index}`,
+    uid: `uid-node-${index}`,
+    labels: { 'topology.kubernetes.io/zone': `zone-${index % 3}` },
+  },
   spec: {},
   status: { conditions: [{ type: 'Ready', status: 'True' }] },
 });

@@ -7,6 +7,8 @@ export function picker(seed: number | string): Picker {
   let draws = 0;
   return (...choices) => {
     draws += 1;
-    return choices[createHash('sha256').update(`${seed}/${draws}`).digest().readUInt32BE() % choices.length]!;
+    return choices[
+      createHash('sha256').update(`${seed}/${draws}`).digest().readUInt32BE() % choices.length
+    ]!;
   };
 }

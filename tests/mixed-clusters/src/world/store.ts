@@ -15,15 +15,31 @@ export class Store {
   create(plural: string, body: object, creationTimestamp: string): boolean {
     const name = (body as Stored).metadata!.name!;
     if (this.table(plural).has(name)) return false;
-    this.table(plural).set(name, { metadata: { uid: `uid-${name}`, generation: 1, creationTimestamp } });
+    this.table(plural).set(name, {
+      metadata: { uid: `uid-${name}`, generation: 1, creationTimestamp },
+    });
     return this.patch(plural, name, body);
   }
 
   /** False if the object is missing, or the patch names another version. */
-  patch(plural: string, name: string, body: object, type: 'merge' | 'strategic' = 'merge'): boolean {
+  patch(
+    plural: string,
+    name: string,
+    body: object,
+    type: 'merge' | 'strategic' = 'merge',
+  ): boolean {
     const [old, { metadata, status }] = [this.get(plural, name), body as Stored];
-    if (old === undefined || (metadata?.resourceVersion && metadata.resourceVersion !== old.metadata?.resourceVersion)) return false;
-    const conditions = new Map([...(old.status?.conditions ?? []), ...(status?.conditions ?? [])].map((each) => [each.type, each]));
+    if (
+      old === undefined ||
+      (metadata?.resourceVersion && metadata.resourceVersion !== old.metadata?.resourceVersion)
+    )
+      return false;
+    const conditions = new Map(
+      [...(old.status?.conditions ?? []), ...(status?.conditions ?? [])].map((each) => [
+        each.type,
+        each,
+      ]),
+    );
     const byServer = {
       metadata: { resourceVersion: String((this.version += 1)) },
       ...(type === 'strategic' && { status: { conditions: [...conditions.values()] } }),

@@ -63,9 +63,11 @@ const covers = ({ selector }: ModelBudget, pod: ModelPod): boolean =>
   (['app', 'role', 'home'] as const).every((key) => (selector[key] ?? pod[key]) === pod[key]);
 
 /** The name and UID of the pod's controller. */
-export const ownerOf = ({ app, revision }: PodTemplate): string => (revision === undefined ? app : `${app}-${revision}`);
+export const ownerOf = ({ app, revision }: PodTemplate): string =>
+  revision === undefined ? app : `${app}-${revision}`;
 
-const refusal = (code: number, message: string): EvictionOutcome => evictionOutcomeOf(new KubeError({ code, reason: '', message }));
+const refusal = (code: number, message: string): EvictionOutcome =>
+  evictionOutcomeOf(new KubeError({ code, reason: '', message }));
 
 export class World {
   /** The rollout begins at 0. Workloads start before that. */
@@ -91,7 +93,8 @@ export class World {
   /** By node: the minute at which its reboot ends. */
   readonly bootsAt = new Map<string, number>();
   /** Every update that has begun. */
-  readonly updates: { readonly node: string; readonly version: number; readonly minute: number }[] = [];
+  readonly updates: { readonly node: string; readonly version: number; readonly minute: number }[] =
+    [];
   /** Nodes that are down although they do not reboot. */
   readonly dead = new Set<string>();
   /** Pods that were deleted, or were on a node when it rebooted. */
@@ -112,18 +115,22 @@ export class World {
     for (const name of this.names) this.register(name, -1440);
   }
 
-  time = (minute = this.minute): string => new Date(Date.UTC(2026, 11, 1) + minute * 60_000).toISOString();
+  time = (minute = this.minute): string =>
+    new Date(Date.UTC(2026, 11, 1) + minute * 60_000).toISOString();
   node = (name: string): Node => this.store.get('nodes', name) as Node;
   isCordoned = (name: string): boolean => this.node(name).spec?.unschedulable === true;
   versionOf = (name: string): number => this.versions.get(name) ?? 1;
   isRebooting = (name: string): boolean => (this.bootsAt.get(name) ?? -Infinity) > this.minute;
-  isUpdated = (name: string): boolean => this.versionOf(name) === this.target && !this.isRebooting(name);
+  isUpdated = (name: string): boolean =>
+    this.versionOf(name) === this.target && !this.isRebooting(name);
   wasUpdatedByPool = (name: string): boolean => this.updates.some(({ node }) => node === name);
   isDown = (name: string): boolean => this.isRebooting(name) || this.dead.has(name);
   isHealthy = (pod: ModelPod): boolean => pod.goneAt === undefined && pod.readyAt <= this.minute;
   podsOn = (name: string): ModelPod[] => this.pods.filter(({ node }) => node === name);
-  podsToDrain = (name: string): ModelPod[] => this.podsOn(name).filter(({ kind }) => kind !== 'DaemonSet');
-  healthy = (app: string): ModelPod[] => this.pods.filter((pod) => pod.app === app && this.isHealthy(pod));
+  podsToDrain = (name: string): ModelPod[] =>
+    this.podsOn(name).filter(({ kind }) => kind !== 'DaemonSet');
+  healthy = (app: string): ModelPod[] =>
+    this.pods.filter((pod) => pod.app === app && this.isHealthy(pod));
   currentBudgets = (): ModelBudget[] => this.budgets.filter(({ exists }) => exists?.() ?? true);
 
   at(minute: number, act: () => void): void {
@@ -133,14 +140,27 @@ export class World {
   }
 
   setCondition(name: string, type: string, status: string, reason: string): void {
-    this.store.patch('nodes', name, { status: { conditions: [{ type, status, reason, lastTransitionTime: this.time() }] } }, 'strategic');
+    this.store.patch(
+      'nodes',
+      name,
+      { status: { conditions: [{ type, status, reason, lastTransitionTime: this.time() }] } },
+      'strategic',
+    );
   }
 
   /** Before the rollout, a pod starts at its home. Later the scheduler decides. */
   createPod(template: PodTemplate, home: string, name?: string): ModelPod {
     const uid = `${template.app}-p${(this.created += 1)}`;
     const place = this.minute < 0 ? { node: home, readyAt: this.minute } : { readyAt: Infinity };
-    const pod = { ...template, ...place, name: name ?? uid, uid, home, role: 'replica', createdAt: this.minute };
+    const pod = {
+      ...template,
+      ...place,
+      name: name ?? uid,
+      uid,
+      home,
+      role: 'replica',
+      createdAt: this.minute,
+    };
     this.pods = [...this.pods, pod];
     return pod;
   }
@@ -157,22 +177,30 @@ export class World {
   statusOf(budget: ModelBudget) {
     const pods = this.pods.filter((pod) => covers(budget, pod));
     const { spec, scale: expectedPods = pods.length } = budget;
-    const desiredHealthy = 'minAvailable' in spec ? spec.minAvailable : expectedPods - spec.maxUnavailable;
+    const desiredHealthy =
+      'minAvailable' in spec ? spec.minAvailable : expectedPods - spec.maxUnavailable;
     const currentHealthy = pods.filter(this.isHealthy).length;
-    return { expectedPods, desiredHealthy, currentHealthy, disruptionsAllowed: Math.max(0, currentHealthy - desiredHealthy) };
+    return {
+      expectedPods,
+      desiredHealthy,
+      currentHealthy,
+      disruptionsAllowed: Math.max(0, currentHealthy - desiredHealthy),
+    };
   }
 
   /** Notes whether the budget is open, and returns the minute at which that last changed. */
   lastTransition(budget: ModelBudget): number {
     const isOpen = this.statusOf(budget).disruptionsAllowed > 0;
-    if (this.transitions.get(budget.name)?.isOpen !== isOpen) this.transitions.set(budget.name, { isOpen, at: this.minute });
+    if (this.transitions.get(budget.name)?.isOpen !== isOpen)
+      this.transitions.set(budget.name, { isOpen, at: this.minute });
     return this.transitions.get(budget.name)!.at;
   }
 
   evict(pod: ModelPod): EvictionOutcome {
     if (pod.goneAt !== undefined) return { outcome: 'accepted' };
     const code = this.webhooks.get(pod.app)?.(pod);
-    if (code !== undefined) return refusal(code, `admission webhook "${pod.app}.example" denied the request: not now`);
+    if (code !== undefined)
+      return refusal(code, `admission webhook "${pod.app}.example" denied the request: not now`);
     const budget = this.currentBudgets().find((each) => covers(each, pod));
     const isPending = pod.container?.trouble === 'stuck' || pod.container?.trouble === 'no-image';
     const status = budget && !isPending && this.statusOf(budget);
@@ -221,17 +249,23 @@ export class World {
 
   tick(): void {
     this.minute += 1;
-    for (const [name, at] of this.bootsAt) if (at === this.minute) this.setCondition(name, 'Ready', 'True', 'KubeletReady');
+    for (const [name, at] of this.bootsAt)
+      if (at === this.minute) this.setCondition(name, 'Ready', 'True', 'KubeletReady');
     this.pods = this.pods.filter(({ goneAt = Infinity }) => goneAt > this.minute);
     for (const reconcile of this.controllers) reconcile();
     for (const pod of this.pods) if (pod.node === undefined) this.schedule(pod);
     const budgets = this.currentBudgets();
-    for (const name of this.transitions.keys()) if (!budgets.some((each) => each.name === name)) this.transitions.delete(name);
+    for (const name of this.transitions.keys())
+      if (!budgets.some((each) => each.name === name)) this.transitions.delete(name);
     for (const budget of budgets) this.lastTransition(budget);
   }
 
   private register(name: string, minute: number): void {
-    this.store.create('nodes', { metadata: { name, labels: { 'kubernetes.io/hostname': name } }, spec: {} }, this.time(minute));
+    this.store.create(
+      'nodes',
+      { metadata: { name, labels: { 'kubernetes.io/hostname': name } }, spec: {} },
+      this.time(minute),
+    );
     this.setCondition(name, 'Ready', 'True', 'KubeletReady');
   }
 
@@ -240,11 +274,22 @@ export class World {
     const hasTaint = (name: string, effect: string): boolean =>
       this.node(name).spec?.taints?.some((each) => each.effect === effect) === true;
     const cost = (name: string): number =>
-      100 * Number(hasTaint(name, 'PreferNoSchedule')) + this.podsOn(name).filter(({ app }) => app === pod.app).length;
+      100 * Number(hasTaint(name, 'PreferNoSchedule')) +
+      this.podsOn(name).filter(({ app }) => app === pod.app).length;
     const [best] = (pod.tie ? [pod.home] : this.names)
-      .filter((name) => !this.isCordoned(name) && !this.isDown(name) && !hasTaint(name, 'NoSchedule'))
-      .filter((name) => !pod.isLarge || this.podsOn(name).filter(({ isLarge }) => isLarge).length < this.room)
+      .filter(
+        (name) => !this.isCordoned(name) && !this.isDown(name) && !hasTaint(name, 'NoSchedule'),
+      )
+      .filter(
+        (name) =>
+          !pod.isLarge || this.podsOn(name).filter(({ isLarge }) => isLarge).length < this.room,
+      )
       .sort((a, b) => cost(a) - cost(b));
-    if (best !== undefined) Object.assign(pod, { node: best, landedAt: this.minute, readyAt: this.minute + (pod.start ?? 1) });
+    if (best !== undefined)
+      Object.assign(pod, {
+        node: best,
+        landedAt: this.minute,
+        readyAt: this.minute + (pod.start ?? 1),
+      });
   }
 }

@@ -11,14 +11,19 @@ export class Hosts {
   private readonly world: World;
 
   constructor(world: World, policy: Policy, hasSecondPool: boolean) {
-    const specs = [rebootPool('reboot', policy), ...(hasSecondPool ? [rebootPool('firmware', {})] : [])];
-    const asks = (pool: string, name: string): boolean => (pool === 'reboot' ? this.waitingSince : this.askingSecondPool).has(name);
+    const specs = [
+      rebootPool('reboot', policy),
+      ...(hasSecondPool ? [rebootPool('firmware', {})] : []),
+    ];
+    const asks = (pool: string, name: string): boolean =>
+      (pool === 'reboot' ? this.waitingSince : this.askingSecondPool).has(name);
     this.world = world;
     this.pools = new InPlacePools(world, specs, asks);
   }
 
   installKernel(name: string): void {
-    if (!this.world.isUpdated(name) && !this.waitingSince.has(name)) this.waitingSince.set(name, this.world.minute);
+    if (!this.world.isUpdated(name) && !this.waitingSince.has(name))
+      this.waitingSince.set(name, this.world.minute);
   }
 
   /** Kubelets, agents and the controller act for one minute. */

@@ -26,7 +26,8 @@ export class YearJudge {
   private readonly hosts: Hosts;
   private readonly badKernels: ReadonlySet<number>;
   /** By node: since when it waits, and for how many minutes of those the newest kernel was a good one. */
-  private waits: ReadonlyMap<string, { readonly since: number; readonly minutes: number }> = new Map();
+  private waits: ReadonlyMap<string, { readonly since: number; readonly minutes: number }> =
+    new Map();
   private watchedAt = 0;
   private kernelsBefore: ReadonlyMap<string, number> = new Map();
 
@@ -44,7 +45,8 @@ export class YearJudge {
     for (const { record = '' } of plans.map(({ status }) => status))
       if (record.length > longestAllowedRecord) this.breach('the record does not grow', record);
     for (const [app, blame] of this.blamed) this.followBlame(app, blame);
-    for (const { poolStatus } of plans) this.noteBlame(poolStatus.needsPerson?.action?.workload?.split('/')[1]);
+    for (const { poolStatus } of plans)
+      this.noteBlame(poolStatus.needsPerson?.action?.workload?.split('/')[1]);
     this.kernelsBefore = new Map(world.versions);
   }
 
@@ -68,21 +70,29 @@ export class YearJudge {
   private noteBlame(app: string | undefined): void {
     if (!app?.startsWith('preview') || this.blamed.has(app)) return;
     const node = livePods(this.world, app)[0]?.node;
-    if (node !== undefined) this.blamed.set(app, { kernel: this.world.versionOf(node), lastPodAt: this.world.minute });
+    if (node !== undefined)
+      this.blamed.set(app, { kernel: this.world.versionOf(node), lastPodAt: this.world.minute });
   }
 
   private followBlame(app: string, blame: Blame): void {
     const { world } = this;
-    if (livePods(world, app).some(({ node }) => node !== undefined && world.versionOf(node) >= blame.kernel))
+    if (
+      livePods(world, app).some(
+        ({ node }) => node !== undefined && world.versionOf(node) >= blame.kernel,
+      )
+    )
       blame.lastPodAt = world.minute;
     for (const { node, version, minute } of world.updates.slice(-world.names.length)) {
       if (minute !== world.minute || (this.kernelsBefore.get(node) ?? 1) >= blame.kernel) continue;
-      if (version === blame.kernel) this.breach('the accused kernel stays stopped', `${node}, in spite of ${app}`);
-      if (minute < blame.lastPodAt + week) this.breach('a verdict outlasts its workload by a week', `${node}, in spite of ${app}`);
+      if (version === blame.kernel)
+        this.breach('the accused kernel stays stopped', `${node}, in spite of ${app}`);
+      if (minute < blame.lastPodAt + week)
+        this.breach('a verdict outlasts its workload by a week', `${node}, in spite of ${app}`);
     }
   }
 
   private breach(promise: string, detail: string): void {
-    if (!this.breaches.has(promise)) this.breaches.set(promise, `day ${Math.floor(this.world.minute / day)}: ${detail}`);
+    if (!this.breaches.has(promise))
+      this.breaches.set(promise, `day ${Math.floor(this.world.minute / day)}: ${detail}`);
   }
 }

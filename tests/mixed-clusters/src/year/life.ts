@@ -26,7 +26,9 @@ export class Life {
   private readonly specs: ReadonlyMap<string, Spec>;
   private readonly previews = new Set<() => void>();
   /** By application: what is wrong with it now. */
-  private readonly faults = new Map<string, (pod: ModelPod) => Trouble | undefined>([['legacy', () => 'crashes']]);
+  private readonly faults = new Map<string, (pod: ModelPod) => Trouble | undefined>([
+    ['legacy', () => 'crashes'],
+  ]);
 
   constructor(world: World, hosts: Hosts, calendar: Calendar, seed: number, weeks: number) {
     this.calendar = calendar;
@@ -62,13 +64,15 @@ export class Life {
   }
 
   private planWeek(start: number): void {
-    const someTime = (): number => start + this.pick(0, 1, 2, 3, 4, 5, 6) * day + this.pick(1, 7, 8, 9, 11, 14, 20) * hour;
+    const someTime = (): number =>
+      start + this.pick(0, 1, 2, 3, 4, 5, 6) * day + this.pick(1, 7, 8, 9, 11, 14, 20) * hour;
     const isOneInFour = (): boolean => this.pick(true, false, false, false);
     this.planKernel(start + day + 6 * hour);
     this.planRelease(someTime());
     this.planExtraNode(someTime());
     this.calendar.add(someTime(), () => this.hosts.pools.restartController());
-    for (let index = 0; index < 3; index += 1) this.planPreview(`preview${start / week}x${index}`, start + this.pick(2, 9, 14, 20) * hour);
+    for (let index = 0; index < 3; index += 1)
+      this.planPreview(`preview${start / week}x${index}`, start + this.pick(2, 9, 14, 20) * hour);
     if (isOneInFour()) this.planIncident(someTime());
     if (isOneInFour()) this.planOutage(someTime());
   }
@@ -77,7 +81,8 @@ export class Life {
   private planKernel(at: number): void {
     const { calendar, world, hosts } = this;
     calendar.add(at, () => (world.target += 1));
-    for (const name of this.lastingNodes) calendar.add(at + this.pick(0, 10, 30), () => hosts.installKernel(name));
+    for (const name of this.lastingNodes)
+      calendar.add(at + this.pick(0, 10, 30), () => hosts.installKernel(name));
     calendar.add(at + hour, () => world.names.forEach((name) => hosts.installKernel(name)));
   }
 
@@ -85,17 +90,25 @@ export class Life {
   private planRelease(at: number): void {
     const name = this.pick('shop', 'api');
     const spec = this.specs.get(name)!;
-    const switchRevision = () => (spec.revision = spec.revision === revisions.first ? revisions.next : revisions.first);
+    const switchRevision = () =>
+      (spec.revision = spec.revision === revisions.first ? revisions.next : revisions.first);
     this.calendar.add(at, switchRevision);
     if (this.pick(true, true, true, false)) return;
-    this.planFault(name, at, at + hour, ({ revision }) => (revision === spec.revision ? 'crashes' : undefined));
+    this.planFault(name, at, at + hour, ({ revision }) =>
+      revision === spec.revision ? 'crashes' : undefined,
+    );
     this.calendar.add(at + hour, switchRevision);
   }
 
   /** Something that an application needs is down. */
   private planIncident(at: number): void {
     const trouble = this.pick('crashes', 'unready');
-    this.planFault(this.pick('shop', 'api', 'wiki', 'mail'), at, at + this.pick(15, 45, 120), () => trouble);
+    this.planFault(
+      this.pick('shop', 'api', 'wiki', 'mail'),
+      at,
+      at + this.pick(15, 45, 120),
+      () => trouble,
+    );
   }
 
   private planOutage(at: number): void {
@@ -119,7 +132,11 @@ export class Life {
   private planPreview(name: string, at: number): void {
     const { calendar, world, pick } = this;
     const spec: Spec = { replicas: 1, revision: revisions.first, hasBudget: false };
-    const reconcile = deployment(world, { name, kind: 'Deployment', replicas: 1, home: 0, start: 1 }, spec);
+    const reconcile = deployment(
+      world,
+      { name, kind: 'Deployment', replicas: 1, home: 0, start: 1 },
+      spec,
+    );
     const end = at + pick(2, 3, 5) * day;
     calendar.add(at, () => this.previews.add(reconcile));
     calendar.add(end, () => {
@@ -130,16 +147,25 @@ export class Life {
     if (pick(true, true, true, true, true, false)) return;
     const from = at + pick(0, 11, 17, 22, 29, 40) * hour;
     const losesImage = pick(true, false);
-    const withoutImage = ({ createdAt }: ModelPod): Trouble | undefined => (createdAt >= from ? 'no-image' : undefined);
+    const withoutImage = ({ createdAt }: ModelPod): Trouble | undefined =>
+      createdAt >= from ? 'no-image' : undefined;
     this.planFault(name, from, end, losesImage ? withoutImage : () => 'crashes');
   }
 
-  private planFault(app: string, from: number, until: number, troubleOf: (pod: ModelPod) => Trouble | undefined): void {
+  private planFault(
+    app: string,
+    from: number,
+    until: number,
+    troubleOf: (pod: ModelPod) => Trouble | undefined,
+  ): void {
     this.calendar.add(from, () => this.faults.set(app, troubleOf));
     this.calendar.add(until, () => this.faults.delete(app));
   }
 
   private startNetwork(node: string): void {
-    Object.assign(this.world.createPod({ app: 'network', kind: 'DaemonSet' }, node), { node, readyAt: this.world.minute });
+    Object.assign(this.world.createPod({ app: 'network', kind: 'DaemonSet' }, node), {
+      node,
+      readyAt: this.world.minute,
+    });
   }
 }

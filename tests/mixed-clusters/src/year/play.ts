@@ -53,7 +53,8 @@ function clusterOf(seed: number, weeks: number, policy: Policy) {
   const life = new Life(world, hosts, calendar, seed, weeks);
   if (stops !== undefined) {
     life.afflict(stops.app.name, (pod) => stops.app.troubleOf(pod));
-    for (let at = 5 * day; at < weeks * week; at += week) calendar.add(at, () => life.replaceLostNodes());
+    for (let at = 5 * day; at < weeks * week; at += week)
+      calendar.add(at, () => life.replaceLostNodes());
   }
   return { world, calendar, hosts, stops };
 }
@@ -79,12 +80,17 @@ export function playYear(seed: number, weeks = 52): Year {
     judge.watch(plans);
     stops?.watch(status);
     stride = minutesBetweenPlans(world, plans, eventAt);
-    const said = plans.every(({ isComplete }) => isComplete) ? 'complete' : status.needsPerson?.cause;
-    if (said !== undefined && !events.at(-1)?.endsWith(said)) events.push(`day ${(next / day).toFixed(2)}: ${said}`);
+    const said = plans.every(({ isComplete }) => isComplete)
+      ? 'complete'
+      : status.needsPerson?.cause;
+    if (said !== undefined && !events.at(-1)?.endsWith(said))
+      events.push(`day ${(next / day).toFixed(2)}: ${said}`);
   }
   return {
     policy,
-    breaches: [...judge.breaches, ...(stops?.judge.breaches ?? [])].map(([promise, detail]) => `${promise}: broken in ${detail}`),
+    breaches: [...judge.breaches, ...(stops?.judge.breaches ?? [])].map(
+      ([promise, detail]) => `${promise}: broken in ${detail}`,
+    ),
     reboots: world.updates.length,
     stops: judge.blamed.size,
     verdicts: stops?.judge.verdicts ?? 0,

@@ -51,9 +51,16 @@ export class Stops {
       ordered: () => [],
     });
     this.stage = { world, calendar, app: this.app, judge: this.judge };
-    runApplication(world, { name: 'search', kind: 'Deployment', replicas: this.pick(1, 4, 8), home: 1, start: 1 });
+    runApplication(world, {
+      name: 'search',
+      kind: 'Deployment',
+      replicas: this.pick(1, 4, 8),
+      home: 1,
+      start: 1,
+    });
     // The last bad kernel leaves time for the wait that it causes.
-    for (let index = 0; index < weeks - 2; index += weeksBetweenBadKernels) this.app.badVersions.add(firstBadKernel + index);
+    for (let index = 0; index < weeks - 2; index += weeksBetweenBadKernels)
+      this.app.badVersions.add(firstBadKernel + index);
   }
 
   /** After each plan. The episode begins with the first call about a kernel. */
@@ -74,7 +81,11 @@ export class Stops {
 
   private begin(episode: (typeof episodes)[number], { wayBack }: PoolStatus): void {
     const { world, calendar } = this.stage;
-    this.judge.note(episode === 'the requests of a second pool' && !hasSecondPool(this.seed) ? 'the loss of the canary' : episode);
+    this.judge.note(
+      episode === 'the requests of a second pool' && !hasSecondPool(this.seed)
+        ? 'the loss of the canary'
+        : episode,
+    );
     switch (episode) {
       case 'a rescue that is undone':
         if (wayBack === undefined) return;
@@ -94,7 +105,9 @@ export class Stops {
   private schedule(happening: Happening): void {
     const { stage, pick } = this;
     const spell = { symptom: pick('crashes', 'crashes', 'unready'), minutes: pick(10, 45, 120) };
-    stage.calendar.add(stage.world.minute + pick(2, 9, 30) * hour, () => happen(stage, happening, spell));
+    stage.calendar.add(stage.world.minute + pick(2, 9, 30) * hour, () =>
+      happen(stage, happening, spell),
+    );
   }
 
   /** While the updated nodes are set aside, no ill node holds the second pool back. */

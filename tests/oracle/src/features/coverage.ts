@@ -16,9 +16,18 @@ export const namedFeatures = (answer: Answer | undefined): readonly Verdict[] =>
   subjects.flatMap(({ about, list }) => (answer?.[list] ?? []).map((name) => same(about, name)));
 
 /** One line for each predicate of a feature that no question made true. */
-export const unreached = ({ release }: Library, { counts }: Pick<Tally, 'counts'>): readonly string[] =>
+export const unreached = (
+  { release }: Library,
+  { counts }: Pick<Tally, 'counts'>,
+): readonly string[] =>
   subjects.flatMap(({ about, predicate }) =>
     forVersion(release)
-      .features.filter((feature) => feature[predicate] !== undefined && counts.get(about)?.has(feature.name) !== true)
-      .map(({ name }) => `  ${name} was never ${about}: teach src/features/pods.ts the fields that it reads`),
+      .features.filter(
+        (feature) =>
+          feature[predicate] !== undefined && counts.get(about)?.has(feature.name) !== true,
+      )
+      .map(
+        ({ name }) =>
+          `  ${name} was never ${about}: teach src/features/pods.ts the fields that it reads`,
+      ),
   );

@@ -10,7 +10,9 @@ export interface Library {
   readonly source: GoSource;
 }
 
-const { kubernetes } = JSON.parse(readFileSync(new URL('../../../../tools/upkeep/support.json', import.meta.url), 'utf8')) as {
+const { kubernetes } = JSON.parse(
+  readFileSync(new URL('../../../../tools/upkeep/support.json', import.meta.url), 'utf8'),
+) as {
   readonly kubernetes: readonly string[];
 };
 

@@ -29,5 +29,8 @@ export interface Timings {
 export const measuredLibrary = (): ((workload: Workload) => Timings) | undefined => {
   const program = buildGoProgram(newest.source);
   if (!program.ok) return undefined;
-  return (workload) => JSON.parse(program.run(JSON.stringify({ target: newest.target, ...workload }), ['measure'])) as Timings;
+  return (workload) =>
+    JSON.parse(
+      program.run(JSON.stringify({ target: newest.target, ...workload }), ['measure']),
+    ) as Timings;
 };

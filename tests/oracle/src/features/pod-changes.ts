@@ -31,12 +31,14 @@ const changeVolume: Change = (spec, random) => {
   if (all.length === 0) return;
   const index = random.below(all.length);
   const emptyDir = all[index]?.['emptyDir'];
-  if (emptyDir && random.chance(0.7)) all[index] = { ...all[index], emptyDir: { ...emptyDir, sizeLimit: amount(random) } };
+  if (emptyDir && random.chance(0.7))
+    all[index] = { ...all[index], emptyDir: { ...emptyDir, sizeLimit: amount(random) } };
   else all[index] = volume(random);
 };
 
 const dropSizeLimit: Change = (spec) => {
-  for (const { emptyDir } of members(spec, 'volumes')) if (emptyDir) Reflect.deleteProperty(emptyDir, 'sizeLimit');
+  for (const { emptyDir } of members(spec, 'volumes'))
+    if (emptyDir) Reflect.deleteProperty(emptyDir, 'sizeLimit');
 };
 
 const secureContainer: Change = (spec, random) => {
@@ -70,10 +72,36 @@ const replace: Change = (spec, random) => {
 };
 
 const changes: readonly Change[] = [
-  ...[resizePod, resizePod, resizeContainer('containers'), resizeContainer('containers'), resizeContainer('initContainers')],
-  ...[resizeContainer('initContainers'), changeRestartPolicy, changeVolume, changeVolume, changeVolume],
-  ...[drop('containers'), drop('initContainers'), add('containers'), add('initContainers'), nothing, replace],
-  ...[reverse('initContainers'), reverse('containers'), reverse('volumes'), drop('volumes'), add('volumes', volume), dropSizeLimit],
+  ...[
+    resizePod,
+    resizePod,
+    resizeContainer('containers'),
+    resizeContainer('containers'),
+    resizeContainer('initContainers'),
+  ],
+  ...[
+    resizeContainer('initContainers'),
+    changeRestartPolicy,
+    changeVolume,
+    changeVolume,
+    changeVolume,
+  ],
+  ...[
+    drop('containers'),
+    drop('initContainers'),
+    add('containers'),
+    add('initContainers'),
+    nothing,
+    replace,
+  ],
+  ...[
+    reverse('initContainers'),
+    reverse('containers'),
+    reverse('volumes'),
+    drop('volumes'),
+    add('volumes', volume),
+    dropSizeLimit,
+  ],
   ...[drop('ephemeralContainers'), secureContainer],
 ];
 

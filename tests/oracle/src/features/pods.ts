@@ -6,14 +6,44 @@ export interface RandomPod {
   readonly status: { readonly qosClass: string; readonly extraNodeAllocatableResources?: unknown };
 }
 
-const amountTexts = ['1', '1000m', '2', '0', '100m', '0.1', '1Gi', '1024Mi', '+1', '1.0', '1e3', '1k', '1E', '1n', '.5', '500m'];
-const amounts: readonly unknown[] = [...amountTexts, '12345678901234567890', '0.0000000001', 1, 2, 0, null];
+const amountTexts = [
+  '1',
+  '1000m',
+  '2',
+  '0',
+  '100m',
+  '0.1',
+  '1Gi',
+  '1024Mi',
+  '+1',
+  '1.0',
+  '1e3',
+  '1k',
+  '1E',
+  '1n',
+  '.5',
+  '500m',
+];
+const amounts: readonly unknown[] = [
+  ...amountTexts,
+  '12345678901234567890',
+  '0.0000000001',
+  1,
+  2,
+  0,
+  null,
+];
 
 /** A quantity in one of many spellings, some of them of the same amount. */
 export const amount = ({ pick }: Random): unknown => pick(amounts);
 
 const resourceAmounts = (random: Random): object =>
-  Object.fromEntries([...random.some(['cpu', 'memory'], 0.6), ...random.some(['pids', 'pid'], 0.15)].map((name) => [name, amount(random)]));
+  Object.fromEntries(
+    [...random.some(['cpu', 'memory'], 0.6), ...random.some(['pids', 'pid'], 0.15)].map((name) => [
+      name,
+      amount(random),
+    ]),
+  );
 
 const claims = [[], [{ name: 'a' }], [{ name: 'a', request: 'r' }], [{ name: 'b' }]];
 
@@ -30,9 +60,18 @@ const mount = (random: Random): object => ({
 });
 
 export const securityContext = (random: Random): object => ({
-  ...random.maybe(0.5, 'seccompProfile', () => random.pick([{ type: 'OCI' }, { type: 'oci' }, { type: 'RuntimeDefault' }, {}, null])),
+  ...random.maybe(0.5, 'seccompProfile', () =>
+    random.pick([{ type: 'OCI' }, { type: 'oci' }, { type: 'RuntimeDefault' }, {}, null]),
+  ),
   ...random.maybe(0.5, 'cgroupOptions', () =>
-    random.pick([{ mountMode: 'ReadWrite' }, { mountMode: 'ReadOnly' }, { mountMode: '' }, { mountMode: null }, {}, null]),
+    random.pick([
+      { mountMode: 'ReadWrite' },
+      { mountMode: 'ReadOnly' },
+      { mountMode: '' },
+      { mountMode: null },
+      {},
+      null,
+    ]),
   ),
 });
 
@@ -44,12 +83,19 @@ export const container = (random: Random): Record<string, unknown> => ({
   ...random.maybe(0.08, 'hostCgroupNamespace', () => random.pick([true, false, null])),
   ...random.maybe(0.3, 'restartPolicy', () => random.pick(['Always', 'Never', 'OnFailure', ''])),
   ...random.maybe(0.3, 'restartPolicyRules', () =>
-    random.list(2, () => ({ action: random.pick(['Restart', 'RestartAllContainers', 'restartAllContainers', '']) })),
+    random.list(2, () => ({
+      action: random.pick(['Restart', 'RestartAllContainers', 'restartAllContainers', '']),
+    })),
   ),
 });
 
 const projection = ({ pick }: Random): object =>
-  pick([...['MLDSA44', 'MLDSA65', 'MLDSA87', 'MLDSA', 'ED25519'].map((keyType) => ({ podCertificate: { keyType } })), { secret: {} }]);
+  pick([
+    ...['MLDSA44', 'MLDSA65', 'MLDSA87', 'MLDSA', 'ED25519'].map((keyType) => ({
+      podCertificate: { keyType },
+    })),
+    { secret: {} },
+  ]);
 
 const volumeSource = (random: Random): object => {
   const sizeLimit = random.maybe(0.8, 'sizeLimit', () => amount(random));
@@ -65,7 +111,10 @@ const volumeSource = (random: Random): object => {
   ]);
 };
 
-export const volume = (random: Random): Record<string, unknown> => ({ name: random.pick(['v', 'w']), ...volumeSource(random) });
+export const volume = (random: Random): Record<string, unknown> => ({
+  name: random.pick(['v', 'w']),
+  ...volumeSource(random),
+});
 
 export const podSpec = (random: Random): Record<string, unknown> => ({
   ...random.maybe(0.8, 'volumes', () => random.list(2, () => volume(random))),
@@ -83,6 +132,8 @@ export const podOf = (spec: Record<string, unknown>, random: Random): RandomPod 
   spec,
   status: {
     qosClass: random.pick(['Guaranteed', 'Guaranteed', 'Burstable', '']),
-    ...random.maybe(0.15, 'extraNodeAllocatableResources', () => random.pick([[{ containerName: 'a' }], [], null])),
+    ...random.maybe(0.15, 'extraNodeAllocatableResources', () =>
+      random.pick([[{ containerName: 'a' }], [], null]),
+    ),
   },
 });

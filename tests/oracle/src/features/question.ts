@@ -29,7 +29,11 @@ export interface Answer {
   readonly missingInOrder: readonly string[] | null;
   readonly update: readonly string[] | null;
   readonly updatePanic: boolean;
-  readonly ending: { readonly unreadable: boolean; readonly declared: boolean; readonly required: boolean } | null;
+  readonly ending: {
+    readonly unreadable: boolean;
+    readonly declared: boolean;
+    readonly required: boolean;
+  } | null;
 }
 
 const unknownName = 'Zzz';
@@ -40,7 +44,9 @@ export const ask =
   (random: Random): Question => {
     const { names, features } = forVersion(release);
     const gates = features.flatMap(({ requirements }) => requirements.featureGates);
-    const flags = features.flatMap(({ requirements }) => Object.keys(requirements.runtimeFeatures ?? {}));
+    const flags = features.flatMap(({ requirements }) =>
+      Object.keys(requirements.runtimeFeatures ?? {}),
+    );
     const spec = podSpec(random);
     const declared = [...random.some(names, 0.5), ...random.some([unknownName], 0.1)];
     return {
@@ -49,7 +55,11 @@ export const ask =
       oldPod: podOf(changed(spec, random), random),
       declared: random.chance(outOfOrder) ? declared.reverse() : declared,
       node: {
-        featureGates: Object.fromEntries(random.some([...new Set([...names, ...gates])], 0.5).map((name) => [name, random.chance(0.8)])),
+        featureGates: Object.fromEntries(
+          random
+            .some([...new Set([...names, ...gates])], 0.5)
+            .map((name) => [name, random.chance(0.8)]),
+        ),
         runtimeFeatures: Object.fromEntries(flags.map((flag) => [flag, random.chance(0.5)])),
         cpuManagerPolicy: random.pick(['none', 'static', '']),
       },

@@ -1,7 +1,22 @@
 import type { Random } from '../harness/random.js';
 
 const numbers = ['0', '1', '2', '10', '38', '01'];
-const preReleases = ['rc', 'alpha', 'beta', '1', '01', 'rc.1', 'rc.10', 'rc.2', 'alpha.2.39', 'a-b', '', '$', 'rc..1', '-'];
+const preReleases = [
+  'rc',
+  'alpha',
+  'beta',
+  '1',
+  '01',
+  'rc.1',
+  'rc.10',
+  'rc.2',
+  'alpha.2.39',
+  'a-b',
+  '',
+  '$',
+  'rc..1',
+  '-',
+];
 
 /** Something like a version: most can be read, and many differ only in what comes after the numbers. */
 export const versionText = ({ pick, chance }: Random): string => {

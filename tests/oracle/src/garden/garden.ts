@@ -8,7 +8,10 @@ import type { Outcome } from '../outcome.js';
 import { askGardener, withStandIn } from './stand-in.js';
 
 const apiVersion = 'core.gardener.cloud/v1beta1';
-const image = (version: string, minVersionForUpdate: string) => ({ version, inPlaceUpdates: { supported: true, minVersionForUpdate } });
+const image = (version: string, minVersionForUpdate: string) => ({
+  version,
+  inPlaceUpdates: { supported: true, minVersionForUpdate },
+});
 
 const cloudProfile: CloudProfile = {
   apiVersion,
@@ -16,8 +19,15 @@ const cloudProfile: CloudProfile = {
   metadata: { name: 'metal' },
   spec: {
     type: 'metal',
-    kubernetes: { versions: ['1.33.4', '1.34.1', '1.34.2', '1.35.0'].map((version) => ({ version })) },
-    machineImages: [{ name: 'os', versions: [image('10.1.0', '9.0.0'), image('11.2.0', '10.0.0'), image('12.0.0', '11.0.0')] }],
+    kubernetes: {
+      versions: ['1.33.4', '1.34.1', '1.34.2', '1.35.0'].map((version) => ({ version })),
+    },
+    machineImages: [
+      {
+        name: 'os',
+        versions: [image('10.1.0', '9.0.0'), image('11.2.0', '10.0.0'), image('12.0.0', '11.0.0')],
+      },
+    ],
     machineTypes: [{ name: 'large', cpu: '64', gpu: '0', memory: '512Gi' }],
     regions: [{ name: 'north' }],
   },
@@ -62,7 +72,11 @@ interface Case {
 }
 
 const cases: readonly Case[] = [
-  { title: 'the same manifest again', shoot: manifest(), prints: /No update is rolled out\. +false +true$/m },
+  {
+    title: 'the same manifest again',
+    shoot: manifest(),
+    prints: /No update is rolled out\. +false +true$/m,
+  },
   {
     title: 'the beginnings of versions',
     shoot: manifest({ version: '1.34' }, '11'),
@@ -74,10 +88,26 @@ const cases: readonly Case[] = [
     shoot: manifest(),
     prints: /true +true\n.*cpuManagerPolicy changes \(static to <unset>\)/s,
   },
-  { title: 'a skipped minor', shoot: manifest({ version: '1.35.0' }), prints: /spec\.kubernetes\.version: .*\(SERVER\)/ },
-  { title: 'a version that is not offered', shoot: manifest({ version: '1.34.9' }), prints: /spec\.kubernetes\.version: .*\(SERVER\)/ },
-  { title: 'an image out of reach', shoot: manifest({}, '12.0.0'), prints: /workers\[0\]\.machine\.image: .*\(SERVER\)/ },
-  { title: 'an image that does not exist', shoot: manifest({}, '13'), prints: /workers\[0\].*\(SERVER\)/ },
+  {
+    title: 'a skipped minor',
+    shoot: manifest({ version: '1.35.0' }),
+    prints: /spec\.kubernetes\.version: .*\(SERVER\)/,
+  },
+  {
+    title: 'a version that is not offered',
+    shoot: manifest({ version: '1.34.9' }),
+    prints: /spec\.kubernetes\.version: .*\(SERVER\)/,
+  },
+  {
+    title: 'an image out of reach',
+    shoot: manifest({}, '12.0.0'),
+    prints: /workers\[0\]\.machine\.image: .*\(SERVER\)/,
+  },
+  {
+    title: 'an image that does not exist',
+    shoot: manifest({}, '13'),
+    prints: /workers\[0\].*\(SERVER\)/,
+  },
   {
     title: 'a pool that is being updated',
     status: { inPlaceUpdates: { pendingWorkerUpdates: { autoInPlaceUpdate: ['a'] } } },
@@ -90,7 +120,13 @@ const cases: readonly Case[] = [
     prints: /networking\.type: .*\(SERVER\)/,
     needsServer: true,
   },
-  { title: 'a new Shoot', created: null, shoot: manifest(), prints: /The pool is created\. +false +true/, needsServer: true },
+  {
+    title: 'a new Shoot',
+    created: null,
+    shoot: manifest(),
+    prints: /The pool is created\. +false +true/,
+    needsServer: true,
+  },
 ];
 
 /** The Shoot as a garden holds it once it is scheduled. */
@@ -99,16 +135,33 @@ function store(program: string, { created = manifest(), status = {} }: Case): Sh
   const [code, body] = askGardener(program, { old: undefined, shoot: created, cloudProfile });
   if (code !== 200) throw new Error(`Gardener refuses the stored Shoot: ${JSON.stringify(body)}`);
   const shoot = body as Shoot;
-  const networking = { ...manifest().spec.networking, pods: '100.96.0.0/11', services: '100.64.0.0/13', ipFamilies: ['IPv4'] };
+  const networking = {
+    ...manifest().spec.networking,
+    pods: '100.96.0.0/11',
+    services: '100.64.0.0/13',
+    ipFamilies: ['IPv4'],
+  };
   const assigned = { networking, dns: { domain: 'shop.dev.example.com' } };
-  return { ...shoot, metadata: { ...shoot.metadata, resourceVersion: '1' }, spec: { ...shoot.spec, ...assigned }, status };
+  return {
+    ...shoot,
+    metadata: { ...shoot.metadata, resourceVersion: '1' },
+    spec: { ...shoot.spec, ...assigned },
+    status,
+  };
 }
 
 async function impact(...words: readonly string[]) {
   let printed = '';
   const output = { write: (text: string) => (printed += text) };
-  const code = await run(['impact', '-o', 'wide', ...words], { stdout: output, stderr: output, env: {} });
-  return { printed, verdict: `${code} ${printed.split('\n').filter((line) => !line.startsWith('note:'))[1]}` };
+  const code = await run(['impact', '-o', 'wide', ...words], {
+    stdout: output,
+    stderr: output,
+    env: {},
+  });
+  return {
+    printed,
+    verdict: `${code} ${printed.split('\n').filter((line) => !line.startsWith('note:'))[1]}`,
+  };
 }
 
 async function play(program: string, folder: string, each: Case): Promise<Outcome> {
@@ -129,11 +182,20 @@ async function play(program: string, folder: string, each: Case): Promise<Outcom
   });
   const offline = each.needsServer
     ? asked
-    : await impact('--new', changed, '--old', file('old.json', old), '--cloudprofile', file('profile.json', cloudProfile));
+    : await impact(
+        '--new',
+        changed,
+        '--old',
+        file('old.json', old),
+        '--cloudprofile',
+        file('profile.json', cloudProfile),
+      );
   const ok = each.prints.test(asked.printed) && offline.verdict === asked.verdict;
   return {
     ok,
-    lines: ok ? [`ok    impact -f: ${each.title}`] : [`WRONG impact -f: ${each.title}`, asked.printed, 'from files:', offline.printed],
+    lines: ok
+      ? [`ok    impact -f: ${each.title}`]
+      : [`WRONG impact -f: ${each.title}`, asked.printed, 'from files:', offline.printed],
   };
 }
 

@@ -1,6 +1,14 @@
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+} from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -18,7 +26,9 @@ export type GardenerProgram =
   | 'validation';
 
 /** The file of a program that was built, or one line that says why it was not. */
-export type Built = { readonly ok: true; readonly file: string } | { readonly ok: false; readonly reason: string };
+export type Built =
+  | { readonly ok: true; readonly file: string }
+  | { readonly ok: false; readonly reason: string };
 
 const sources = fileURLToPath(new URL('../../go/', import.meta.url));
 /** `auto` lets a Go from 1.21 on fetch the one that go.mod asks for. The control plane is built the same way, so both share what Go compiled. */
@@ -28,11 +38,19 @@ const environment = { GOTOOLCHAIN: 'auto', GOFLAGS: '', GOWORK: 'off', CGO_ENABL
 function programFolder(env: NodeJS.ProcessEnv = process.env): string {
   const hash = createHash('sha256');
   for (const module of ['gardener', 'protocol']) {
-    const files = readdirSync(`${sources}${module}`, { recursive: true, encoding: 'utf8' }).filter((file) => /\.(go|mod|sum)$/.test(file));
-    for (const file of files.sort()) hash.update(file).update(readFileSync(join(sources, module, file)));
+    const files = readdirSync(`${sources}${module}`, { recursive: true, encoding: 'utf8' }).filter(
+      (file) => /\.(go|mod|sum)$/.test(file),
+    );
+    for (const file of files.sort())
+      hash.update(file).update(readFileSync(join(sources, module, file)));
   }
   const caches = env['XDG_CACHE_HOME'] || join(homedir(), '.cache');
-  return join(caches, 'gardener-inplace', 'gardener', `${process.platform}-${process.arch}-${hash.digest('hex').slice(0, 12)}`);
+  return join(
+    caches,
+    'gardener-inplace',
+    'gardener',
+    `${process.platform}-${process.arch}-${hash.digest('hex').slice(0, 12)}`,
+  );
 }
 
 /** The release of a module that the programs are built with, for example `v1.155.2`. */
@@ -47,7 +65,10 @@ export function releaseOf(module: string): string {
  * Builds a program once per machine. The first one takes minutes, since it compiles Gardener and Kubernetes' libraries.
  * @param report told what is going to take long
  */
-export function buildGardenerProgram(name: GardenerProgram, report: (line: string) => void = () => undefined): Built {
+export function buildGardenerProgram(
+  name: GardenerProgram,
+  report: (line: string) => void = () => undefined,
+): Built {
   const folder = programFolder();
   const file = join(folder, name);
   if (existsSync(file)) return { ok: true, file };
@@ -60,8 +81,13 @@ export function buildGardenerProgram(name: GardenerProgram, report: (line: strin
     // gardener-node-agent's config file is named after its version.
     const flags = `-s -w -X k8s.io/component-base/version.gitVersion=${releaseOf('github.com/gardener/gardener')}`;
     const options = ['build', '-trimpath', '-ldflags', flags, '-o', `${draft}/`, `./${name}`];
-    const built = spawnSync('go', options, { cwd: `${sources}gardener`, encoding: 'utf8', env: { ...process.env, ...environment } });
-    if (built.status !== 0) return { ok: false, reason: `${name} can't be built: ${firstLine(built.stderr ?? '')}` };
+    const built = spawnSync('go', options, {
+      cwd: `${sources}gardener`,
+      encoding: 'utf8',
+      env: { ...process.env, ...environment },
+    });
+    if (built.status !== 0)
+      return { ok: false, reason: `${name} can't be built: ${firstLine(built.stderr ?? '')}` };
     // Whoever looks meanwhile finds the whole program or none.
     renameSync(join(draft, name), file);
     return { ok: true, file };

@@ -9,7 +9,11 @@ export interface Random {
   /** At most so many, each made anew. */
   list<T>(atMost: number, make: () => T): T[];
   /** The property with this probability, or no property. */
-  maybe<Name extends string, T>(probability: number, name: Name, make: () => T): Partial<Record<Name, T>>;
+  maybe<Name extends string, T>(
+    probability: number,
+    name: Name,
+    make: () => T,
+  ): Partial<Record<Name, T>>;
 }
 
 /** The 32-bit generator known as mulberry32: small, and every seed gives another sequence. */
@@ -38,6 +42,8 @@ export const createRandom = (seed: number): Random => {
     some: (choices, probability) => choices.filter(() => chance(probability)),
     list: (atMost, make) => Array.from({ length: below(atMost + 1) }, make),
     maybe: (probability, name, make) =>
-      chance(probability) ? ({ [name]: make() } as Partial<Record<typeof name, ReturnType<typeof make>>>) : {},
+      chance(probability)
+        ? ({ [name]: make() } as Partial<Record<typeof name, ReturnType<typeof make>>>)
+        : {},
   };
 };

@@ -2,7 +2,8 @@ import type { Example, Tally } from './tally.js';
 
 const longestExample = 3_000;
 
-const json = (value: unknown): string => (JSON.stringify(value) ?? 'undefined').slice(0, longestExample);
+const json = (value: unknown): string =>
+  (JSON.stringify(value) ?? 'undefined').slice(0, longestExample);
 
 const exampleLines = ({ about, ours, theirs, question }: Example): readonly string[] => [
   `  ${about} differs: ours ${json(ours)}, upstream ${json(theirs)}`,
@@ -16,7 +17,10 @@ const distribution = ({ counts }: Tally): readonly string[] => {
   return [...counts].flatMap(([about, answers]) =>
     [...answers]
       .sort(([a, some], [b, others]) => others - some || Number(a > b) - Number(a < b))
-      .map(([answer, count], index) => `  ${(index === 0 ? about : '').padEnd(width)} ${String(count).padStart(7)}  ${answer}`),
+      .map(
+        ([answer, count], index) =>
+          `  ${(index === 0 ? about : '').padEnd(width)} ${String(count).padStart(7)}  ${answer}`,
+      ),
   );
 };
 

@@ -35,7 +35,9 @@ export const runTrial = <Question, Answer>(
     questions.forEach((question, index) => {
       const envelope = answers[index] ?? { unreadable: 'no answer' };
       const verdicts =
-        envelope.unreadable === undefined ? judge(question, envelope) : [different('question', 'asked', envelope.unreadable)];
+        envelope.unreadable === undefined
+          ? judge(question, envelope)
+          : [different('question', 'asked', envelope.unreadable)];
       verdicts.forEach((verdict) => counter.add(verdict, question));
     });
   }

@@ -13,8 +13,15 @@ import { askNamespaced, askProfile, type Change } from './questions.js';
 
 function errorsOf({ profile, old, parent }: Change): readonly Complaint[] {
   const now = new Date();
-  if (parent === undefined) return validateCloudProfile(profile as unknown as CloudProfile, { now, old: old as unknown as CloudProfile });
-  const request = { profile, parent, old } as unknown as { profile: NamespacedCloudProfile; parent: CloudProfile };
+  if (parent === undefined)
+    return validateCloudProfile(profile as unknown as CloudProfile, {
+      now,
+      old: old as unknown as CloudProfile,
+    });
+  const request = { profile, parent, old } as unknown as {
+    profile: NamespacedCloudProfile;
+    parent: CloudProfile;
+  };
   return validateNamespacedCloudProfile(request, { now });
 }
 
@@ -24,27 +31,52 @@ const unknownArchitecture = /^NotSupported .*\.architectures\[\d+\]$/;
 
 /** Upstream gives the latest Kubernetes version no index. */
 function distinct(complaints: readonly Complaint[], hasCapabilities: boolean): readonly string[] {
-  const texts = written(complaints).map((each) => each.replace(/(Invalid spec\.kubernetes\.versions)\[\d+\](\.\w+)$/, '$1[]$2'));
+  const texts = written(complaints).map((each) =>
+    each.replace(/(Invalid spec\.kubernetes\.versions)\[\d+\](\.\w+)$/, '$1[]$2'),
+  );
   const lacksFlavor = (text: string): boolean =>
-    texts.includes(text.replace(/^Invalid (.*)\.architectures$/, 'Required $1.capabilityFlavors[0].architecture'));
-  const isDerived = (text: string): boolean => text.endsWith('.architectures') && text.startsWith('Invalid') && lacksFlavor(text);
+    texts.includes(
+      text.replace(
+        /^Invalid (.*)\.architectures$/,
+        'Required $1.capabilityFlavors[0].architecture',
+      ),
+    );
+  const isDerived = (text: string): boolean =>
+    text.endsWith('.architectures') && text.startsWith('Invalid') && lacksFlavor(text);
   return [
-    ...new Set(texts.filter((each) => !repetition.test(each) && !isDerived(each) && !(hasCapabilities && unknownArchitecture.test(each)))),
+    ...new Set(
+      texts.filter(
+        (each) =>
+          !repetition.test(each) &&
+          !isDerived(each) &&
+          !(hasCapabilities && unknownArchitecture.test(each)),
+      ),
+    ),
   ].sort();
 }
 
 /** The verdicts must be the same, and for a CloudProfile also the types and fields of the errors. */
-function judge(change: Change, { answer, panic }: Envelope<readonly Complaint[]>): readonly Verdict[] {
+function judge(
+  change: Change,
+  { answer, panic }: Envelope<readonly Complaint[]>,
+): readonly Verdict[] {
   const about = change.old === undefined ? 'creation' : 'update';
   const hasCapabilities = JSON.stringify(change.profile).includes('machineCapabilities');
   const ours = distinct(errorsOf(change), hasCapabilities);
   if (answer === undefined) return [different(about, ours, panic)];
-  const theirs = change.parent === undefined ? distinct(answer, hasCapabilities) : answer.map(({ field, detail }) => `${field} ${detail}`);
+  const theirs =
+    change.parent === undefined
+      ? distinct(answer, hasCapabilities)
+      : answer.map(({ field, detail }) => `${field} ${detail}`);
   const isSameVerdict = (ours.length === 0) === (answer.length === 0);
-  const verdict = compare(about, ours, isSameVerdict && change.parent !== undefined ? ours : theirs, ({ length }) =>
-    length === 0 ? 'allowed' : 'refused',
+  const verdict = compare(
+    about,
+    ours,
+    isSameVerdict && change.parent !== undefined ? ours : theirs,
+    ({ length }) => (length === 0 ? 'allowed' : 'refused'),
   );
-  if (verdict.kind === 'same' && isSameVerdict) return [verdict, ...ours.map((each) => same('refused', kindOf(each)))];
+  if (verdict.kind === 'same' && isSameVerdict)
+    return [verdict, ...ours.map((each) => same('refused', kindOf(each)))];
   return [
     ours.length > 0 && isBeyondOurNumbers(change.profile)
       ? explained(about, 'a number beyond 2^53 is refused')
@@ -56,16 +88,34 @@ function judge(change: Change, { answer, panic }: Envelope<readonly Complaint[]>
 export const profiles = ({ count, seed }: Effort): readonly Outcome[] => {
   const built = buildGardenerProgram('validation', (line) => console.error(line));
   if (!built.ok) return [{ ok: false, lines: [built.reason] }];
-  const [program, random] = [{ run: (input: string) => runProgram(built.file, input) }, createRandom(seed)];
+  const [program, random] = [
+    { run: (input: string) => runProgram(built.file, input) },
+    createRandom(seed),
+  ];
   const kinds = [
     ['CloudProfiles', 'cloudProfile', () => askProfile(random)],
-    ['NamespacedCloudProfiles', 'namespaced', () => askNamespaced(random, (change) => errorsOf(change).length === 0)],
+    [
+      'NamespacedCloudProfiles',
+      'namespaced',
+      () => askNamespaced(random, (change) => errorsOf(change).length === 0),
+    ],
   ] as const;
   return kinds.map(([what, part, ask]) => {
     const tally = runTrial<Record<string, Change>, readonly Complaint[]>(
-      { count, random, ask: () => ({ [part]: ask() }), judge: (question, envelope) => judge(question[part]!, envelope) },
+      {
+        count,
+        random,
+        ask: () => ({ [part]: ask() }),
+        judge: (question, envelope) => judge(question[part]!, envelope),
+      },
       program,
     );
-    return { ok: tally.differences === 0, lines: report(`gardener ${releaseOf('github.com/gardener/gardener')}: ${count} ${what}`, tally) };
+    return {
+      ok: tally.differences === 0,
+      lines: report(
+        `gardener ${releaseOf('github.com/gardener/gardener')}: ${count} ${what}`,
+        tally,
+      ),
+    };
   });
 };

@@ -27,7 +27,8 @@ export const valueAt = (root: unknown, ...path: readonly string[]): unknown =>
   path.reduce((parent, name) => (parent as Json | undefined)?.[name], root);
 
 /** For the server, these are the same when absent and when false or 0. */
-const zeroIsAbsent = /\/(minimum|maximum|allow|kubernetesVersion|enableAnonymousAuthentication|sshAccess\/enabled)$/;
+const zeroIsAbsent =
+  /\/(minimum|maximum|allow|kubernetesVersion|enableAnonymousAuthentication|sshAccess\/enabled)$/;
 
 /** The server respells durations and quantities. */
 function spelled(value: unknown, path: string): string {
@@ -39,7 +40,8 @@ function spelled(value: unknown, path: string): string {
 }
 
 function leaves(value: unknown, path: string): readonly string[] {
-  if (value === undefined || value === null || value === '' || (!value && zeroIsAbsent.test(path))) return [];
+  if (value === undefined || value === null || value === '' || (!value && zeroIsAbsent.test(path)))
+    return [];
   if (typeof value !== 'object') return [`${path}=${spelled(value, path)}`];
   return Object.entries(value).flatMap(([name, member]) => leaves(member, `${path}/${name}`));
 }

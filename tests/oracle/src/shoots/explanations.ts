@@ -23,29 +23,51 @@ interface Difference {
   readonly causes: readonly Complaint[];
 }
 
-const areEqual = (a: readonly string[], b: readonly string[]): boolean => a.join('\n') === b.join('\n');
+const areEqual = (a: readonly string[], b: readonly string[]): boolean =>
+  a.join('\n') === b.join('\n');
 
-const maskSizeOf = (shoot: unknown): unknown => valueAt(shoot, 'spec', 'kubernetes', 'kubeControllerManager', 'nodeCIDRMaskSize');
+const maskSizeOf = (shoot: unknown): unknown =>
+  valueAt(shoot, 'spec', 'kubernetes', 'kubeControllerManager', 'nodeCIDRMaskSize');
 
 /** Each picks the errors that may differ, on both sides, for a request like this one. */
 const exemptions: Readonly<Record<string, (error: string, difference: Difference) => boolean>> = {
   'upstream shuffles the operations of an update': (error, { request, ours, theirs }) => {
     const [, key] = /metadata\.annotations\[(.+)\]$/.exec(error) ?? [];
     const operations = key && valueAt(request.shoot, 'metadata', 'annotations', key);
-    const bothRefuse = [ours, theirs].every(({ errors }) => errors.some((each) => each.endsWith(`[${key}]`)));
-    return request.old !== undefined && typeof operations === 'string' && operations.includes(';') && bothRefuse;
+    const bothRefuse = [ours, theirs].every(({ errors }) =>
+      errors.some((each) => each.endsWith(`[${key}]`)),
+    );
+    return (
+      request.old !== undefined &&
+      typeof operations === 'string' &&
+      operations.includes(';') &&
+      bothRefuse
+    );
   },
   'upstream derives a negative nodeCIDRMaskSize from maxPods below 1': (error, { causes }) =>
     error.endsWith('.nodeCIDRMaskSize') &&
-    causes.some(({ field, detail }) => error.endsWith(field) && detail?.startsWith('Invalid value: -')),
+    causes.some(
+      ({ field, detail }) => error.endsWith(field) && detail?.startsWith('Invalid value: -'),
+    ),
   'the GKE formula adds a kubelet section without failSwapOn': (error, { request, ours }) => {
-    const pool = poolsOf(request.shoot)[Number(/^Forbidden spec\.provider\.workers\[(\d+)\]$/.exec(error)?.[1])];
-    return request.gkeFormula && pool !== undefined && !valueAt(pool, 'kubernetes', 'kubelet') && !ours.errors.includes(error);
+    const pool = poolsOf(request.shoot)[
+      Number(/^Forbidden spec\.provider\.workers\[(\d+)\]$/.exec(error)?.[1])
+    ];
+    return (
+      request.gkeFormula &&
+      pool !== undefined &&
+      !valueAt(pool, 'kubernetes', 'kubelet') &&
+      !ours.errors.includes(error)
+    );
   },
   'an omitted nodeCIDRMaskSize is kept, as with kubectl apply': (error, { request, causes }) =>
     error.endsWith('.nodeCIDRMaskSize') &&
     maskSizeOf(request.shoot) === undefined &&
-    causes.some(({ field, detail }) => (error.endsWith(field) && detail?.endsWith('immutable')) || detail?.includes('.NodeCIDRMaskSize: ')),
+    causes.some(
+      ({ field, detail }) =>
+        (error.endsWith(field) && detail?.endsWith('immutable')) ||
+        detail?.includes('.NodeCIDRMaskSize: '),
+    ),
 };
 
 /** The scope and the explanations of `npm run check -- oracle validation` apply here too. */
@@ -53,8 +75,10 @@ function explainValidation(difference: Difference): string | undefined {
   const { request, completed, ours, causes } = difference;
   let left = ours.step === 'validation' ? ours.errors : [];
   let right = written(causes.filter((each) => !isAboutEncryption(each))).filter(isInScope);
-  if (areEqual(left, right)) return `refused ${right.length === 0 ? 'only' : 'also'} for a field that we do not check`;
-  const asStatic = () => explainDifference(left, right, { old: request.old ?? {}, current: completed, answer: causes });
+  if (areEqual(left, right))
+    return `refused ${right.length === 0 ? 'only' : 'also'} for a field that we do not check`;
+  const asStatic = () =>
+    explainDifference(left, right, { old: request.old ?? {}, current: completed, answer: causes });
   const known = asStatic();
   if (known) return known;
   for (const [mark, isExempt] of Object.entries(exemptions)) {
@@ -71,18 +95,24 @@ function explainMutation({ ours, theirs }: Difference): string | undefined {
   const stoppedAtPool = theirs.errors.some((each) => each.endsWith('].kubernetes.version'));
   const comesLater = (error: string): boolean =>
     error.endsWith('.machine.type') || (stoppedAtPool && error.endsWith('].kubernetes.version'));
-  const isSuperset = theirs.step === 'mutation' && theirs.errors.every((each) => ours.errors.includes(each));
-  return isSuperset && more.every(comesLater) ? 'upstream stops filling in defaults sooner' : undefined;
+  const isSuperset =
+    theirs.step === 'mutation' && theirs.errors.every((each) => ours.errors.includes(each));
+  return isSuperset && more.every(comesLater)
+    ? 'upstream stops filling in defaults sooner'
+    : undefined;
 }
 
 const fieldOf = (error: string): string => error.slice(error.indexOf(' ') + 1);
 
 function explainStructure({ request, ours, theirs }: Difference): string | undefined {
-  const lacksNumber = (error: string): boolean => valueAt(request.shoot, ...fieldOf(error).split(/[.[\]]+/)) === 'Mi';
+  const lacksNumber = (error: string): boolean =>
+    valueAt(request.shoot, ...fieldOf(error).split(/[.[\]]+/)) === 'Mi';
   if (ours.errors.every(lacksNumber)) return 'upstream reads a unit without a number as 0';
   const fields = theirs.errors.map(fieldOf);
   // Upstream does not validate after a refused mutation.
-  const agree = theirs.step === 'mutation' || ours.errors.every((error) => lacksNumber(error) || fields.includes(fieldOf(error)));
+  const agree =
+    theirs.step === 'mutation' ||
+    ours.errors.every((error) => lacksNumber(error) || fields.includes(fieldOf(error)));
   return agree ? 'both refuse, we already for the structure' : undefined;
 }
 
@@ -93,11 +123,20 @@ export function explainRefusal(difference: Difference): string | undefined {
   if (ours.step === 'mutation') return explainMutation(difference);
   if (theirs.step === 'validation') return explainValidation(difference);
   const spec = difference.completed['spec'];
-  const hasRedundant = valueAt(spec, 'addons') || valueAt(spec, 'kubernetes', 'kubeAPIServer', 'enableAnonymousAuthentication') === false;
-  if (ours.step === 'admission' && difference.hasSameSpec && hasRedundant) return 'upstream drops a redundant setting and sees no change';
-  const errors = ours.step === undefined && theirs.step === 'admission' ? errorsIfChanged() : undefined;
-  const isMigrating = areEqual(theirs.errors, ['Forbidden spec']) && ours.step !== 'validation' && difference.hasSameSpec;
-  const isRespelled = isMigrating || (difference.hasSameSpec && errors !== undefined && areEqual(errors, theirs.errors));
+  const hasRedundant =
+    valueAt(spec, 'addons') ||
+    valueAt(spec, 'kubernetes', 'kubeAPIServer', 'enableAnonymousAuthentication') === false;
+  if (ours.step === 'admission' && difference.hasSameSpec && hasRedundant)
+    return 'upstream drops a redundant setting and sees no change';
+  const errors =
+    ours.step === undefined && theirs.step === 'admission' ? errorsIfChanged() : undefined;
+  const isMigrating =
+    areEqual(theirs.errors, ['Forbidden spec']) &&
+    ours.step !== 'validation' &&
+    difference.hasSameSpec;
+  const isRespelled =
+    isMigrating ||
+    (difference.hasSameSpec && errors !== undefined && areEqual(errors, theirs.errors));
   return isRespelled ? 'upstream takes another spelling for a change' : undefined;
 }
 
@@ -107,7 +146,8 @@ export function explainCrash({ request, completed, ours }: Difference): string |
     const types = listAt(profile, 'machineTypes').map(({ name }) => name);
     if (pools.some((pool) => !types.includes(valueAt(pool, 'machine', 'type'))))
       return 'upstream crashes on capabilities of a withdrawn machine type';
-    if (pools.some((pool) => !valueAt(pool, 'machine', 'image'))) return 'upstream crashes on capabilities without an image';
+    if (pools.some((pool) => !valueAt(pool, 'machine', 'image')))
+      return 'upstream crashes on capabilities without an image';
   }
   if (ours.step === undefined) return undefined;
   if (request.old && pools.length === 0) return 'upstream crashes when the last pool is removed';

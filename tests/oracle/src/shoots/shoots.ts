@@ -12,7 +12,10 @@ export function shoots({ count, seed }: Effort): readonly Outcome[] {
   const built = buildGardenerProgram('validation', (line) => console.error(line));
   if (!built.ok) return [{ ok: false, lines: [built.reason] }];
   const program = { run: (input: string) => runProgram(built.file, input) };
-  const tally = runTrial({ count, random: createRandom(seed), ask: askServer, judge: judgeRequest }, program);
+  const tally = runTrial(
+    { count, random: createRandom(seed), ask: askServer, judge: judgeRequest },
+    program,
+  );
   const title = `shoots against the API server of gardener ${releaseOf('github.com/gardener/gardener')}: ${count} requests`;
   return [{ ok: tally.differences === 0, lines: report(title, tally) }];
 }

@@ -4,7 +4,8 @@ import { kubelet, strategies, volume } from '../validation/pools.js';
 import { status } from '../validation/shoots.js';
 import { imageNames, imageVersions, kubernetesVersions } from './profiles.js';
 
-export const poolsOf = (shoot: Json): Json[] => listAt(objectAt(shoot, 'spec', 'provider'), 'workers');
+export const poolsOf = (shoot: Json): Json[] =>
+  listAt(objectAt(shoot, 'spec', 'provider'), 'workers');
 
 export const cri = (random: Random): Json => ({
   name: 'containerd',
@@ -21,7 +22,10 @@ export const kubeletSettings = (random: Random): Json => ({
 
 export function validPool(name: string, controlPlaneVersion: unknown, random: Random): Json {
   const type = random.pick(['small', 'large', 'large', 'large', 'arm']);
-  const notNewer = kubernetesVersions.slice(0, Math.max(0, kubernetesVersions.indexOf(String(controlPlaneVersion))) + 1);
+  const notNewer = kubernetesVersions.slice(
+    0,
+    Math.max(0, kubernetesVersions.indexOf(String(controlPlaneVersion))) + 1,
+  );
   return {
     name,
     minimum: 1,
@@ -48,12 +52,16 @@ export function validPool(name: string, controlPlaneVersion: unknown, random: Ra
 
 function makeSelfHosted(shoot: Json, random: Random): void {
   const isUnmanaged = random.chance(0.6);
-  Object.assign(objectAt(shoot, 'metadata'), { namespace: 'garden', labels: { 'shoot.gardener.cloud/self-hosted': 'true' } });
+  Object.assign(objectAt(shoot, 'metadata'), {
+    namespace: 'garden',
+    labels: { 'shoot.gardener.cloud/self-hosted': 'true' },
+  });
   if (isUnmanaged) put(objectAt(shoot, 'spec'), 'credentialsBindingName', undefined);
   poolsOf(shoot).forEach((pool, index) => {
     Object.assign(pool, { zones: ['z1'] }, index === 0 && { controlPlane: {}, maximum: 1 });
     if (isUnmanaged) put(pool, 'updateStrategy', undefined);
-    if (isUnmanaged && random.chance(0.5)) put(objectAt(pool, 'machine', 'image'), 'version', undefined);
+    if (isUnmanaged && random.chance(0.5))
+      put(objectAt(pool, 'machine', 'image'), 'version', undefined);
   });
 }
 
@@ -68,14 +76,20 @@ export function validManifest(random: Random): Json {
     spec: {
       cloudProfile: { name: 'metal', kind: 'CloudProfile' },
       region: 'somewhere',
-      ...(names.length > 0 && { credentialsBindingName: 'credentials', networking: { type: 'calico' } }),
+      ...(names.length > 0 && {
+        credentialsBindingName: 'credentials',
+        networking: { type: 'calico' },
+      }),
       // The server would draw a new window at random for each Shoot that it decodes.
       maintenance: {
         timeWindow: { begin: '220000+0100', end: '230000+0100' },
         ...random.maybe(0.3, 'autoUpdate', () => ({ kubernetesVersion: random.chance(0.5) })),
         ...random.maybe(0.1, 'confineSpecUpdateRollout', () => true),
       },
-      kubernetes: { version, ...random.maybe(names.length > 0 ? 0.4 : 0, 'kubelet', () => kubeletSettings(random)) },
+      kubernetes: {
+        version,
+        ...random.maybe(names.length > 0 ? 0.4 : 0, 'kubelet', () => kubeletSettings(random)),
+      },
       provider: { type: 'local', workers: names.map((name) => validPool(name, version, random)) },
     },
   };
@@ -89,7 +103,12 @@ export function stored(manifest: Json, gkeFormula: boolean, random: Random): Jso
   const pools = poolsOf(shoot);
   for (const holder of gkeFormula || pools.length === 0 ? pools : [objectAt(shoot, 'spec')]) {
     const settings = objectAt(holder, 'kubernetes', 'kubelet');
-    settings['kubeReserved'] = { cpu: '80m', memory: '1Gi', pid: '20k', ...objectAt(settings, 'kubeReserved') };
+    settings['kubeReserved'] = {
+      cpu: '80m',
+      memory: '1Gi',
+      pid: '20k',
+      ...objectAt(settings, 'kubeReserved'),
+    };
   }
   Object.assign(
     objectAt(shoot, 'metadata'),
@@ -97,6 +116,8 @@ export function stored(manifest: Json, gkeFormula: boolean, random: Random): Jso
     random.maybe(0.02, 'deletionTimestamp', () => '2026-01-01T00:00:00Z'),
   );
   const names = pools.map(({ name }) => String(name));
-  const healthy = { lastOperation: { type: 'Reconcile', state: random.chance(0.05) ? 'Failed' : 'Succeeded' } };
+  const healthy = {
+    lastOperation: { type: 'Reconcile', state: random.chance(0.05) ? 'Failed' : 'Succeeded' },
+  };
   return { ...shoot, status: { ...status(names, random), ...(random.chance(0.85) && healthy) } };
 }

@@ -14,12 +14,15 @@ interface Feature {
 export interface FeatureHistory {
   /** Of control planes, in ascending order. */
   readonly minors: readonly number[];
-  readonly tables: Readonly<Record<'featureGates' | 'admissionPlugins' | 'apis', readonly Feature[]>>;
+  readonly tables: Readonly<
+    Record<'featureGates' | 'admissionPlugins' | 'apis', readonly Feature[]>
+  >;
 }
 
 const featuresIn = (source: string): readonly Feature[] =>
   [...source.matchAll(/^\s+"([^"]+)":\s+(\{.*\}),/gm)].map(([, name = '', facts = '']) => {
-    const minor = (event: string): number => Number(new RegExp(`${event}InVersion: "1\\.(\\d+)`).exec(facts)?.[1] ?? 0);
+    const minor = (event: string): number =>
+      Number(new RegExp(`${event}InVersion: "1\\.(\\d+)`).exec(facts)?.[1] ?? 0);
     return {
       name,
       added: minor('Added'),
@@ -37,9 +40,14 @@ export function readFeatureHistory(): FeatureHistory {
     encoding: 'utf8',
   });
   const read = (file: string): string =>
-    readFileSync(join((JSON.parse(module) as { Dir: string }).Dir, 'pkg/utils/validation', file), 'utf8');
+    readFileSync(
+      join((JSON.parse(module) as { Dir: string }).Dir, 'pkg/utils/validation', file),
+      'utf8',
+    );
   return {
-    minors: [...read('kubernetesversion/version.go').matchAll(/^\s+"1\.(\d+)",/gm)].map(([, minor]) => Number(minor)),
+    minors: [...read('kubernetesversion/version.go').matchAll(/^\s+"1\.(\d+)",/gm)].map(
+      ([, minor]) => Number(minor),
+    ),
     tables: {
       featureGates: featuresIn(read('features/featuregates.go')),
       admissionPlugins: featuresIn(read('admissionplugins/admissionplugins.go')),
@@ -49,16 +57,25 @@ export function readFeatureHistory(): FeatureHistory {
 }
 
 /** A pool may be three minors behind its control plane. */
-const knownMinors = ({ minors }: FeatureHistory) => ({ oldest: Math.min(...minors) - 3, newest: Math.max(...minors) });
+const knownMinors = ({ minors }: FeatureHistory) => ({
+  oldest: Math.min(...minors) - 3,
+  newest: Math.max(...minors),
+});
 
 /** One row for all names with the same history. Names that every known minor accepts with any value are left out. */
 function rowsOf(features: readonly Feature[], oldest: number): readonly string[] {
   const rows = new Map<string, string[]>();
   for (const { name, added, removed, locked, lockedTo } of features) {
-    const history = [added > oldest ? added : 0, removed, ...(locked > 0 ? [locked, lockedTo] : [])].join(', ');
+    const history = [
+      added > oldest ? added : 0,
+      removed,
+      ...(locked > 0 ? [locked, lockedTo] : []),
+    ].join(', ');
     if (history !== '0, 0') rows.set(history, [...(rows.get(history) ?? []), name]);
   }
-  return [...rows].sort(([a], [b]) => (a < b ? -1 : 1)).map(([history, names]) => `  ['${names.sort().join(' ')}', ${history}],`);
+  return [...rows]
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([history, names]) => `  ['${names.sort().join(' ')}', ${history}],`);
 }
 
 /** The module that the rules V-SHOOT-54 and 63 read. */
@@ -82,7 +99,9 @@ export function renderFeatureHistory(history: FeatureHistory, release: string): 
     '/** The other known names. */',
     'export const alwaysSupported = {',
     ...Object.entries(history.tables).map(([table, features]) => {
-      const names = features.filter((feature) => rowsOf([feature], oldest).length === 0).map(({ name }) => name);
+      const names = features
+        .filter((feature) => rowsOf([feature], oldest).length === 0)
+        .map(({ name }) => name);
       return `  ${table}: '${names.sort().join(' ')}',`;
     }),
     '};',

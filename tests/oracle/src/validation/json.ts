@@ -1,7 +1,8 @@
 /** An object that a generator builds up and changes. */
 export type Json = { [name: string]: unknown };
 
-export const isObject = (value: unknown): value is Json => typeof value === 'object' && value !== null && !Array.isArray(value);
+export const isObject = (value: unknown): value is Json =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** The object at a place, or a new one put there. */
 export const objectAt = (parent: Json, ...names: readonly string[]): Json => {

@@ -16,7 +16,11 @@ export interface CreationQuestion {
 }
 
 export interface VersionQuestion {
-  readonly versions: { readonly left: string; readonly operator: VersionOperator; readonly right: string };
+  readonly versions: {
+    readonly left: string;
+    readonly operator: VersionOperator;
+    readonly right: string;
+  };
 }
 
 const anyShoot = (random: Random, history?: FeatureHistory): Json =>
@@ -25,7 +29,8 @@ const anyShoot = (random: Random, history?: FeatureHistory): Json =>
 /** An update of a Shoot; one in twenty is in deletion. */
 export const askShoot = (random: Random, history?: FeatureHistory): ShootQuestion => {
   const old = anyShoot(random, history);
-  if (random.chance(0.05)) put(objectAt(old, 'metadata'), 'deletionTimestamp', '2026-01-01T00:00:00Z');
+  if (random.chance(0.05))
+    put(objectAt(old, 'metadata'), 'deletionTimestamp', '2026-01-01T00:00:00Z');
   const current = changed(old, random);
   if (random.chance(0.4)) withSettings(current, random, history?.tables);
   setDefaulted([old, current], random);
@@ -42,5 +47,11 @@ const operators: readonly VersionOperator[] = ['<', '<=', '>', '>=', '='];
 
 export const askVersions = (random: Random): VersionQuestion => {
   const left = anyVersion(random);
-  return { versions: { left, operator: random.pick(operators), right: random.chance(0.1) ? left : anyVersion(random) } };
+  return {
+    versions: {
+      left,
+      operator: random.pick(operators),
+      right: random.chance(0.1) ? left : anyVersion(random),
+    },
+  };
 };

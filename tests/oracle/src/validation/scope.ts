@@ -12,7 +12,10 @@ const pool = 'spec\\.provider\\.workers\\[\\d+\\]';
  * another type; that is left out.
  */
 const scope: readonly (readonly [types: string, field: string])[] = [
-  ['NotSupported|Forbidden|Required|Invalid|Duplicate', 'metadata\\.annotations(\\[(maintenance\\.)?gardener\\.cloud/operation\\])?'],
+  [
+    'NotSupported|Forbidden|Required|Invalid|Duplicate',
+    'metadata\\.annotations(\\[(maintenance\\.)?gardener\\.cloud/operation\\])?',
+  ],
   ['Forbidden', 'spec'],
   ['Invalid', 'spec\\.kubernetes\\.kube\\w+\\.(featureGates|admissionPlugins|runtimeConfig).+'],
   ['Invalid|Forbidden', 'spec\\.kubernetes\\.version'],
@@ -22,9 +25,18 @@ const scope: readonly (readonly [types: string, field: string])[] = [
   ['Invalid', `${pool}\\.controlPlane\\.backup(\\.provider|\\.region)?`],
   ['\\w+', 'spec\\.kubernetes\\.kubelet.*'],
   ['\\w+', 'spec\\.maintenance\\.auto.*'],
-  ['Invalid', '(metadata\\.namespace|spec\\.(seedName|secretBindingName|kubernetes\\.kubeControllerManager\\.nodeCIDRMaskSize))'],
-  ['Forbidden', 'spec\\.(addons|hibernation|systemComponents|cloudProfileName|\\w+BindingName|dns\\.providers\\[\\d+\\]\\.secretName)'],
-  ['Forbidden', 'spec\\.kubernetes\\.(kubeAPIServer|kubeProxy|kubeScheduler|clusterAutoscaler\\.|kubeControllerManager\\.featureGates).*'],
+  [
+    'Invalid',
+    '(metadata\\.namespace|spec\\.(seedName|secretBindingName|kubernetes\\.kubeControllerManager\\.nodeCIDRMaskSize))',
+  ],
+  [
+    'Forbidden',
+    'spec\\.(addons|hibernation|systemComponents|cloudProfileName|\\w+BindingName|dns\\.providers\\[\\d+\\]\\.secretName)',
+  ],
+  [
+    'Forbidden',
+    'spec\\.kubernetes\\.(kubeAPIServer|kubeProxy|kubeScheduler|clusterAutoscaler\\.|kubeControllerManager\\.featureGates).*',
+  ],
 ];
 
 const patterns = scope.map(([types, field]) => new RegExp(`^(${types}) ${field}$`, 's'));
@@ -46,7 +58,8 @@ const short = (type: string): string => types[type] ?? type;
 export const written = (complaints: readonly Complaint[]): readonly string[] =>
   complaints.map(({ type, field }) => `${short(type)} ${field}`).sort();
 
-export const isInScope = (complaint: string): boolean => patterns.some((pattern) => pattern.test(complaint));
+export const isInScope = (complaint: string): boolean =>
+  patterns.some((pattern) => pattern.test(complaint));
 
 /** Encryption at rest is ours only where a rotation locks it. Its other errors share type and field with ours. */
 export const isAboutEncryption = ({ field, detail = '' }: Complaint): boolean =>

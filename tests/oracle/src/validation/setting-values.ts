@@ -19,36 +19,96 @@ const each = (prefix: string, fields: string, values: readonly unknown[]): Value
 
 const counts = [-2, -1, 0, 1, 2, 3, 99, 100, 101];
 const flags = [true, false];
-const durations = ['0', '0s', '-0s', '-1ms', '-1s', '29s', '30s', '1h30m', '90m', '4h', '4h0m1s', '1.5h'];
-const quantities = ['0', '-0', '-1m', '100m', '1Gi', '1024Mi', '-1Gi', '1e3', '1.5Gi', ' 1Gi', 'Mi', 2, -2];
-const thresholds = [...quantities.map(String), ...'|0%|5%|005%|100%|101%|5.5%|-5%|%|1GB|1K|1 Gi|.|-|+1|1.|Pi|E|1e'.split('|')];
-const names = ['a', 'data', 'a-1', '1', '', 'A', '-a', 'a-', 'a_b', 'a.b', 'ä', ...[15, 16, 64].map((length) => 'n'.repeat(length))];
+const durations = [
+  '0',
+  '0s',
+  '-0s',
+  '-1ms',
+  '-1s',
+  '29s',
+  '30s',
+  '1h30m',
+  '90m',
+  '4h',
+  '4h0m1s',
+  '1.5h',
+];
+const quantities = [
+  '0',
+  '-0',
+  '-1m',
+  '100m',
+  '1Gi',
+  '1024Mi',
+  '-1Gi',
+  '1e3',
+  '1.5Gi',
+  ' 1Gi',
+  'Mi',
+  2,
+  -2,
+];
+const thresholds = [
+  ...quantities.map(String),
+  ...'|0%|5%|005%|100%|101%|5.5%|-5%|%|1GB|1K|1 Gi|.|-|+1|1.|Pi|E|1e'.split('|'),
+];
+const names = [
+  'a',
+  'data',
+  'a-1',
+  '1',
+  '',
+  'A',
+  '-a',
+  'a-',
+  'a_b',
+  'a.b',
+  'ä',
+  ...[15, 16, 64].map((length) => 'n'.repeat(length)),
+];
 const labelValues = [...names, 'a b', '_a', 'a.', 'a\n', 'n'.repeat(63)];
 const keys = [
   ...labelValues,
-  ...'example.com/a Example.com/a a--b.c/A a-.b/c a..b/c /a a/ a/b/c node.gardener.cloud/critical-components-not-ready'.split(' '),
+  ...'example.com/a Example.com/a a--b.c/A a-.b/c a..b/c /a a/ a/b/c node.gardener.cloud/critical-components-not-ready'.split(
+    ' ',
+  ),
   ...[253, 254].map((length) => `${'n'.repeat(length)}/a`),
 ];
 const maps = [...keys.map((key) => ({ [key]: 'a' })), ...labelValues.map((tier) => ({ tier }))];
-const sysctls = [...keys, ...'net.*.a net.* -net.a _a.b a._b a./b.c'.split(' '), 'n'.repeat(255), `${'a.'.repeat(2043)}a`].flatMap(
-  (key) => [{ [key]: '1' }, { [key]: '' }],
-);
+const sysctls = [
+  ...keys,
+  ...'net.*.a net.* -net.a _a.b a._b a./b.c'.split(' '),
+  'n'.repeat(255),
+  `${'a.'.repeat(2043)}a`,
+].flatMap((key) => [{ [key]: '1' }, { [key]: '' }]);
 const taint = { key: 'a', effect: 'NoSchedule' };
 const volume = { name: 'data', size: '10Gi' };
-const signals = 'memoryAvailable imageFSAvailable imageFSInodesFree nodeFSAvailable nodeFSInodesFree';
+const signals =
+  'memoryAvailable imageFSAvailable imageFSInodesFree nodeFSAvailable nodeFSInodesFree';
 const images =
-  '|a|A|a/b|A.com/b|a.com/B|a:5000/b|a:5000|a/b:1|a/*|/*|*|a*|a/*/b| a/*|a |a//b|a_b/c|a__b|a___b|a--b|a..b|[::1]:5/a|a/'.split('|');
+  '|a|A|a/b|A.com/b|a.com/B|a:5000/b|a:5000|a/b:1|a/*|/*|*|a*|a/*/b| a/*|a |a//b|a_b/c|a__b|a___b|a--b|a..b|[::1]:5/a|a/'.split(
+    '|',
+  );
 
 export const poolValues: Values = {
   ...each('', 'name kubeletDataVolumeName volume.name', names),
   ...each('', 'minimum maximum priority', counts),
   ...each('', 'labels annotations', maps),
-  zones: [['z1'], ['z1', 'z1'], ['z1', 'z2', 'z3'], ['z3', 'z2', 'z1'], ['z1', 'z2', 'z3', 'z4', 'z5']],
+  zones: [
+    ['z1'],
+    ['z1', 'z1'],
+    ['z1', 'z2', 'z3'],
+    ['z3', 'z2', 'z1'],
+    ['z1', 'z2', 'z3', 'z4', 'z5'],
+  ],
   systemComponents: [{}, { allow: true }, { allow: false }],
   taints: [
     ...keys.map((key) => [{ ...taint, key }]),
     ...labelValues.map((value) => [{ ...taint, value }]),
-    ...['', 'NoSchedule', 'PreferNoSchedule', 'NoExecute', 'noSchedule'].map((effect) => [taint, { ...taint, effect }]),
+    ...['', 'NoSchedule', 'PreferNoSchedule', 'NoExecute', 'noSchedule'].map((effect) => [
+      taint,
+      { ...taint, effect },
+    ]),
   ],
   sysctls,
   caBundle: [
@@ -62,20 +122,54 @@ export const poolValues: Values = {
     ` ${pem}`,
     '',
   ],
-  dataVolumes: [[], [{ ...volume, size: '1Ti' }], [{ name: 'data' }], ...names.map((name) => [volume, { ...volume, name }])],
-  'cri.containerRuntimes': [[], [{}], [{ type: 'gvisor' }, { type: 'kata' }], [{ type: 'gvisor' }, { type: 'gvisor' }]],
+  dataVolumes: [
+    [],
+    [{ ...volume, size: '1Ti' }],
+    [{ name: 'data' }],
+    ...names.map((name) => [volume, { ...volume, name }]),
+  ],
+  'cri.containerRuntimes': [
+    [],
+    [{}],
+    [{ type: 'gvisor' }, { type: 'kata' }],
+    [{ type: 'gvisor' }, { type: 'gvisor' }],
+  ],
   'machine.architecture': ['amd64', 'arm64', 'x86_64', ''],
-  ...each('machineControllerManager.machine', 'DrainTimeout HealthTimeout CreationTimeout PreserveTimeout', durations),
+  ...each(
+    'machineControllerManager.machine',
+    'DrainTimeout HealthTimeout CreationTimeout PreserveTimeout',
+    durations,
+  ),
   ...each('machineControllerManager.', 'maxEvictRetries autoPreserveFailedMachineMax', counts),
-  ...each('clusterAutoscaler.scaleDown', 'UtilizationThreshold GpuUtilizationThreshold', [-0.1, 0, 0.5, 1, 1.1]),
-  ...each('clusterAutoscaler.', 'scaleDownUnneededTime scaleDownUnreadyTime maxNodeProvisionTime', durations),
+  ...each(
+    'clusterAutoscaler.scaleDown',
+    'UtilizationThreshold GpuUtilizationThreshold',
+    [-0.1, 0, 0.5, 1, 1.1],
+  ),
+  ...each(
+    'clusterAutoscaler.',
+    'scaleDownUnneededTime scaleDownUnreadyTime maxNodeProvisionTime',
+    durations,
+  ),
 };
 
 /** Groups of settings that depend on each other, and so are tried together. */
 export const kubeletValues: readonly Values[] = [
-  { cpuManagerPolicy: ['none', 'static', 'Static', ''], maxPods: [-1, 0, 110, 126, 127, 254, 255], containerLogMaxSize: quantities },
-  each('', 'podPidsLimit evictionMaxPodGracePeriod registryPullQPS registryBurst containerLogMaxFiles', counts),
-  each('', 'evictionPressureTransitionPeriod imageMinimumGCAge imageMaximumGCAge streamingConnectionIdleTimeout', durations),
+  {
+    cpuManagerPolicy: ['none', 'static', 'Static', ''],
+    maxPods: [-1, 0, 110, 126, 127, 254, 255],
+    containerLogMaxSize: quantities,
+  },
+  each(
+    '',
+    'podPidsLimit evictionMaxPodGracePeriod registryPullQPS registryBurst containerLogMaxFiles',
+    counts,
+  ),
+  each(
+    '',
+    'evictionPressureTransitionPeriod imageMinimumGCAge imageMaximumGCAge streamingConnectionIdleTimeout',
+    durations,
+  ),
   each('evictionHard.', signals, thresholds),
   each('evictionSoft.', signals, thresholds),
   each('evictionSoftGracePeriod.', signals, durations),
@@ -86,10 +180,18 @@ export const kubeletValues: readonly Values[] = [
   {
     failSwapOn: flags,
     'featureGates.NodeSwap': flags,
-    memorySwap: [{}, ...['NoSwap', 'LimitedSwap', 'UnlimitedSwap'].map((swapBehavior) => ({ swapBehavior }))],
+    memorySwap: [
+      {},
+      ...['NoSwap', 'LimitedSwap', 'UnlimitedSwap'].map((swapBehavior) => ({ swapBehavior })),
+    ],
   },
   {
-    imagePullCredentialsVerificationPolicy: ['NeverVerify', 'NeverVerifyPreloadedImages', 'AlwaysVerify', 'Always'],
+    imagePullCredentialsVerificationPolicy: [
+      'NeverVerify',
+      'NeverVerifyPreloadedImages',
+      'AlwaysVerify',
+      'Always',
+    ],
     'featureGates.KubeletEnsureSecretPulledImages': flags,
   },
   {
@@ -102,17 +204,32 @@ export const specValues: Values = {
   ...each('', 'secretBindingName credentialsBindingName', [undefined, '', 'credentials', 'other']),
   cloudProfileName: ['', 'metal', 'other'],
   addons: [{}, { kubernetesDashboard: { enabled: false } }],
-  'dns.providers': [[{ type: 'a', secretName: 'dns', credentialsRef: { apiVersion: 'v1', kind: 'Secret', name: 'dns' } }]],
+  'dns.providers': [
+    [
+      {
+        type: 'a',
+        secretName: 'dns',
+        credentialsRef: { apiVersion: 'v1', kind: 'Secret', name: 'dns' },
+      },
+    ],
+  ],
   'provider.workersSettings.sysctls': sysctls,
   'kubernetes.kubeAPIServer.enableAnonymousAuthentication': flags,
   'kubernetes.kubeAPIServer.watchCacheSizes.default': [0, 100],
-  'kubernetes.kubeAPIServer.encryptionConfig.resources': [[], ['configmaps'], ['configmaps', 'pods'], ['pods', 'configmaps']],
+  'kubernetes.kubeAPIServer.encryptionConfig.resources': [
+    [],
+    ['configmaps'],
+    ['configmaps', 'pods'],
+    ['pods', 'configmaps'],
+  ],
   'kubernetes.kubeScheduler.kubeMaxPDVols': ['10'],
   ...each('kubernetes.clusterAutoscaler.', 'ignoreTaints startupTaints statusTaints', [[], ['a']]),
   'maintenance.autoUpdate.machineImageVersion': flags,
   ...each('maintenance.autoRotation.credentials.', 'observability sshKeypair etcdEncryptionKey', [
     {},
-    ...['0s', '-1h', '29m59s', '30m', '2160h', '2160h1s'].map((rotationPeriod) => ({ rotationPeriod })),
+    ...['0s', '-1h', '29m59s', '30m', '2160h', '2160h1s'].map((rotationPeriod) => ({
+      rotationPeriod,
+    })),
   ]),
 };
 
@@ -122,7 +239,10 @@ export const defaultedValues: Values = {
   'kubernetes.kubeAPIServer.encryptionConfig.provider.type': ['aescbc', 'secretbox'],
 };
 
-const backup = { provider: 'local', credentialsRef: { apiVersion: 'v1', kind: 'Secret', name: 'backup', namespace: 'garden' } };
+const backup = {
+  provider: 'local',
+  credentialsRef: { apiVersion: 'v1', kind: 'Secret', name: 'backup', namespace: 'garden' },
+};
 
 export const controlPlanes = [
   {},

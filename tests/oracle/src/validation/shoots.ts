@@ -4,7 +4,15 @@ import { operationText } from './operations.js';
 import { kubelet, pool } from './pools.js';
 import { kubernetesVersion } from './version-texts.js';
 
-const phases = ['', 'Preparing', 'PreparingWithoutWorkersRollout', 'WaitingForWorkersRollout', 'Prepared', 'Completing', 'Completed'];
+const phases = [
+  '',
+  'Preparing',
+  'PreparingWithoutWorkersRollout',
+  'WaitingForWorkersRollout',
+  'Prepared',
+  'Completing',
+  'Completed',
+];
 
 const rotation = (random: Random): Json =>
   Object.fromEntries(
@@ -30,7 +38,9 @@ const pending = (names: readonly string[], random: Random): Json => ({
 
 export const status = (names: readonly string[], random: Random): Json => ({
   ...random.maybe(0.9, 'lastOperation', () => lastOperation(random)),
-  ...random.maybe(0.5, 'credentials', () => ({ ...random.maybe(0.9, 'rotation', () => rotation(random)) })),
+  ...random.maybe(0.5, 'credentials', () => ({
+    ...random.maybe(0.9, 'rotation', () => rotation(random)),
+  })),
   ...random.maybe(0.5, 'inPlaceUpdates', () => pending(names, random)),
   ...random.maybe(0.1, 'hibernated', () => random.chance(0.3)),
 });
@@ -48,23 +58,42 @@ const furniture: Json = {
   region: 'somewhere',
   purpose: 'evaluation',
   networking: { type: 'calico' },
-  maintenance: { autoUpdate: { kubernetesVersion: false }, timeWindow: { begin: '220000+0100', end: '230000+0100' } },
+  maintenance: {
+    autoUpdate: { kubernetesVersion: false },
+    timeWindow: { begin: '220000+0100', end: '230000+0100' },
+  },
 };
 
 export const shoot = (random: Random): Json => {
-  const names = random.chance(0.03) ? [] : random.pick([['a'], ['a', 'b'], ['b', 'a'], ['a', 'b', 'c'], ['c', 'a', 'b']]);
+  const names = random.chance(0.03)
+    ? []
+    : random.pick([['a'], ['a', 'b'], ['b', 'a'], ['a', 'b', 'c'], ['c', 'a', 'b']]);
   const repeated = random.chance(0.02) ? ['a'] : [];
   return {
-    metadata: { name: 'crazy-botany', namespace: 'garden-dev', uid: '1', resourceVersion: '1', annotations: annotations(random) },
+    metadata: {
+      name: 'crazy-botany',
+      namespace: 'garden-dev',
+      uid: '1',
+      resourceVersion: '1',
+      annotations: annotations(random),
+    },
     spec: {
       ...structuredClone(furniture),
       kubernetes: {
         version: kubernetesVersion(random),
         ...random.maybe(0.4, 'kubelet', () => kubelet(random)),
-        ...random.maybe(0.3, 'kubeProxy', () => ({ enabled: random.chance(0.8), mode: random.pick(['IPVS', 'IPTables']) })),
+        ...random.maybe(0.3, 'kubeProxy', () => ({
+          enabled: random.chance(0.8),
+          mode: random.pick(['IPVS', 'IPTables']),
+        })),
       },
-      provider: { type: 'local', workers: [...names, ...repeated].map((name) => pool(name, random)) },
-      ...random.maybe(0.3, 'systemComponents', () => ({ ...random.maybe(0.8, 'nodeLocalDNS', () => ({ enabled: random.chance(0.5) })) })),
+      provider: {
+        type: 'local',
+        workers: [...names, ...repeated].map((name) => pool(name, random)),
+      },
+      ...random.maybe(0.3, 'systemComponents', () => ({
+        ...random.maybe(0.8, 'nodeLocalDNS', () => ({ enabled: random.chance(0.5) })),
+      })),
       ...random.maybe(0.2, 'hibernation', () => ({ enabled: random.chance(0.3) })),
     },
     status: status(names, random),

@@ -17,9 +17,21 @@ export const validation = ({ count, seed }: Effort): readonly Outcome[] => {
   const random = createRandom(seed);
   const history = readFeatureHistory();
   const tallies = [
-    ['updates of a Shoot', runTrial({ count, random, ask: () => askShoot(random, history), judge: judgeShoot }, program)],
-    ['creations of a Shoot', runTrial({ count, random, ask: () => askCreation(random, history), judge: judgeCreation }, program)],
-    ['pairs of versions', runTrial({ count, random, ask: askVersions, judge: judgeVersions }, program)],
+    [
+      'updates of a Shoot',
+      runTrial({ count, random, ask: () => askShoot(random, history), judge: judgeShoot }, program),
+    ],
+    [
+      'creations of a Shoot',
+      runTrial(
+        { count, random, ask: () => askCreation(random, history), judge: judgeCreation },
+        program,
+      ),
+    ],
+    [
+      'pairs of versions',
+      runTrial({ count, random, ask: askVersions, judge: judgeVersions }, program),
+    ],
   ] as const;
   return tallies.map(([what, tally]) => ({
     ok: tally.differences === 0,

@@ -4,6 +4,9 @@ import { releaseOf } from '../gardener/programs.js';
 import { readFeatureHistory, renderFeatureHistory } from './feature-history.js';
 
 writeFileSync(
-  new URL('../../../../packages/validation/src/model/feature-history.generated.ts', import.meta.url),
+  new URL(
+    '../../../../packages/validation/src/model/feature-history.generated.ts',
+    import.meta.url,
+  ),
   renderFeatureHistory(readFeatureHistory(), releaseOf('github.com/gardener/gardener')),
 );

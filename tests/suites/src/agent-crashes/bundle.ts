@@ -16,7 +16,12 @@ export interface Mutation {
 }
 
 export async function bundleProbe(outfile: string): Promise<string> {
-  await build({ ...common, entryPoints: [join(import.meta.dirname, '../../src/agent-crashes/probe/main.ts')], format: 'cjs', outfile });
+  await build({
+    ...common,
+    entryPoints: [join(import.meta.dirname, '../../src/agent-crashes/probe/main.ts')],
+    format: 'cjs',
+    outfile,
+  });
   return outfile;
 }
 
@@ -42,9 +47,13 @@ const externals: Plugin = {
   name: 'externals',
   setup(builder) {
     builder.onResolve({ filter: /^[^./]/ }, ({ path }) =>
-      isBuiltin(path) || path === '@kubernetes/client-node' ? { path, namespace: 'external' } : undefined,
+      isBuiltin(path) || path === '@kubernetes/client-node'
+        ? { path, namespace: 'external' }
+        : undefined,
     );
-    builder.onLoad({ filter: /./, namespace: 'external' }, ({ path }) => ({ contents: `module.exports = loadExternal('${path}')` }));
+    builder.onLoad({ filter: /./, namespace: 'external' }, ({ path }) => ({
+      contents: `module.exports = loadExternal('${path}')`,
+    }));
   },
 };
 
@@ -53,8 +62,10 @@ const sources = (mutation: Mutation | undefined): Plugin => ({
   setup(builder) {
     builder.onLoad({ filter: /node-(?:agent|update)\/src\/.*\.ts$/ }, ({ path }) => {
       const contents = readFileSync(path, 'utf8').replace(/^#!.*/, '');
-      if (mutation === undefined || path !== join(agentSources, mutation.file)) return { contents, loader: 'ts' };
-      if (!contents.includes(mutation.replace)) throw new Error(`${mutation.file} has no "${mutation.replace}": update seeded-bugs.ts`);
+      if (mutation === undefined || path !== join(agentSources, mutation.file))
+        return { contents, loader: 'ts' };
+      if (!contents.includes(mutation.replace))
+        throw new Error(`${mutation.file} has no "${mutation.replace}": update seeded-bugs.ts`);
       return { contents: contents.replace(mutation.replace, mutation.by), loader: 'ts' };
     });
   },

@@ -20,13 +20,17 @@ export interface Case {
 /** The uninterrupted run of a scenario. */
 export type Reference = (scenario: Scenario) => Promise<Outcome>;
 
-const reasonOf = ({ image }: Outcome): string => image.node.metadata?.annotations?.[marks.updateFailedReason] ?? 'no failure';
+const reasonOf = ({ image }: Outcome): string =>
+  image.node.metadata?.annotations?.[marks.updateFailedReason] ?? 'no failure';
 
 const uninterruptedCase = (scenario: Scenario): Case => ({
   name: `${scenario.name}/uninterrupted`,
   run: async (setup, reference) => {
     const outcome = await (setup.trace === undefined ? reference(scenario) : play(setup, scenario));
-    return [...outcome.problems, ...(resultOf(outcome.image.node) === 'failed' ? [reasonOf(outcome)] : [])];
+    return [
+      ...outcome.problems,
+      ...(resultOf(outcome.image.node) === 'failed' ? [reasonOf(outcome)] : []),
+    ];
   },
 });
 
@@ -35,7 +39,11 @@ export const crashCase = (scenario: Scenario, crash: Crash): Case => ({
   run: async (setup, reference) => {
     const expected = await reference(scenario);
     const actual = await play(setup, scenario, crash);
-    const baseline = { uninterrupted: expected, setupJobs: setup.setupJobs, isConfigReplaced: scenario.changes.length > 1 };
+    const baseline = {
+      uninterrupted: expected,
+      setupJobs: setup.setupJobs,
+      isConfigReplaced: scenario.changes.length > 1,
+    };
     return [
       ...(actual.journalSizes.length === 0 ? ['the agent never reached this point'] : []),
       ...actual.problems,
@@ -50,9 +58,18 @@ const commandLoopCase = (ending: Ending, code: string): Case => ({
   name: `repeated/${ending}/command`,
   run: async (setup) => {
     const scenario = { name: 'system', isOrdered: true, changes: [{ system: '1.1.0' }] };
-    const outcome = await play(setup, scenario, { ending, point: 'after:command:begin:1.1.0:1', times: mostCommandRuns + 2 });
+    const outcome = await play(setup, scenario, {
+      ending,
+      point: 'after:command:begin:1.1.0:1',
+      times: mostCommandRuns + 2,
+    });
     const hasGivenUp = outcome.commandRuns === mostCommandRuns && reasonOf(outcome).includes(code);
-    return [...outcome.problems, ...(hasGivenUp ? [] : [`${outcome.commandRuns} runs of the command ended with ${reasonOf(outcome)}`])];
+    return [
+      ...outcome.problems,
+      ...(hasGivenUp
+        ? []
+        : [`${outcome.commandRuns} runs of the command ended with ${reasonOf(outcome)}`]),
+    ];
   },
 });
 
@@ -61,10 +78,18 @@ const journalGrowthCase = (ending: Ending): Case => ({
   name: `repeated/${ending}/journal`,
   run: async (setup, reference) => {
     const times = churn.changes.length - 1;
-    const outcome = await play(setup, churn, { ending, point: 'after:run:systemctl:daemon-reload:1', times });
+    const outcome = await play(setup, churn, {
+      ending,
+      point: 'after:run:systemctl:daemon-reload:1',
+      times,
+    });
     const sizes = outcome.journalSizes;
-    const isSteady = sizes.length === times && Math.max(...sizes.slice(times / 2)) <= Math.max(...sizes.slice(0, times / 2));
-    const growth = isSteady ? [] : [`the journal's sizes at ${times} crashes were ${sizes.join(', ')} bytes`];
+    const isSteady =
+      sizes.length === times &&
+      Math.max(...sizes.slice(times / 2)) <= Math.max(...sizes.slice(0, times / 2));
+    const growth = isSteady
+      ? []
+      : [`the journal's sizes at ${times} crashes were ${sizes.join(', ')} bytes`];
     return [...outcome.problems, ...growth, ...differences(await reference(churn), outcome)];
   },
 });
@@ -117,5 +142,7 @@ export function caseNamed(name: string): Case | undefined {
   const [, first, second, point] = /^([^/]+)\/([^/]+)\/((?:before|after):.+:\d+)$/.exec(name) ?? [];
   const scenario = scenarios.find((candidate) => candidate.name === first);
   const ending = endings.find((candidate) => candidate === second);
-  return scenario && ending && point ? crashCase(scenario, { ending, point }) : fixedCases.find((candidate) => candidate.name === name);
+  return scenario && ending && point
+    ? crashCase(scenario, { ending, point })
+    : fixedCases.find((candidate) => candidate.name === name);
 }

@@ -21,8 +21,14 @@ export const command: Command = async (args) => {
     options: { all: flag, 'every-point': flag, list: flag, trace: flag, help: flag },
   });
   if (values.help) return showUsage(usage);
-  const options: Options = { all: values.all, everyPoint: values['every-point'], trace: values.trace, names: positionals };
-  if (!values.list || process.platform !== 'linux') return { options, atOnce: values.trace ? 1 : Math.min(availableParallelism() + 1, 8) };
+  const options: Options = {
+    all: values.all,
+    everyPoint: values['every-point'],
+    trace: values.trace,
+    names: positionals,
+  };
+  if (!values.list || process.platform !== 'linux')
+    return { options, atOnce: values.trace ? 1 : Math.min(availableParallelism() + 1, 8) };
   for (const { name } of (await planCases(options)).cases) console.log(name);
   return 0;
 };

@@ -30,7 +30,10 @@ export interface RecordedCrash extends Crash {
 export function createPointNamer(): (report: OperationReport) => string {
   const counts = new Map<string, number>();
   return ({ when, verb, args }) => {
-    const subject = verb === 'rename' || verb === 'link' ? args.slice(1) : args.filter((word) => !/^-|^k8s.io$/.test(word));
+    const subject =
+      verb === 'rename' || verb === 'link'
+        ? args.slice(1)
+        : args.filter((word) => !/^-|^k8s.io$/.test(word));
     const name = [when, verb, ...subject]
       .join(':')
       .replaceAll(dirname(paths.journal), 'state')
@@ -42,7 +45,8 @@ export function createPointNamer(): (report: OperationReport) => string {
   };
 }
 
-const hashOf = (value: unknown): string => createHash('sha1').update(JSON.stringify(value)).digest('hex');
+const hashOf = (value: unknown): string =>
+  createHash('sha1').update(JSON.stringify(value)).digest('hex');
 
 /** Collects the crashes that are possible in an uninterrupted run. */
 export class Recorder {
@@ -51,18 +55,31 @@ export class Recorder {
   #events = 0;
   #worlds: { readonly kill: string; readonly powerCut: string } | undefined;
 
-  add(point: string, report: OperationReport, { disk, host }: Machine, hasSupervisor: boolean): void {
+  add(
+    point: string,
+    report: OperationReport,
+    { disk, host }: Machine,
+    hasSupervisor: boolean,
+  ): void {
     // Whether a run lasts until the next heartbeat differs from run to run. The Lease's creation stands for its renewals.
     if (report.verb === 'PATCH' && point.includes('/leases/')) return;
     const isChange = report.when === 'after' && report.changesNothing !== true;
-    if (isChange && /^(POST|PUT|PATCH|DELETE|spawn|exit|command)$/.test(report.verb)) this.#events += 1;
+    if (isChange && /^(POST|PUT|PATCH|DELETE|spawn|exit|command)$/.test(report.verb))
+      this.#events += 1;
     if (isChange || this.#worlds === undefined) {
       const outside = [this.#events, host.jobs.length, [...host.mounts]];
-      this.#worlds = { kill: hashOf([outside, [...disk.tree('visible')]]), powerCut: hashOf([outside, [...disk.tree('synced')]]) };
+      this.#worlds = {
+        kill: hashOf([outside, [...disk.tree('visible')]]),
+        powerCut: hashOf([outside, [...disk.tree('synced')]]),
+      };
     }
     for (const ending of endings) {
       if (ending === 'kill-unit' && !hasSupervisor) continue;
-      this.crashes.push({ ending, point, world: ending.startsWith('kill') ? this.#worlds.kill : this.#worlds.powerCut });
+      this.crashes.push({
+        ending,
+        point,
+        world: ending.startsWith('kill') ? this.#worlds.kill : this.#worlds.powerCut,
+      });
     }
   }
 }
@@ -73,6 +90,7 @@ export class Recorder {
  */
 export function distinct(crashes: readonly RecordedCrash[]): readonly RecordedCrash[] {
   const first = new Map<string, RecordedCrash>();
-  for (const crash of crashes) if (!first.has(crash.ending + crash.world)) first.set(crash.ending + crash.world, crash);
+  for (const crash of crashes)
+    if (!first.has(crash.ending + crash.world)) first.set(crash.ending + crash.world, crash);
   return [...first.values()];
 }

@@ -27,6 +27,8 @@ export function jobDifferences(
     const most = wanted + count(actual.interruptedJobs) + afterBoot + orders * wanted;
     // A fresh /etc leaves no old unit to stop.
     const least = isConfigReplaced || ending === 'boot-new' ? 0 : wanted;
-    return found >= least && found <= most ? [] : [`job "${job}" ran ${found} times instead of ${least} to ${most}`];
+    return found >= least && found <= most
+      ? []
+      : [`job "${job}" ran ${found} times instead of ${least} to ${most}`];
   });
 }

@@ -1,7 +1,13 @@
 import { type Journal, paths } from '@gardener-inplace/node-agent';
 import { type Crash, createPointNamer, Recorder } from './crash-points.js';
 import { createMachine, type Image, type Machine } from './machine/machine.js';
-import { type AgentProcess, killSupervisor, startAgent, type Supervisor, untilGone } from './machine/processes.js';
+import {
+  type AgentProcess,
+  killSupervisor,
+  startAgent,
+  type Supervisor,
+  untilGone,
+} from './machine/processes.js';
 import type { IdleReport, OperationReport, Reply } from './protocol.js';
 import { type Driver, Rollout } from './rollout.js';
 import type { Scenario } from './scenarios.js';
@@ -27,7 +33,11 @@ const mostOperations = 50_000;
 export const play = (setup: Setup, scenario: Scenario, crash?: Crash): Promise<Outcome> =>
   playWith(setup, (machine) => new Rollout(scenario, machine), crash);
 
-export async function playWith(setup: Setup, driverOf: (machine: Machine) => Driver, crash?: Crash): Promise<Outcome> {
+export async function playWith(
+  setup: Setup,
+  driverOf: (machine: Machine) => Driver,
+  crash?: Crash,
+): Promise<Outcome> {
   const machine = await createMachine(setup.folder, setup.image);
   try {
     return await new Play(setup, machine, driverOf(machine), crash).toEnd();
@@ -66,7 +76,9 @@ class Play {
       }
       rollout.problems.push(...leftovers(machine), ...mismatchedKeys(machine.disk));
     } catch (error) {
-      rollout.problems.push(`${error instanceof Error ? error.message : String(error)}; last log: ${this.#lastLog.slice(-500)}`);
+      rollout.problems.push(
+        `${error instanceof Error ? error.message : String(error)}; last log: ${this.#lastLog.slice(-500)}`,
+      );
     }
     await this.#killSupervisor();
     return {
@@ -96,7 +108,9 @@ class Play {
     const agent = this.#startAgent();
     try {
       for (let report = await agent.next(); report !== undefined; report = await agent.next()) {
-        const reply = await (report.when === 'idle' ? this.#onIdle(report, agent) : this.#onOperation(report, agent));
+        const reply = await (report.when === 'idle'
+          ? this.#onIdle(report, agent)
+          : this.#onOperation(report, agent));
         if (reply === 'killed') return;
         agent.reply(reply);
       }
@@ -116,7 +130,9 @@ class Play {
       now: this.#now,
       ports: machine.ports,
       orphans: this.#supervisor === undefined ? [] : [this.#supervisor.pid],
-      reportsAll: crash === undefined || /^before|^after:(read|GET|WATCH|failed)/.test(this.#dueCrash?.point ?? ''),
+      reportsAll:
+        crash === undefined ||
+        /^before|^after:(read|GET|WATCH|failed)/.test(this.#dueCrash?.point ?? ''),
       probeFile: setup.probeFile,
       savesCodeCache: crash === undefined,
     };
@@ -129,19 +145,24 @@ class Play {
   async #onOperation(report: OperationReport, agent: AgentProcess): Promise<Reply | 'killed'> {
     const { machine, rollout } = this;
     this.#operations += 1;
-    if (this.#operations > mostOperations) throw new Error(`the agent is still busy after ${mostOperations} operations`);
-    const reply = report.when === 'after' && report.changesNothing !== true ? this.#apply(report, agent) : {};
+    if (this.#operations > mostOperations)
+      throw new Error(`the agent is still busy after ${mostOperations} operations`);
+    const reply =
+      report.when === 'after' && report.changesNothing !== true ? this.#apply(report, agent) : {};
     if (this.#isOver) return reply;
     const point = this.#nameOf(report);
     this.setup.trace?.(point);
-    if (this.crash === undefined && rollout.stage === 0) this.#recorder.add(point, report, machine, this.#supervisor !== undefined);
+    if (this.crash === undefined && rollout.stage === 0)
+      this.#recorder.add(point, report, machine, this.#supervisor !== undefined);
     const crash = this.#dueCrash;
     if (crash?.point !== point) return reply;
     this.setup.trace?.(`--- ${crash.ending}`);
     await kill(agent);
     if (crash.ending !== 'kill') await this.#killSupervisor();
     rollout.afterCrash(crash.ending);
-    this.#interruptedJobs = machine.host.jobs.filter((_job, at) => this.#progressAtJobs[at] === this.#progress);
+    this.#interruptedJobs = machine.host.jobs.filter(
+      (_job, at) => this.#progressAtJobs[at] === this.#progress,
+    );
     this.#journalSizes.push(machine.disk.read(paths.journal)?.length ?? 0);
     this.#nameOf = createPointNamer();
     return 'killed';
@@ -149,19 +170,24 @@ class Play {
 
   #apply(report: OperationReport, agent: AgentProcess): Reply {
     if (report.pid !== undefined) {
-      if (this.#supervisor !== undefined) throw new Error('the OS update command was started while it was still running');
+      if (this.#supervisor !== undefined)
+        throw new Error('the OS update command was started while it was still running');
       this.#supervisor = { ...agent.supervisorChannel, pid: report.pid, parent: agent };
     }
     this.machine.disk.record(report.verb, report.args);
     this.rollout.observe(report, this.#now);
     if (report.verb !== 'run') return {};
     const reply = this.machine.host.run(report.args);
-    if (this.machine.host.jobs.length > this.#progressAtJobs.length) this.#progressAtJobs.push(this.#progress);
+    if (this.machine.host.jobs.length > this.#progressAtJobs.length)
+      this.#progressAtJobs.push(this.#progress);
     this.#updateNodeStatus();
     return reply;
   }
 
-  async #onIdle({ wakesAt, isPolling }: IdleReport, agent: AgentProcess): Promise<Reply | 'killed'> {
+  async #onIdle(
+    { wakesAt, isPolling }: IdleReport,
+    agent: AgentProcess,
+  ): Promise<Reply | 'killed'> {
     const { machine, rollout } = this;
     if (this.#isOver) return {};
     const supervisor = this.#supervisor;
@@ -182,7 +208,8 @@ class Play {
       agent.signal('SIGTERM');
     }
     if (state !== 'waiting') return {};
-    if (wakesAt > startTime + mostMinutes * 60_000) throw new Error(`the scenario is not over after ${mostMinutes} virtual minutes`);
+    if (wakesAt > startTime + mostMinutes * 60_000)
+      throw new Error(`the scenario is not over after ${mostMinutes} virtual minutes`);
     this.#now = wakesAt;
     machine.host.restartCrashedKubelet();
     this.#updateNodeStatus();

@@ -3,7 +3,12 @@ import { type InPlacePool, marks, type Node, resources } from '@gardener-inplace
 import { annotationsOf, mergePatch } from '@gardener-inplace/api/helpers';
 import { paths } from '@gardener-inplace/node-agent';
 import { transitionNode } from '@gardener-inplace/node-state';
-import { assignmentOf, hostReportOf, readiness, stagingOf } from '@gardener-inplace/node-state/agent';
+import {
+  assignmentOf,
+  hostReportOf,
+  readiness,
+  stagingOf,
+} from '@gardener-inplace/node-state/agent';
 import { nodeName } from './machine/cluster.js';
 import { firstSystem } from './machine/host.js';
 import { agentKubeconfig, type Machine, updateCommand } from './machine/machine.js';
@@ -50,7 +55,13 @@ export class PoolRollout implements Driver {
     private readonly twist?: 'outage' | 'quorum' | 'request',
   ) {
     const { configFile, disk, server, cluster } = machine;
-    const config = { inPlacePools: true, nodeName, root: disk.root, kubeconfig: agentKubeconfig, systemctl: ['test-systemctl'] };
+    const config = {
+      inPlacePools: true,
+      nodeName,
+      root: disk.root,
+      kubeconfig: agentKubeconfig,
+      systemctl: ['test-systemctl'],
+    };
     writeFileSync(configFile, JSON.stringify(config));
     server.store.put(resources.inPlacePools, pool);
     this.#revision = assignmentOf(cluster.node, [pool]).revision!;
@@ -61,15 +72,18 @@ export class PoolRollout implements Driver {
     server.onWrite(({ resource, before, after }) => {
       if (resource.plural !== 'nodes') return;
       const [was, is] = [readiness(before as Node), readiness(after as Node)];
-      if (is.result !== was.result || is.attempt?.ended !== was.attempt?.ended) this.events.push(is.result ?? 'no result');
-      if (is.result !== undefined && marks.updateRequest in annotationsOf(after as Node)) this.problems.push('the request is still there');
+      if (is.result !== was.result || is.attempt?.ended !== was.attempt?.ended)
+        this.events.push(is.result ?? 'no result');
+      if (is.result !== undefined && marks.updateRequest in annotationsOf(after as Node))
+        this.problems.push('the request is still there');
     });
   }
 
   observe({ verb, args }: OperationReport, now: number): void {
     const { server } = this.machine;
     const operation = [verb, ...args].join(' ');
-    if (operation === 'run test-systemctl reboot') this.reboot ??= { system: this.#system, at: now + 3000 };
+    if (operation === 'run test-systemctl reboot')
+      this.reboot ??= { system: this.#system, at: now + 3000 };
     if (operation === 'command begin prepare') this.events.push('prepare');
     if (operation === 'command install apply') this.#written = '1.1.0';
     if (operation === 'sync') this.#system = this.#written;
@@ -90,7 +104,9 @@ export class PoolRollout implements Driver {
   }
 
   afterCrash(): void {
-    const journal = JSON.parse(this.machine.disk.read(paths.journal) ?? '{}') as { pool?: { run?: { step: string } } };
+    const journal = JSON.parse(this.machine.disk.read(paths.journal) ?? '{}') as {
+      pool?: { run?: { step: string } };
+    };
     this.events.push(`killed:${journal.pool?.run?.step ?? 'staging'}`);
   }
 
@@ -113,7 +129,11 @@ export class PoolRollout implements Driver {
     }
     if (ready || hostReportOf(node)?.state !== 'outdated') return 'waiting';
     if (request === undefined) {
-      const text = JSON.stringify({ owner: 'test', checksum: this.#revision, since: new Date(now).toISOString() });
+      const text = JSON.stringify({
+        owner: 'test',
+        checksum: this.#revision,
+        since: new Date(now).toISOString(),
+      });
       return this.#patch({ metadata: { annotations: { [marks.stagingRequest]: text } } });
     }
     if (report?.state !== 'staged') return 'waiting';
@@ -121,7 +141,9 @@ export class PoolRollout implements Driver {
     if (!this.#hasPaused(now)) return 'waiting';
     this.events.push('ready');
     this.#advance(now, 'drained');
-    return this.twist === 'quorum' ? this.#patch({ metadata: { annotations: { [marks.reboot]: 'ask' } } }) : 'changed';
+    return this.twist === 'quorum'
+      ? this.#patch({ metadata: { annotations: { [marks.reboot]: 'ask' } } })
+      : 'changed';
   }
 
   #hasPaused(now: number): boolean {
@@ -131,7 +153,10 @@ export class PoolRollout implements Driver {
     return true;
   }
 
-  #advance(now: number, ...events: readonly ('template-changed' | 'slot-granted' | 'drained')[]): 'changed' {
+  #advance(
+    now: number,
+    ...events: readonly ('template-changed' | 'slot-granted' | 'drained')[]
+  ): 'changed' {
     for (const event of events) {
       const next = transitionNode(this.machine.cluster.node, event, {
         now: new Date(now),
@@ -145,7 +170,10 @@ export class PoolRollout implements Driver {
   }
 
   #patch(body: object): 'changed' {
-    this.machine.server.store.put(resources.nodes, mergePatch(this.machine.cluster.node, body) as Node);
+    this.machine.server.store.put(
+      resources.nodes,
+      mergePatch(this.machine.cluster.node, body) as Node,
+    );
     return 'changed';
   }
 }

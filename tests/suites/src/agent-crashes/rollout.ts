@@ -41,16 +41,22 @@ export class Rollout {
     if (scenario.isStaged === true) cluster.requestStaging();
     else if (scenario.isOrdered) cluster.order();
     host.onPull = (image) => {
-      if (scenario.isStaged === true && cluster.orders > 0) this.problems.push(`${image} was pulled on the drained node`);
+      if (scenario.isStaged === true && cluster.orders > 0)
+        this.problems.push(`${image} was pulled on the drained node`);
     };
     server.onWrite(({ resource, before, after }) => {
       if (resource.plural !== 'nodes') return;
       // Only now, so that it takes the update to fetch the token, and not the agent's start.
-      if (this.#change.rotatesKey === true && marks.attempt in ((after as Node).metadata?.annotations ?? {}))
+      if (
+        this.#change.rotatesKey === true &&
+        marks.attempt in ((after as Node).metadata?.annotations ?? {})
+      )
         cluster.setToken('second token');
       if (resultOf(after) !== 'successful' || resultOf(before) === 'successful') return;
-      if (host.system !== this.#wantedSystem) this.problems.push(`success was reported while system ${host.system} was running`);
-      if (host.kubeletVersion === undefined) this.problems.push('success was reported while the kubelet was down');
+      if (host.system !== this.#wantedSystem)
+        this.problems.push(`success was reported while system ${host.system} was running`);
+      if (host.kubeletVersion === undefined)
+        this.problems.push('success was reported while the kubelet was down');
     });
   }
 
@@ -72,8 +78,10 @@ export class Rollout {
       return;
     }
     this.commandRuns += 1;
-    if (this.#hasCommandEnded) this.problems.push('the OS update command ran again although its end was known');
-    if (this.commandRuns > mostCommandRuns) this.problems.push(`the OS update command ran ${this.commandRuns} times`);
+    if (this.#hasCommandEnded)
+      this.problems.push('the OS update command ran again although its end was known');
+    if (this.commandRuns > mostCommandRuns)
+      this.problems.push(`the OS update command ran ${this.commandRuns} times`);
   }
 
   /** Even an orderly reboot keeps only what was synced. */
@@ -91,7 +99,8 @@ export class Rollout {
     if (ending === 'boot-old') {
       this.boot(firstSystem, host.system !== firstSystem);
       // Without a recorded end the agent must run the command again instead.
-      this.#hasFallenBack = this.#hasInstalled && disk.read(paths.commandTrace)?.includes('exitCode') === true;
+      this.#hasFallenBack =
+        this.#hasInstalled && disk.read(paths.commandTrace)?.includes('exitCode') === true;
     }
     this.#nextChange();
   }
@@ -111,16 +120,21 @@ export class Rollout {
     // A fall back to the old system is a real failure. The operator retries, and then the end must be the usual one.
     if (this.#hasFallenBack && host.system !== this.#wantedSystem) {
       const reason = annotations[marks.updateFailedReason] ?? '';
-      if (result === 'failed' && !reason.includes('OS_ROLLED_BACK')) this.problems.push(`a fall back was reported as ${reason}`);
+      if (result === 'failed' && !reason.includes('OS_ROLLED_BACK'))
+        this.problems.push(`a fall back was reported as ${reason}`);
       return this.#order();
     }
     if (result === 'failed') return 'over';
-    if (applied !== cluster.checksum && isOrdered && cluster.orders <= this.stage) return this.#order();
-    if (applied !== cluster.checksum || annotations[marks.appliedChecksum] !== applied) return 'waiting';
+    if (applied !== cluster.checksum && isOrdered && cluster.orders <= this.stage)
+      return this.#order();
+    if (applied !== cluster.checksum || annotations[marks.appliedChecksum] !== applied)
+      return 'waiting';
     if (this.#nextChange()) return 'changed';
     this.#doneSince ??= now;
     // The agent takes back a report about a unit at its next health check.
-    const isUnhealthy = marks.agentProblems in annotations || cluster.node.status?.conditions?.some(({ status }) => status !== 'True');
+    const isUnhealthy =
+      marks.agentProblems in annotations ||
+      cluster.node.status?.conditions?.some(({ status }) => status !== 'True');
     return isUnhealthy === true || now < this.#doneSince + quietTime ? 'waiting' : 'over';
   }
 

@@ -28,16 +28,33 @@ export interface Scenario {
 const system = '1.1.0';
 const kubelet = '1.32.0';
 const cpuManagerPolicy = 'static';
-const everything = { system, kubelet, cpuManagerPolicy, rotatesCA: true, rotatesKey: true, sandboxImage: 'pause:2', service: 'second' };
+const everything = {
+  system,
+  kubelet,
+  cpuManagerPolicy,
+  rotatesCA: true,
+  rotatesKey: true,
+  sandboxImage: 'pause:2',
+  service: 'second',
+};
 
 export const scenarios: readonly Scenario[] = [
   { name: 'system', isOrdered: true, changes: [{ system }] },
   { name: 'kubelet', isOrdered: true, changes: [{ kubelet, cpuManagerPolicy }] },
-  { name: 'staged', isOrdered: true, isStaged: true, changes: [{ kubelet, sandboxImage: 'pause:2' }] },
+  {
+    name: 'staged',
+    isOrdered: true,
+    isStaged: true,
+    changes: [{ kubelet, sandboxImage: 'pause:2' }],
+  },
   { name: 'ca', isOrdered: true, changes: [{ rotatesCA: true }] },
   { name: 'key', isOrdered: true, changes: [{ rotatesKey: true }] },
   { name: 'all', isOrdered: true, changes: [everything] },
-  { name: 'changed', isOrdered: false, changes: [{ service: 'second', sandboxImage: 'pause:2' }, { service: 'third' }] },
+  {
+    name: 'changed',
+    isOrdered: false,
+    changes: [{ service: 'second', sandboxImage: 'pause:2' }, { service: 'third' }],
+  },
   { name: 'reverted', isOrdered: false, changes: [{ service: 'second' }, {}] },
   { name: 'reverted-update', isOrdered: true, changes: [{ cpuManagerPolicy }, {}] },
   { name: 'reverted-staging', isOrdered: false, isStaged: true, changes: [{ kubelet }, {}] },
@@ -66,25 +83,45 @@ const unit = (name: string, filePaths: readonly string[]): Unit => ({
   filePaths,
 });
 
-const rotation = (isRotated = false) => ({ lastInitiationTime: isRotated ? '2026-01-01T00:00:00Z' : null });
+const rotation = (isRotated = false) => ({
+  lastInitiationTime: isRotated ? '2026-01-01T00:00:00Z' : null,
+});
 
 export function configOf(change: Change): OperatingSystemConfig {
-  const { system = firstSystem, kubelet = '1.31.1', cpuManagerPolicy = 'none', service = 'first' } = change;
-  const credentialsRotation = { certificateAuthorities: rotation(change.rotatesCA), serviceAccountKey: rotation(change.rotatesKey) };
+  const {
+    system = firstSystem,
+    kubelet = '1.31.1',
+    cpuManagerPolicy = 'none',
+    service = 'first',
+  } = change;
+  const credentialsRotation = {
+    certificateAuthorities: rotation(change.rotatesCA),
+    serviceAccountKey: rotation(change.rotatesKey),
+  };
   return {
     metadata: { name: secretName },
     spec: {
       inPlaceUpdates: { operatingSystemVersion: system, kubelet, credentialsRotation },
-      criConfig: { name: 'containerd', containerd: { sandboxImage: change.sandboxImage ?? 'pause:1' } },
+      criConfig: {
+        name: 'containerd',
+        containerd: { sandboxImage: change.sandboxImage ?? 'pause:1' },
+      },
       files: [
         textFile(kubeletConfig, JSON.stringify({ cpuManagerPolicy }), 0o600),
         textFile(clusterCA, change.rotatesCA === true ? 'second CA' : 'first CA', 0o644),
         textFile(`/etc/${service}.conf`, 'on', 0o640),
-        { path: kubeletBinary, permissions: 0o755, content: { imageRef: { image: `kubelet:${kubelet}`, filePathInImage: '/kubelet' } } },
+        {
+          path: kubeletBinary,
+          permissions: 0o755,
+          content: { imageRef: { image: `kubelet:${kubelet}`, filePathInImage: '/kubelet' } },
+        },
       ],
       units: [
         unit('kubelet', [kubeletBinary, kubeletConfig]),
-        { ...unit(service, [`/etc/${service}.conf`]), dropIns: [{ name: 'limits.conf', content: '[Service]\nTasksMax=10\n' }] },
+        {
+          ...unit(service, [`/etc/${service}.conf`]),
+          dropIns: [{ name: 'limits.conf', content: '[Service]\nTasksMax=10\n' }],
+        },
       ],
     },
     status: { inPlaceUpdates: { osUpdate: { command: updateCommand, args: [system] } } },

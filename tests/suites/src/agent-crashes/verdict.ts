@@ -52,17 +52,24 @@ export function leftovers({ disk, host }: Machine): readonly string[] {
       .filter((path) => /^\/tmp\/|\.lock|[.-]new$|image-mount|\/staged/.test(path))
       .map((path) => `${path} was left behind`),
     ...[...host.images]
-      .filter((image) => image.startsWith('kubelet:') && image !== `kubelet:${disk.read(kubeletBinary)}`)
+      .filter(
+        (image) => image.startsWith('kubelet:') && image !== `kubelet:${disk.read(kubeletBinary)}`,
+      )
       .map((image) => `image ${image} was left behind`),
-    ...differingKeys(factsOfFiles(files), factsOfFiles(disk.tree('visible'))).map((path) => `${path} was changed unseen by the probe`),
-    ...repeatedEntries(JSON.parse(disk.read(paths.journal) ?? '{}')).map((entry) => `the journal repeats ${entry}`),
+    ...differingKeys(factsOfFiles(files), factsOfFiles(disk.tree('visible'))).map(
+      (path) => `${path} was changed unseen by the probe`,
+    ),
+    ...repeatedEntries(JSON.parse(disk.read(paths.journal) ?? '{}')).map(
+      (entry) => `the journal repeats ${entry}`,
+    ),
   ];
 }
 
 /** A certificate that was issued during the run must be stored with the key that requested it. */
 export function mismatchedKeys(disk: Disk): readonly string[] {
   return [...disk.scan()].flatMap(([path, { content = '' }]) => {
-    const field = (name: string): string => atob(new RegExp(`"client-${name}-data": "([^"]+)"`).exec(content)?.[1] ?? '');
+    const field = (name: string): string =>
+      atob(new RegExp(`"client-${name}-data": "([^"]+)"`).exec(content)?.[1] ?? '');
     if (!field('certificate').startsWith(signedPrefix)) return [];
     const request = Buffer.from(field('certificate').slice(signedPrefix.length), 'base64');
     const publicKey = createPublicKey(field('key')).export({ type: 'spki', format: 'der' });
@@ -73,28 +80,46 @@ export function mismatchedKeys(disk: Disk): readonly string[] {
 function repeatedEntries(value: unknown): readonly string[] {
   if (typeof value !== 'object' || value === null) return [];
   const entries = Array.isArray(value) ? value.map((entry) => JSON.stringify(entry)) : [];
-  return [...entries.filter((entry, at) => entries.indexOf(entry) < at), ...Object.values(value).flatMap(repeatedEntries)];
+  return [
+    ...entries.filter((entry, at) => entries.indexOf(entry) < at),
+    ...Object.values(value).flatMap(repeatedEntries),
+  ];
 }
 
 /** These record how the machine got to its end. A machine that boots into the new system early never runs the command. */
-const records: readonly string[] = [paths.commandOutput, paths.commandSupervisor, paths.commandTrace];
+const records: readonly string[] = [
+  paths.commandOutput,
+  paths.commandSupervisor,
+  paths.commandTrace,
+];
 
 const withoutChance = (text: string): string =>
   text
     .replaceAll(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, 'TIME')
     .replaceAll(/boot-\d+/g, 'BOOT')
     .replaceAll(/("client-key-data": )"[^"]+"/g, '$1KEY')
-    .replaceAll(/(?<="client-certificate-data": ")[^"]+/g, (data) => (atob(data).startsWith(signedPrefix) ? 'SIGNED' : data));
+    .replaceAll(/(?<="client-certificate-data": ")[^"]+/g, (data) =>
+      atob(data).startsWith(signedPrefix) ? 'SIGNED' : data,
+    );
 
 function factsOf({ image: { files, node, enabled }, running, deletedPods }: Outcome): Facts {
   const journal = files.get(paths.journal);
   const { applied, answered, leftovers, run } = JSON.parse(journal?.content || '{}') as Journal;
   const facts: (readonly [string, string])[] = [
     ...[...factsOfFiles(files)].filter(([path]) => !records.includes(path)),
-    [paths.journal, JSON.stringify({ mode: journal?.mode, applied, answered, leftovers, failure: run?.failure })],
-    ...Object.entries(node.metadata?.labels ?? {}).map(([key, value]) => [`label ${key}`, value] as const),
-    ...Object.entries(node.metadata?.annotations ?? {}).map(([key, value]) => [`annotation ${key}`, value] as const),
-    ...(node.status?.conditions ?? []).map(({ type, status, reason }) => [`condition ${type}`, `${status} ${reason}`] as const),
+    [
+      paths.journal,
+      JSON.stringify({ mode: journal?.mode, applied, answered, leftovers, failure: run?.failure }),
+    ],
+    ...Object.entries(node.metadata?.labels ?? {}).map(
+      ([key, value]) => [`label ${key}`, value] as const,
+    ),
+    ...Object.entries(node.metadata?.annotations ?? {}).map(
+      ([key, value]) => [`annotation ${key}`, value] as const,
+    ),
+    ...(node.status?.conditions ?? []).map(
+      ({ type, status, reason }) => [`condition ${type}`, `${status} ${reason}`] as const,
+    ),
     ['spec of the Node', JSON.stringify(node.spec)],
     ...[...running].map(([unit, startedWith]) => [`running ${unit}`, startedWith] as const),
     ['enabled units', enabled.join()],
@@ -110,7 +135,8 @@ export function differences(expected: Outcome, actual: Outcome): readonly string
     const [a, b] = [wanted.get(key), found.get(key)];
     let common = 0;
     while (a?.[common] === b?.[common] && common < (a?.length ?? 0)) common += 1;
-    const excerpt = (text?: string): string => JSON.stringify(text?.slice(Math.max(0, common - 40), common + 160)) ?? 'nothing';
+    const excerpt = (text?: string): string =>
+      JSON.stringify(text?.slice(Math.max(0, common - 40), common + 160)) ?? 'nothing';
     return `${key}: expected ${excerpt(a)}, found ${excerpt(b)}`;
   });
 }

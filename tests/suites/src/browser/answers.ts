@@ -1,7 +1,13 @@
 import { schemas, type CloudProfile, type Shoot } from '@gardener-inplace/api';
 import { registryFor } from '@gardener-inplace/declared-features';
 import { mermaidDiagram } from '@gardener-inplace/node-state/diagrams';
-import { admitShoot, checkStructure, planUpdatePath, validateShootUpdate, type FieldError } from '@gardener-inplace/validation';
+import {
+  admitShoot,
+  checkStructure,
+  planUpdatePath,
+  validateShootUpdate,
+  type FieldError,
+} from '@gardener-inplace/validation';
 import { reviewShoot } from '@gardener-inplace/worker-pool';
 
 const cloudProfile: CloudProfile = {
@@ -46,11 +52,16 @@ const shoot = (kubernetes: string, image: string, type = 'm5.large'): Shoot => (
   },
 });
 
-const told = (errors: readonly FieldError[]): readonly string[] => errors.map(({ rule, field }) => `${rule} ${field}`);
+const told = (errors: readonly FieldError[]): readonly string[] =>
+  errors.map(({ rule, field }) => `${rule} ${field}`);
 
 /** What every pure package says to a small question: the same in a browser as in Node. */
 export const answers = () => {
-  const [old, good, bad] = [shoot('1.33.2', '1877.1.0'), shoot('1.34.1', '1877.2.0'), shoot('1.35.0', '1877.0.0', 'm5.xlarge')];
+  const [old, good, bad] = [
+    shoot('1.33.2', '1877.1.0'),
+    shoot('1.34.1', '1877.2.0'),
+    shoot('1.35.0', '1877.0.0', 'm5.xlarge'),
+  ];
   const path = planUpdatePath({
     cloudProfile,
     current: { kubernetes: '1.32.4', image: { name: 'gardenlinux', version: '1877.1.0' } },
@@ -58,7 +69,9 @@ export const answers = () => {
   });
   return {
     kinds: Object.keys(schemas).length,
-    structure: told(checkStructure('Shoot', { ...old, spec: { ...old.spec, kubernetes: { version: 1.33 } } })),
+    structure: told(
+      checkStructure('Shoot', { ...old, spec: { ...old.spec, kubernetes: { version: 1.33 } } }),
+    ),
     allowed: told(validateShootUpdate(old, good)),
     refused: told(validateShootUpdate(old, bad)),
     admitted: told(admitShoot({ operation: 'update', old, shoot: good, cloudProfile })),

@@ -43,7 +43,10 @@ test('the pure packages answer in chromium, under a policy that lets no text bec
   // The page tries once on purpose whether text becomes code, and the console tells it.
   const attempt = complaints.findIndex((complaint) => /TrustedScript|unsafe-eval/.test(complaint));
   expect(complaints.filter((_, index) => index !== attempt)).toEqual([]);
-  expect(JSON.parse(title)).toEqual({ isStrict: true, answers: JSON.parse(JSON.stringify(answers())) });
+  expect(JSON.parse(title)).toEqual({
+    isStrict: true,
+    answers: JSON.parse(JSON.stringify(answers())),
+  });
 });
 
 for (const timeline of timelines)

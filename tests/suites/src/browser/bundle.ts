@@ -35,6 +35,9 @@ export const bundle = async (lines: readonly string[]): Promise<Bundle> => {
   return {
     code,
     gzipBytes: gzipSync(code, { level: 9 }).length,
-    problems: [...errors.map(({ text }) => text), ...(found ? [`evaluates text at run time: ${found[0]}`] : [])],
+    problems: [
+      ...errors.map(({ text }) => text),
+      ...(found ? [`evaluates text at run time: ${found[0]}`] : []),
+    ],
   };
 };

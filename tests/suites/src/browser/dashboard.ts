@@ -10,9 +10,13 @@ export const dashboardWindows = [
 type Claim = (what: string, holds: boolean) => void;
 
 /** Takes the pools of the example through their updates as a user would, and returns what went wrong. */
-export async function dashboardProblems(page: Page, { width, colorScheme }: (typeof dashboardWindows)[number]): Promise<readonly string[]> {
+export async function dashboardProblems(
+  page: Page,
+  { width, colorScheme }: (typeof dashboardWindows)[number],
+): Promise<readonly string[]> {
   const problems: string[] = [];
-  const claim: Claim = (what, holds) => void (holds || problems.push(`it is not true that ${what}`));
+  const claim: Claim = (what, holds) =>
+    void (holds || problems.push(`it is not true that ${what}`));
   page.on('pageerror', ({ message }) => problems.push(message));
   page.on('console', (message) => problems.push(`the console says: ${message.text()}`));
   const site = await serveDashboard();
@@ -23,13 +27,24 @@ export async function dashboardProblems(page: Page, { width, colorScheme }: (typ
     await page.clock.install({ time: '2026-06-01T00:00:00Z' });
     await page.clock.pauseAt('2026-06-02T00:00:00Z');
     const response = await page.goto(site.url);
-    claim('the policy is strict', /default-src 'none'; script-src 'self';/.test(response?.headers()['content-security-policy'] ?? ''));
-    const fits = '[...document.querySelectorAll("fieldset")].every((list) => list.scrollWidth <= list.clientWidth)';
+    claim(
+      'the policy is strict',
+      /default-src 'none'; script-src 'self';/.test(
+        response?.headers()['content-security-policy'] ?? '',
+      ),
+    );
+    const fits =
+      '[...document.querySelectorAll("fieldset")].every((list) => list.scrollWidth <= list.clientWidth)';
     claim('the lists stay in their card', await page.evaluate<boolean>(fits));
     await automaticPool(page, claim);
     await manualPool(page, claim);
-    claim('nothing scrolls sideways', (await page.evaluate<number>('document.documentElement.scrollWidth')) <= width);
-    const red = Number(/\d+/.exec(await page.evaluate<string>('getComputedStyle(document.body).backgroundColor')));
+    claim(
+      'nothing scrolls sideways',
+      (await page.evaluate<number>('document.documentElement.scrollWidth')) <= width,
+    );
+    const red = Number(
+      /\d+/.exec(await page.evaluate<string>('getComputedStyle(document.body).backgroundColor')),
+    );
     claim(`the page is ${colorScheme}`, red > 128 === (colorScheme === 'light'));
   } finally {
     site.close();
@@ -37,14 +52,25 @@ export async function dashboardProblems(page: Page, { width, colorScheme }: (typ
   return problems;
 }
 
-const radio = (page: Page, group: string, name: RegExp) => page.getByRole('group', { name: group }).getByRole('radio', { name });
+const radio = (page: Page, group: string, name: RegExp) =>
+  page.getByRole('group', { name: group }).getByRole('radio', { name });
 const image = (page: Page, name: RegExp) => radio(page, 'Machine image', name);
-const hasState = async (page: Page, state: string): Promise<boolean> => (await page.getByRole('status').innerText()).startsWith(state);
+const hasState = async (page: Page, state: string): Promise<boolean> =>
+  (await page.getByRole('status').innerText()).startsWith(state);
 
 async function automaticPool(page: Page, claim: Claim): Promise<void> {
-  claim('a far image shows its path', await image(page, /1877.2.0.*1592.4.0 → 1877.2.0/).isDisabled());
-  claim('an image for other machines shows why', await image(page, /1592.6.0.*Not built for/).isDisabled());
-  claim('a far Kubernetes shows its path', await radio(page, 'of the cluster', /1.37.0.*1.36.2 → 1.37.0/).isDisabled());
+  claim(
+    'a far image shows its path',
+    await image(page, /1877.2.0.*1592.4.0 → 1877.2.0/).isDisabled(),
+  );
+  claim(
+    'an image for other machines shows why',
+    await image(page, /1592.6.0.*Not built for/).isDisabled(),
+  );
+  claim(
+    'a far Kubernetes shows its path',
+    await radio(page, 'of the cluster', /1.37.0.*1.36.2 → 1.37.0/).isDisabled(),
+  );
   claim('the Shoot starts as done', await hasState(page, 'done'));
 
   await image(page, /1443.8.0/).focus();
@@ -53,7 +79,11 @@ async function automaticPool(page: Page, claim: Claim): Promise<void> {
   claim('the keyboard starts an update', await image(page, /1592.4.0 current/).isChecked());
   claim('a stale status is unknown', await hasState(page, 'unknown'));
   await page.clock.runFor(2000);
-  claim('the update shows', (await hasState(page, 'updating')) && (await page.getByRole('progressbar').getAttribute('value')) === '40');
+  claim(
+    'the update shows',
+    (await hasState(page, 'updating')) &&
+      (await page.getByRole('progressbar').getAttribute('value')) === '40',
+  );
   claim('the pool is locked meanwhile', await image(page, /1877.2.0.*Wait until/).isDisabled());
   await page.clock.runFor(3000);
   claim('the update ends', await hasState(page, 'done'));

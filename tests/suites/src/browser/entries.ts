@@ -18,7 +18,10 @@ const pure = [
   'admission-handlers',
 ] as const;
 const everythingOf = (names: readonly string[]): readonly string[] =>
-  names.map((name, index) => `import * as part${index} from '@gardener-inplace/${name}'; export { part${index} };`);
+  names.map(
+    (name, index) =>
+      `import * as part${index} from '@gardener-inplace/${name}'; export { part${index} };`,
+  );
 
 /** Every way to take a part of the packages that has a ceiling, and each pure package by itself. */
 export const entries: readonly Entry[] = [
@@ -30,13 +33,21 @@ export const entries: readonly Entry[] = [
     ],
     ceiling: 8_700,
   },
-  { name: 'the structure of a Shoot', lines: [`export { checkShoot } from '@gardener-inplace/api/check';`], ceiling: 14_000 },
+  {
+    name: 'the structure of a Shoot',
+    lines: [`export { checkShoot } from '@gardener-inplace/api/check';`],
+    ceiling: 14_000,
+  },
   {
     name: 'the choices and the progress of a form',
     lines: [`export { updateProgress, versionChoices } from '@gardener-inplace/validation';`],
     ceiling: 59_000,
   },
-  { name: 'the progress alone', lines: [`export { updateProgress } from '@gardener-inplace/validation';`], ceiling: 5_000 },
+  {
+    name: 'the progress alone',
+    lines: [`export { updateProgress } from '@gardener-inplace/validation';`],
+    ceiling: 5_000,
+  },
   {
     name: 'a Shoot with its CloudProfile',
     lines: [

@@ -2,9 +2,11 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 
 /** As strict as a policy for scripts gets: from the same origin alone, and no text becomes code. */
-const policy = "default-src 'none'; script-src 'self'; connect-src 'none'; base-uri 'none'; require-trusted-types-for 'script'";
+const policy =
+  "default-src 'none'; script-src 'self'; connect-src 'none'; base-uri 'none'; require-trusted-types-for 'script'";
 
-const html = '<!doctype html><meta charset="utf-8"><title>pure packages</title><script type="module" src="/page.js"></script>';
+const html =
+  '<!doctype html><meta charset="utf-8"><title>pure packages</title><script type="module" src="/page.js"></script>';
 
 export interface Site {
   readonly url: string;

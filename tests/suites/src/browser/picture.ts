@@ -12,7 +12,10 @@ if ('missing' in found) {
 }
 const sample = { count: 12, prefix: 'gpu', hasPods: true };
 const html = await samplePage(
-  [...'simulate gpu --max-unavailable 3 --canary 1 --soak 1h --order zone-by-zone'.split(' '), ...samplePolicy],
+  [
+    ...'simulate gpu --max-unavailable 3 --canary 1 --soak 1h --order zone-by-zone'.split(' '),
+    ...samplePolicy,
+  ],
   sample,
 );
 await withPage(found.executable, async (page) => {

@@ -10,8 +10,16 @@ const sampleNodes = (count: number, prefix: string, failure: string | undefined)
   Array.from({ length: count }, (_, index) => {
     const isFailed = index === 8 && failure !== undefined;
     const isNew = index === count - 1;
-    const nodeInfo = { kubeletVersion: isNew ? 'v1.36.2' : 'v1.35.4', osImage: `Garden Linux ${isNew ? '1592.4' : '1592.1'}` };
-    const update = { type: marks.inPlaceCondition, status: 'True', reason: 'UpdateFailed', lastTransitionTime: '2027-03-01T21:30:00Z' };
+    const nodeInfo = {
+      kubeletVersion: isNew ? 'v1.36.2' : 'v1.35.4',
+      osImage: `Garden Linux ${isNew ? '1592.4' : '1592.1'}`,
+    };
+    const update = {
+      type: marks.inPlaceCondition,
+      status: 'True',
+      reason: 'UpdateFailed',
+      lastTransitionTime: '2027-03-01T21:30:00Z',
+    };
     return {
       apiVersion: 'v1',
       kind: 'Node',
@@ -28,7 +36,10 @@ const sampleNodes = (count: number, prefix: string, failure: string | undefined)
           ...(isFailed && { [marks.updateFailedReason]: failure }),
         },
       },
-      status: { nodeInfo, conditions: [{ type: 'Ready', status: 'True' }, ...(isFailed ? [update] : [])] },
+      status: {
+        nodeInfo,
+        conditions: [{ type: 'Ready', status: 'True' }, ...(isFailed ? [update] : [])],
+      },
     } as Node;
   });
 
@@ -39,9 +50,14 @@ const samplePod = ({ metadata }: Node): Pod => ({
   metadata: {
     namespace: 'apps',
     name: `shop-${metadata?.name}`,
-    ownerReferences: [{ apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'shop', uid: 'shop', controller: true }],
+    ownerReferences: [
+      { apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'shop', uid: 'shop', controller: true },
+    ],
   },
-  spec: { nodeName: metadata?.name ?? '', containers: [{ name: 'shop', image: 'registry.example/shop' }] },
+  spec: {
+    nodeName: metadata?.name ?? '',
+    containers: [{ name: 'shop', image: 'registry.example/shop' }],
+  },
   status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] },
 });
 
@@ -62,17 +78,23 @@ export interface Sample {
 }
 
 /** What `kubectl inplace ARGS -o html` prints for the sample pool. */
-export async function samplePage(args: readonly string[], { count, prefix, failure, hasPods }: Sample): Promise<string> {
+export async function samplePage(
+  args: readonly string[],
+  { count, prefix, failure, hasPods }: Sample,
+): Promise<string> {
   const nodes = sampleNodes(count, prefix, failure);
   const pods = hasPods === true ? nodes.map(samplePod) : [];
   let [page, errors] = ['', ''];
   const code = await run([...args, '-f', '-', '-o', 'html'], {
-    stdin: Readable.from([JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [shootInfo, ...nodes, ...pods] })]),
+    stdin: Readable.from([
+      JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [shootInfo, ...nodes, ...pods] }),
+    ]),
     stdout: { write: (text) => (page += text) },
     stderr: { write: (text) => (errors += text) },
     env: {},
     now: () => new Date('2027-03-01T21:45:00Z'),
   });
-  if (code !== 0) throw new Error(`kubectl inplace ${args.join(' ')} exited with ${code}: ${errors}`);
+  if (code !== 0)
+    throw new Error(`kubectl inplace ${args.join(' ')} exited with ${code}: ${errors}`);
   return page;
 }

@@ -24,11 +24,19 @@ export interface Visit {
 const longestMs = 300_000;
 
 /** Works with a page in a browser that has a new profile. */
-export const withPage = async <T>(executablePath: string, work: (page: Page) => Promise<T>): Promise<T> => {
+export const withPage = async <T>(
+  executablePath: string,
+  work: (page: Page) => Promise<T>,
+): Promise<T> => {
   const folder = await mkdtemp(join(tmpdir(), 'chromium-'));
   let context: BrowserContext | undefined;
   try {
-    context = await chromium.launchPersistentContext(folder, { executablePath, headless: true, args: flags, timeout: longestMs });
+    context = await chromium.launchPersistentContext(folder, {
+      executablePath,
+      headless: true,
+      args: flags,
+      timeout: longestMs,
+    });
     return await work(await context.newPage());
   } finally {
     await context?.close();
@@ -41,9 +49,13 @@ export const visit = (executablePath: string, url: string): Promise<Visit> =>
   withPage(executablePath, async (page) => {
     const complaints: string[] = [];
     page.on('pageerror', ({ message }) => complaints.push(message));
-    page.on('console', (message) => (message.type() === 'error' ? complaints.push(message.text()) : undefined));
+    page.on('console', (message) =>
+      message.type() === 'error' ? complaints.push(message.text()) : undefined,
+    );
     await page.goto(url, { waitUntil: 'load', timeout: longestMs });
     const hasAnswered = async (): Promise<boolean> => (await page.title()).startsWith('{');
-    await until('the answer of the page', hasAnswered, { seconds: longestMs / 1_000 }).catch(falseIfLate);
+    await until('the answer of the page', hasAnswered, { seconds: longestMs / 1_000 }).catch(
+      falseIfLate,
+    );
     return { title: await page.title(), complaints };
   });

@@ -17,13 +17,21 @@ interface AuditEvent {
   readonly verb: string;
   readonly user?: { readonly username?: string };
   readonly requestReceivedTimestamp: string;
-  readonly objectRef?: { readonly resource?: string; readonly namespace?: string; readonly name?: string; readonly subresource?: string };
+  readonly objectRef?: {
+    readonly resource?: string;
+    readonly namespace?: string;
+    readonly name?: string;
+    readonly subresource?: string;
+  };
   readonly responseStatus?: { readonly code?: number };
   readonly responseObject?: { readonly metadata?: { readonly name?: string } };
 }
 
 /** Every call of these users. */
-export const auditRulesFor = (users: readonly string[]): readonly object[] => [{ level: 'Metadata', users }, { level: 'None' }];
+export const auditRulesFor = (users: readonly string[]): readonly object[] => [
+  { level: 'Metadata', users },
+  { level: 'None' },
+];
 
 /** All calls, in the order in which they were answered. A line that is being written is left for the next time. */
 export async function readAuditLog(file: string): Promise<readonly AuditedCall[]> {

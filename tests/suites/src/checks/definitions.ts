@@ -21,7 +21,13 @@ interface Definition extends KubeObject {
     readonly names: { readonly plural: string; readonly kind: string };
     readonly versions: readonly [{ readonly name: string }];
   };
-  readonly status?: { readonly conditions?: readonly { readonly type: string; readonly status: string; readonly message?: string }[] };
+  readonly status?: {
+    readonly conditions?: readonly {
+      readonly type: string;
+      readonly status: string;
+      readonly message?: string;
+    }[];
+  };
 }
 
 const wanted = ['Established True', 'NamesAccepted True'];
@@ -36,7 +42,10 @@ const resourceOf = ({ spec }: Definition): Resource => ({
 
 /** Installs the CRDs that `@gardener-inplace/api` ships; answers with how many there are. */
 export async function installDefinitions(client: KubeClient): Promise<number> {
-  const folder = join(dirname(createRequire(import.meta.url).resolve('@gardener-inplace/api/package.json')), 'manifests/crds');
+  const folder = join(
+    dirname(createRequire(import.meta.url).resolve('@gardener-inplace/api/package.json')),
+    'manifests/crds',
+  );
   const files = await readdir(folder);
   for (const file of files) {
     const definition = parse(await readFile(join(folder, file), 'utf8')) as KubeObject;
@@ -47,19 +56,27 @@ export async function installDefinitions(client: KubeClient): Promise<number> {
 
 export async function definitionsCheck(client: KubeClient): Promise<Check> {
   const count = await installDefinitions(client);
-  return eventually('definitions: the CRDs that packages/api ships are installed and served, without an objection', async () => {
-    const { items } = await client.list<Definition>(definitions);
-    // A kind that was accepted is refused with 429 for a moment.
-    for (const item of items) await client.list(resourceOf(item), { limit: 1 });
-    return {
-      figures: `${items.length} kinds`,
-      problems: [
-        ...unless(items.length === count, `${items.length} of ${count} are there`),
-        ...items.flatMap(({ metadata, status }) => {
-          const conditions = (status?.conditions ?? []).map(({ type, status: holds }) => `${type} ${holds}`).toSorted();
-          return unless(conditions.join() === wanted.join(), `${metadata?.name}: ${conditions.join(', ')}`);
-        }),
-      ],
-    };
-  });
+  return eventually(
+    'definitions: the CRDs that packages/api ships are installed and served, without an objection',
+    async () => {
+      const { items } = await client.list<Definition>(definitions);
+      // A kind that was accepted is refused with 429 for a moment.
+      for (const item of items) await client.list(resourceOf(item), { limit: 1 });
+      return {
+        figures: `${items.length} kinds`,
+        problems: [
+          ...unless(items.length === count, `${items.length} of ${count} are there`),
+          ...items.flatMap(({ metadata, status }) => {
+            const conditions = (status?.conditions ?? [])
+              .map(({ type, status: holds }) => `${type} ${holds}`)
+              .toSorted();
+            return unless(
+              conditions.join() === wanted.join(),
+              `${metadata?.name}: ${conditions.join(', ')}`,
+            );
+          }),
+        ],
+      };
+    },
+  );
 }

@@ -6,16 +6,37 @@ import type { Check } from './check.js';
 export type Finding = Omit<Check, 'title'>;
 
 /** Looks again and again until nothing is wrong; after the limit, what is still wrong is the answer. */
-export async function eventually(title: string, look: () => Promise<Finding>, seconds = 30, pauseMilliseconds = 200): Promise<Check> {
+export async function eventually(
+  title: string,
+  look: () => Promise<Finding>,
+  seconds = 30,
+  pauseMilliseconds = 200,
+): Promise<Check> {
   let finding: Finding = { problems: [] };
-  const isFine = async (): Promise<boolean> => (finding = await look().catch(refusalOf)).problems.length === 0;
-  const isInTime = await until(title, isFine, { seconds, pauseMilliseconds }).then(() => true, falseIfLate);
-  return { title, ...finding, ...(!isInTime && { problems: [...finding.problems, `still so after ${seconds} s`] }) };
+  const isFine = async (): Promise<boolean> =>
+    (finding = await look().catch(refusalOf)).problems.length === 0;
+  const isInTime = await until(title, isFine, { seconds, pauseMilliseconds }).then(
+    () => true,
+    falseIfLate,
+  );
+  return {
+    title,
+    ...finding,
+    ...(!isInTime && { problems: [...finding.problems, `still so after ${seconds} s`] }),
+  };
 }
 
 /** A check that something happens. */
-export const happens = (title: string, holds: () => boolean | Promise<boolean>, seconds: number): Promise<Check> =>
-  eventually(title, async () => ({ problems: unless(await holds(), 'it did not happen') }), seconds);
+export const happens = (
+  title: string,
+  holds: () => boolean | Promise<boolean>,
+  seconds: number,
+): Promise<Check> =>
+  eventually(
+    title,
+    async () => ({ problems: unless(await holds(), 'it did not happen') }),
+    seconds,
+  );
 
 /** A server that refuses to be asked is a finding; anything else is a mistake of the suite. */
 const refusalOf = (error: unknown): Finding => {
@@ -24,4 +45,5 @@ const refusalOf = (error: unknown): Finding => {
 };
 
 /** A list of one problem where something does not hold. */
-export const unless = (holds: boolean, problem: string): readonly string[] => (holds ? [] : [problem]);
+export const unless = (holds: boolean, problem: string): readonly string[] =>
+  holds ? [] : [problem];

@@ -1,4 +1,10 @@
-import { type KubeClient, type KubeObject, keyOf, listAll, type Resource } from '@gardener-inplace/kube-runtime';
+import {
+  type KubeClient,
+  type KubeObject,
+  keyOf,
+  listAll,
+  type Resource,
+} from '@gardener-inplace/kube-runtime';
 
 /** A change as a watch reported it. etcd numbers the changes of all kinds in one sequence, so versions give their order. */
 export interface StoredChange {
@@ -18,38 +24,66 @@ export interface Recording {
   readonly ended: Promise<void>;
 }
 
-export async function startRecording(client: KubeClient, kinds: readonly Resource[], signal: AbortSignal): Promise<Recording> {
+export async function startRecording(
+  client: KubeClient,
+  kinds: readonly Resource[],
+  signal: AbortSignal,
+): Promise<Recording> {
   const seen: StoredChange[] = [];
   const follow = async (resource: Resource, resourceVersion: string): Promise<void> => {
     try {
       for await (const event of client.watch<KubeObject>(resource, { resourceVersion, signal })) {
         if (event.type === 'BOOKMARK') continue;
         const { type, object } = event;
-        seen.push({ plural: resource.plural, type, object, revision: Number(object.metadata?.resourceVersion) });
+        seen.push({
+          plural: resource.plural,
+          type,
+          object,
+          revision: Number(object.metadata?.resourceVersion),
+        });
       }
     } catch (error) {
       if (!signal.aborted) throw error;
     }
-    if (!signal.aborted) throw new Error(`the watch of ${resource.plural} ended, so writes may be missing`);
+    if (!signal.aborted)
+      throw new Error(`the watch of ${resource.plural} ended, so writes may be missing`);
   };
-  const from = await Promise.all(kinds.map(async (resource) => [resource, (await client.list(resource)).resourceVersion] as const));
-  const ended = Promise.all(from.map(([resource, version]) => follow(resource, version))).then(() => undefined);
+  const from = await Promise.all(
+    kinds.map(
+      async (resource) => [resource, (await client.list(resource)).resourceVersion] as const,
+    ),
+  );
+  const ended = Promise.all(from.map(([resource, version]) => follow(resource, version))).then(
+    () => undefined,
+  );
   ended.catch(() => undefined);
-  const changes = (): readonly StoredChange[] => seen.toSorted((one, other) => one.revision - other.revision);
+  const changes = (): readonly StoredChange[] =>
+    seen.toSorted((one, other) => one.revision - other.revision);
   const settled = async (): Promise<readonly StoredChange[] | undefined> => {
     const recorded = changes();
-    const stored = await Promise.all(kinds.map(async (kind) => [kind.plural, (await listAll(client, kind)).items] as const));
-    return stored.every(([plural, objects]) => leadsTo(recorded, plural, objects)) ? recorded : undefined;
+    const stored = await Promise.all(
+      kinds.map(async (kind) => [kind.plural, (await listAll(client, kind)).items] as const),
+    );
+    return stored.every(([plural, objects]) => leadsTo(recorded, plural, objects))
+      ? recorded
+      : undefined;
   };
   return { changes, settled, ended };
 }
 
 /** Whether the changes of one kind leave exactly these objects, in these versions. */
-export function leadsTo(changes: readonly StoredChange[], plural: string, objects: readonly KubeObject[]): boolean {
+export function leadsTo(
+  changes: readonly StoredChange[],
+  plural: string,
+  objects: readonly KubeObject[],
+): boolean {
   const versions = new Map<string, string | undefined>();
   for (const { type, object } of changes.filter((change) => change.plural === plural)) {
     if (type === 'DELETED') versions.delete(keyOf(object));
     else versions.set(keyOf(object), object.metadata?.resourceVersion);
   }
-  return versions.size === objects.length && objects.every((object) => versions.get(keyOf(object)) === object.metadata?.resourceVersion);
+  return (
+    versions.size === objects.length &&
+    objects.every((object) => versions.get(keyOf(object)) === object.metadata?.resourceVersion)
+  );
 }

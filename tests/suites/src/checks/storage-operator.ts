@@ -1,6 +1,11 @@
 // A model of Longhorn's instance managers: each has a budget that allows no disruption until the rest of its node is drained.
 import { type Node, type Pod, type PodDisruptionBudget, resources } from '@gardener-inplace/api';
-import { type KubeClient, type KubeObject, sleep, systemClock } from '@gardener-inplace/kube-runtime';
+import {
+  type KubeClient,
+  type KubeObject,
+  sleep,
+  systemClock,
+} from '@gardener-inplace/kube-runtime';
 import type { Check, StoryContext } from './check.js';
 import { eventually, unless } from './eventually.js';
 
@@ -14,7 +19,9 @@ export const isConductorPod = (name: string): boolean => name.startsWith('inplac
 
 /** The sorted names of the pods on a node, without a conductor's. */
 export async function podsOn(client: KubeClient, node: string): Promise<readonly string[]> {
-  const { items } = await client.list<Pod>(resources.pods, { fieldSelector: `spec.nodeName=${node}` });
+  const { items } = await client.list<Pod>(resources.pods, {
+    fieldSelector: `spec.nodeName=${node}`,
+  });
   return items
     .map(({ metadata }) => metadata?.name ?? '')
     .filter((name) => !isConductorPod(name))
@@ -22,9 +29,17 @@ export async function podsOn(client: KubeClient, node: string): Promise<readonly
 }
 
 /** A pod of an operator, which is not replaced. A ConfigMap stands in for the custom resource that owns it. */
-export async function createOperatedPod(client: KubeClient, name: string, nodeName: string): Promise<void> {
-  const owner = await client.create<KubeObject>(resources.configMaps, { metadata: { namespace, name } });
-  const ownerReferences = [{ apiVersion: 'v1', kind: 'ConfigMap', name, uid: owner.metadata?.uid ?? '', controller: true }];
+export async function createOperatedPod(
+  client: KubeClient,
+  name: string,
+  nodeName: string,
+): Promise<void> {
+  const owner = await client.create<KubeObject>(resources.configMaps, {
+    metadata: { namespace, name },
+  });
+  const ownerReferences = [
+    { apiVersion: 'v1', kind: 'ConfigMap', name, uid: owner.metadata?.uid ?? '', controller: true },
+  ];
   await client.create<Pod>(resources.pods, {
     metadata: { namespace, name, labels: { app: name }, ownerReferences },
     spec: { nodeName, containers: [{ name: 'main', image: 'registry.example/main:1' }] },
@@ -40,20 +55,41 @@ export async function installStorage(client: KubeClient, nodes: readonly string[
     await client.create(resources.podDisruptionBudgets, { metadata: { namespace, name }, spec });
   }
   return eventually('each node has a storage pod whose budget allows no disruption', async () => {
-    const { items } = await client.list<PodDisruptionBudget>(resources.podDisruptionBudgets, { namespace });
-    const closed = items.filter(({ status }) => status?.currentHealthy === 1 && status.disruptionsAllowed === 0);
-    return { problems: unless(closed.length === nodes.length, `${closed.length} of ${nodes.length} budgets are closed`) };
+    const { items } = await client.list<PodDisruptionBudget>(resources.podDisruptionBudgets, {
+      namespace,
+    });
+    const closed = items.filter(
+      ({ status }) => status?.currentHealthy === 1 && status.disruptionsAllowed === 0,
+    );
+    return {
+      problems: unless(
+        closed.length === nodes.length,
+        `${closed.length} of ${nodes.length} budgets are closed`,
+      ),
+    };
   });
 }
 
 /** Removes the budget of each node once it is cordoned and its other pods have left. */
-export async function startStorageOperator(client: KubeClient, nodes: readonly string[], undo: StoryContext['undo']): Promise<void> {
+export async function startStorageOperator(
+  client: KubeClient,
+  nodes: readonly string[],
+  undo: StoryContext['undo'],
+): Promise<void> {
   const [guarded, stopping] = [new Set(nodes), new AbortController()];
   async function operate(): Promise<void> {
-    for (; guarded.size > 0 && !stopping.signal.aborted; await sleep(systemClock, 250, stopping.signal))
+    for (
+      ;
+      guarded.size > 0 && !stopping.signal.aborted;
+      await sleep(systemClock, 250, stopping.signal)
+    )
       for (const node of guarded) {
         const { spec } = await client.get<Node>(resources.nodes, { name: node });
-        if (spec?.unschedulable !== true || (await podsOn(client, node)).some((pod) => pod !== storageOn(node))) continue;
+        if (
+          spec?.unschedulable !== true ||
+          (await podsOn(client, node)).some((pod) => pod !== storageOn(node))
+        )
+          continue;
         await client.delete(resources.podDisruptionBudgets, { namespace, name: storageOn(node) });
         guarded.delete(node);
       }

@@ -28,7 +28,9 @@ export async function tell(name: string, story: Story): Promise<void> {
   if (isInterrupted) await interrupted;
   const begun = performance.now();
   const print = (mark: string, line: string): void =>
-    console.log(`${mark.padEnd(4)} ${name} ${String(Math.round((performance.now() - begun) / 1_000)).padStart(4)} s  ${line}`);
+    console.log(
+      `${mark.padEnd(4)} ${name} ${String(Math.round((performance.now() - begun) / 1_000)).padStart(4)} s  ${line}`,
+    );
   const checks: Check[] = [];
   const errors: unknown[] = [];
   const undo = createUndo();
@@ -43,14 +45,19 @@ export async function tell(name: string, story: Story): Promise<void> {
       errors.push(error);
     }
     await undo.run().catch((error: unknown) => errors.includes(error) || errors.push(error));
-    return errors.every((error) => error instanceof Unavailable) && checks.every(({ problems }) => problems.length === 0);
+    return (
+      errors.every((error) => error instanceof Unavailable) &&
+      checks.every(({ problems }) => problems.length === 0)
+    );
   });
   running.delete(undo);
 
   // One assertion per check that held, which is what the closing line counts.
-  for (const { problems } of checks.filter((check) => check.problems.length === 0)) expect(problems).toEqual([]);
+  for (const { problems } of checks.filter((check) => check.problems.length === 0))
+    expect(problems).toEqual([]);
   const failed = checks.filter(({ problems }) => problems.length > 0);
   if (failed.length > 0) errors.unshift(new Error(failed.flatMap(linesOf).join('\n')));
-  if (errors.length > 0) throw errors.length === 1 ? errors[0] : new AggregateError(errors, `${name} failed`);
+  if (errors.length > 0)
+    throw errors.length === 1 ? errors[0] : new AggregateError(errors, `${name} failed`);
   if (checks.length === 0) throw new Error(`${name} checked nothing`);
 }

@@ -25,9 +25,14 @@ export const command: Command = (args) => {
     options: { require: { type: 'boolean' }, help: { type: 'boolean', short: 'h' } },
   });
   if (values.help) return showUsage(usage);
-  const asked = positionals.flatMap((name) => (name === 'simulation' ? ['life', 'rollout'] : [scenes.has(name) ? 'real-node' : name]));
+  const asked = positionals.flatMap((name) =>
+    name === 'simulation' ? ['life', 'rollout'] : [scenes.has(name) ? 'real-node' : name],
+  );
   const unknown = asked.filter((name) => !known.includes(name));
   if (unknown.length > 0) throw new Error(`unknown suite ${unknown.join(', ')}\n${choice}`);
-  const options: E2EOptions = { isRequired: values.require === true, scenes: positionals.filter((name) => scenes.has(name)) };
+  const options: E2EOptions = {
+    isRequired: values.require === true,
+    scenes: positionals.filter((name) => scenes.has(name)),
+  };
   return { pattern: asked.length === 0 ? undefined : named(asked), options, stories: 'suites' };
 };

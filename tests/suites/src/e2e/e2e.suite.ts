@@ -11,12 +11,16 @@ const found = findControlPlane();
 
 async function play(name: string, story: Story): Promise<void> {
   if (found.from === 'nowhere') throw new Unavailable(`no control plane: ${found.reason}`);
-  if (found.from === 'kubeconfig') throw new Unavailable('KUBECONFIG is set, and the suites need clusters of their own');
+  if (found.from === 'kubeconfig')
+    throw new Unavailable('KUBECONFIG is set, and the suites need clusters of their own');
   await tell(name, story);
 }
 
 const neverSkip = (error: unknown): never => {
-  throw isRequired && error instanceof Unavailable ? new Error(`it is required, but cannot run: ${error.message}`) : error;
+  throw isRequired && error instanceof Unavailable
+    ? new Error(`it is required, but cannot run: ${error.message}`)
+    : error;
 };
 
-for (const { name, story, minutes } of stories) test(name, () => play(name, story).catch(neverSkip), minutes * 60_000);
+for (const { name, story, minutes } of stories)
+  test(name, () => play(name, story).catch(neverSkip), minutes * 60_000);

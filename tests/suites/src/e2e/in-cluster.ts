@@ -1,4 +1,8 @@
-import { type ControlPlane, type ControlPlaneOptions, startControlPlane } from '@gardener-inplace-tests/cluster/control-plane';
+import {
+  type ControlPlane,
+  type ControlPlaneOptions,
+  startControlPlane,
+} from '@gardener-inplace-tests/cluster/control-plane';
 import { type ClosableKubeClient, createKubeClient } from '@gardener-inplace/kube-runtime';
 import type { Check } from '../checks/check.js';
 
@@ -9,7 +13,10 @@ export interface Cluster {
 }
 
 /** Kubernetes without controllers, for as long as it is used: nothing happens there but what the test does. */
-export const inCluster = async <T>(options: ControlPlaneOptions, use: (cluster: Cluster) => Promise<T>): Promise<T> => {
+export const inCluster = async <T>(
+  options: ControlPlaneOptions,
+  use: (cluster: Cluster) => Promise<T>,
+): Promise<T> => {
   const { cluster, stop } = await start(options);
   try {
     return await use(cluster);
@@ -31,10 +38,15 @@ export async function* checksInCluster(
   }
 }
 
-async function start(options: ControlPlaneOptions): Promise<{ readonly cluster: Cluster; readonly stop: () => Promise<void> }> {
+async function start(
+  options: ControlPlaneOptions,
+): Promise<{ readonly cluster: Cluster; readonly stop: () => Promise<void> }> {
   const controlPlane = await startControlPlane({ controllers: [], ...options });
   try {
-    const client = await createKubeClient({ kubeconfig: controlPlane.kubeconfig(), userAgent: 'end-to-end/1' });
+    const client = await createKubeClient({
+      kubeconfig: controlPlane.kubeconfig(),
+      userAgent: 'end-to-end/1',
+    });
     const stop = async (): Promise<void> => {
       await client.close();
       await controlPlane.stop();

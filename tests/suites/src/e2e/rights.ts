@@ -32,20 +32,37 @@ export async function bind(
   namespace?: string,
 ): Promise<void> {
   const metadata = { name: subject.name, ...(namespace !== undefined && { namespace }) };
-  const binding = { metadata, subjects: [{ ...subject, apiGroup: group }], roleRef: { ...role, apiGroup: group } };
+  const binding = {
+    metadata,
+    subjects: [{ ...subject, apiGroup: group }],
+    roleRef: { ...role, apiGroup: group },
+  };
   await client.create(resourceOf(`${role.kind}Binding`), binding as KubeObject);
 }
 
 /** The agent's unchanged manifests, for these pools. */
-export async function grantAgents(client: KubeClient, pools: readonly string[], secrets: readonly string[] = []): Promise<void> {
+export async function grantAgents(
+  client: KubeClient,
+  pools: readonly string[],
+  secrets: readonly string[] = [],
+): Promise<void> {
   for (const role of agentManifests({ pools, secrets }))
     await client.create(resourceOf(role.kind ?? ''), role, { fieldValidation: 'Strict' });
 }
 
 /** The Roles of the controller's manifests as they are, for these pools. Answers with the user that they are bound to. */
-export async function grantController(client: KubeClient, namespace: string, pools: readonly string[]): Promise<string> {
-  const { control } = controllerManifests({ image: 'registry.example/controller:1', config: { namespace }, pools });
+export async function grantController(
+  client: KubeClient,
+  namespace: string,
+  pools: readonly string[],
+): Promise<string> {
+  const { control } = controllerManifests({
+    image: 'registry.example/controller:1',
+    config: { namespace },
+    pools,
+  });
   const roles = control.filter(({ apiVersion }) => apiVersion === `${group}/v1`);
-  for (const role of roles) await client.create(resourceOf(role.kind ?? ''), role, { fieldValidation: 'Strict' });
+  for (const role of roles)
+    await client.create(resourceOf(role.kind ?? ''), role, { fieldValidation: 'Strict' });
   return `system:serviceaccount:${namespace}:gardener-inplace-controller`;
 }

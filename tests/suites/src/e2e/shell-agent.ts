@@ -17,7 +17,14 @@ import { eventually, unless } from '../checks/eventually.js';
 import { version } from './declared-features/features.js';
 
 export const agentExampleFile = (path: string): string =>
-  join(dirname(createRequire(import.meta.url).resolve('@gardener-inplace-examples/custom-agent/package.json')), path);
+  join(
+    dirname(
+      createRequire(import.meta.url).resolve(
+        '@gardener-inplace-examples/custom-agent/package.json',
+      ),
+    ),
+    path,
+  );
 
 const limitSeconds = 180;
 /** Notes each call, and fails at the first of the pool. */
@@ -28,14 +35,19 @@ export const shellAgent: Story = async function* (context) {
   for (const vocabulary of ['gep', 'shipped'] as const) yield* rollIn(vocabulary, stage, context);
 };
 
-async function* rollIn(vocabulary: Vocabulary, stage: Awaited<ReturnType<typeof raiseStage>>, { undo, report }: StoryContext) {
+async function* rollIn(
+  vocabulary: Vocabulary,
+  stage: Awaited<ReturnType<typeof raiseStage>>,
+  { undo, report }: StoryContext,
+) {
   const { client, folder, kubectl, inplace } = stage;
   const letters = ['a', 'b', 'c'];
   const nameOf = (letter: string): string => `${vocabulary}-${letter}`;
   const labels = { pool: vocabulary };
   const callsFile = join(folder, `${vocabulary}.calls`);
   await writeFile(callsFile, '');
-  for (const letter of letters) await stage.addNode(nameOf(letter), labels, ['sh', '-c', update, callsFile, letter]);
+  for (const letter of letters)
+    await stage.addNode(nameOf(letter), labels, ['sh', '-c', update, callsFile, letter]);
 
   let target = 'v2';
   let strategy: 'AutoInPlaceUpdate' | 'ManualInPlaceUpdate' = 'ManualInPlaceUpdate';
@@ -49,7 +61,8 @@ async function* rollIn(vocabulary: Vocabulary, stage: Awaited<ReturnType<typeof 
       policy: { vocabulary },
       target: () => target,
       updateStrategy: () => strategy,
-      onApplied: ({ isComplete, blocker }) => void (state = isComplete ? 'complete' : `${blocker?.code}`),
+      onApplied: ({ isComplete, blocker }) =>
+        void (state = isComplete ? 'complete' : `${blocker?.code}`),
       onWarning: report,
     },
     stopping.signal,
@@ -60,7 +73,9 @@ async function* rollIn(vocabulary: Vocabulary, stage: Awaited<ReturnType<typeof 
   /** Waits for the phases of the nodes, the calls of the update so far, and the state of the pool. */
   function reaches(title: string, wanted: string): Promise<Check> {
     async function look() {
-      const { items } = await client.list<Node>(resources.nodes, { labelSelector: `pool=${vocabulary}` });
+      const { items } = await client.list<Node>(resources.nodes, {
+        labelSelector: `pool=${vocabulary}`,
+      });
       const calls = (await readFile(callsFile, 'utf8')).trim().replaceAll('\n', ', ');
       const found = `${items.map((node) => decodeNode(node).phase).join(' ')}; ${calls}; ${state}`;
       return { problems: unless(found.startsWith(wanted), found) };
@@ -71,16 +86,33 @@ async function* rollIn(vocabulary: Vocabulary, stage: Awaited<ReturnType<typeof 
   yield await reaches('the nodes of a manual pool wait', 'Candidate Candidate Candidate; ; MANUAL');
   await kubectl('label', 'node', nameOf('c'), `${marks.selected}=true`);
   yield await reaches('a selected node is updated, and fails', 'Candidate Candidate Failed; c v2;');
-  await kubectl('label', 'node', nameOf('c'), `${vocabulary === 'gep' ? marks.updateFailed : marks.updateResult}-`);
-  yield await reaches('removing the failure label retries, and the success label completes', 'Candidate Candidate Idle; c v2, c v2;');
+  await kubectl(
+    'label',
+    'node',
+    nameOf('c'),
+    `${vocabulary === 'gep' ? marks.updateFailed : marks.updateResult}-`,
+  );
+  yield await reaches(
+    'removing the failure label retries, and the success label completes',
+    'Candidate Candidate Idle; c v2, c v2;',
+  );
   strategy = 'AutoInPlaceUpdate';
   const first = 'c v2, c v2, a v2, b v2';
-  yield await reaches('the automatic strategy finishes the pool', `Idle Idle Idle; ${first}; complete`);
+  yield await reaches(
+    'the automatic strategy finishes the pool',
+    `Idle Idle Idle; ${first}; complete`,
+  );
   strategy = 'ManualInPlaceUpdate';
   target = 'v3';
-  yield await reaches('the next target waits under the manual strategy', `Candidate Candidate Candidate; ${first}; MANUAL`);
+  yield await reaches(
+    'the next target waits under the manual strategy',
+    `Candidate Candidate Candidate; ${first}; MANUAL`,
+  );
   await inplace('select', nameOf('b'), '--yes');
-  yield await reaches('the plugin selects a node for it', `Candidate Idle Candidate; ${first}, b v3;`);
+  yield await reaches(
+    'the plugin selects a node for it',
+    `Candidate Idle Candidate; ${first}, b v3;`,
+  );
 }
 
 async function raiseStage({ undo, report }: StoryContext) {
@@ -89,14 +121,21 @@ async function raiseStage({ undo, report }: StoryContext) {
   const controlPlane = await startControlPlane({});
   await undo.add(() => controlPlane.stop());
   const kubeconfig = join(folder, 'kubeconfig');
-  await writeFile(kubeconfig, await controlPlane.kubeconfigFor({ user: 'person', groups: ['system:masters'] }), { mode: 0o600 });
+  await writeFile(
+    kubeconfig,
+    await controlPlane.kubeconfigFor({ user: 'person', groups: ['system:masters'] }),
+    { mode: 0o600 },
+  );
   await symlink(controlPlane.kubectl, join(folder, 'kubectl'));
   const client = await createKubeClient({ kubeconfig, userAgent: 'end-to-end/1' });
   await undo.add(() => client.close());
   const programs = createPrograms();
   const stopping = new AbortController();
   const leases = { renewMilliseconds: 1000, durationSeconds: 40 };
-  const kubelets = startKubelets({ client, leases, log: createLogger({ level: 'error' }) }, stopping.signal);
+  const kubelets = startKubelets(
+    { client, leases, log: createLogger({ level: 'error' }) },
+    stopping.signal,
+  );
   await undo.add(() => (stopping.abort(), Promise.all([kubelets.stopped, programs.stop()])));
 
   async function run(file: string, ...words: readonly string[]): Promise<void> {
@@ -104,11 +143,24 @@ async function raiseStage({ undo, report }: StoryContext) {
     if (code !== 0) report(output);
   }
 
-  async function addNode(name: string, labels: Record<string, string>, command: readonly string[]): Promise<void> {
-    kubelets.join({ metadata: { name, labels } }, memoryHost({ osImage: 'Linux 1.0.0', kubeletVersion: version }));
-    const env = { PATH: `${folder}:${process.env['PATH']}`, HOME: folder, KUBECONFIG: kubeconfig, PAUSE_SECONDS: '2' };
+  async function addNode(
+    name: string,
+    labels: Record<string, string>,
+    command: readonly string[],
+  ): Promise<void> {
+    kubelets.join(
+      { metadata: { name, labels } },
+      memoryHost({ osImage: 'Linux 1.0.0', kubeletVersion: version }),
+    );
+    const env = {
+      PATH: `${folder}:${process.env['PATH']}`,
+      HOME: folder,
+      KUBECONFIG: kubeconfig,
+      PAUSE_SECONDS: '2',
+    };
     const agent = spawn('sh', [agentExampleFile('agent.sh'), name, ...command], { env });
-    for (const stream of [agent.stdout, agent.stderr]) stream.on('data', (text) => report(String(text).trim()));
+    for (const stream of [agent.stdout, agent.stderr])
+      stream.on('data', (text) => report(String(text).trim()));
     const closed = once(agent, 'close');
     await undo.add(() => (agent.kill(), closed));
   }
@@ -117,7 +169,8 @@ async function raiseStage({ undo, report }: StoryContext) {
     client,
     folder,
     addNode,
-    kubectl: (...words: readonly string[]) => run(controlPlane.kubectl, ...words, '--cache-dir', join(folder, 'cache')),
+    kubectl: (...words: readonly string[]) =>
+      run(controlPlane.kubectl, ...words, '--cache-dir', join(folder, 'cache')),
     inplace: (...words: readonly string[]) => run(programOf('cli'), ...words),
   };
 }

@@ -18,7 +18,11 @@ import { virtualMachines } from './vm/suite.js';
 import { wayBack } from './way-back/suite.js';
 
 /** One test each. `image` and `real-node` build kubelets and a machine's disk the first time. */
-export const stories: readonly { readonly name: string; readonly story: Story; readonly minutes: number }[] = [
+export const stories: readonly {
+  readonly name: string;
+  readonly story: Story;
+  readonly minutes: number;
+}[] = [
   { name: 'declared-features', story: declaredFeatures, minutes: 20 },
   { name: 'manifests', story: manifests, minutes: 20 },
   { name: 'webhook-down', story: webhookDown, minutes: 20 },

@@ -1,6 +1,10 @@
 import { afterAll, beforeAll, test } from '@jest/globals';
 import { createUndo } from '@gardener-inplace-tests/cluster';
-import { type ControlPlane, findControlPlane, startControlPlane } from '@gardener-inplace-tests/cluster/control-plane';
+import {
+  type ControlPlane,
+  findControlPlane,
+  startControlPlane,
+} from '@gardener-inplace-tests/cluster/control-plane';
 import { startTestCluster } from '@gardener-inplace/test-cluster';
 import { Unavailable } from '../checks/check.js';
 import { everyQuestion } from './questions.js';
@@ -30,11 +34,22 @@ async function start(): Promise<void> {
   if (!plane.isOurs) endInOrder();
   const cluster = await startTestCluster({ namespaces: 'required' });
   await undo.add(() => cluster.stop());
-  const mine: Server = { name: 'test-cluster', kubeconfig: cluster.kubeconfig(), isOurs: true, forget: () => cluster.store.compact() };
-  const real: Server = { name: 'control plane', kubeconfig: plane.kubeconfig(), isOurs: plane.isOurs, forget };
+  const mine: Server = {
+    name: 'test-cluster',
+    kubeconfig: cluster.kubeconfig(),
+    isOurs: true,
+    forget: () => cluster.store.compact(),
+  };
+  const real: Server = {
+    name: 'control plane',
+    kubeconfig: plane.kubeconfig(),
+    isOurs: plane.isOurs,
+    forget,
+  };
   console.log(`test-cluster ${cluster.url} and control plane ${plane.url}`);
   const folder = upstreamFolder();
-  if (folder === undefined) console.log("upstream's own CRDs are not there: those that packages/api ships stand in");
+  if (folder === undefined)
+    console.log("upstream's own CRDs are not there: those that packages/api ships stand in");
   await installDefinitions([mine, real], knownDefinitions(folder), undo);
   both = await connect([mine, real], plane.kubectl);
   await undo.add(() => both.close());
@@ -45,7 +60,8 @@ const asking =
   (ask: () => Promise<void>, { isHarmful = false } = {}) =>
   async (): Promise<void> => {
     if (found.from === 'nowhere') throw new Unavailable(`no control plane: ${found.reason}`);
-    if (isHarmful && !plane.isOurs) throw new Unavailable('it would harm the cluster of KUBECONFIG');
+    if (isHarmful && !plane.isOurs)
+      throw new Unavailable('it would harm the cluster of KUBECONFIG');
     if (interrupted.aborted) throw new Unavailable('the run was interrupted');
     await ask();
   };

@@ -11,7 +11,12 @@ const base = '/manual/';
 
 /** Builds the site and serves it. */
 export function startSite(): { readonly url: Promise<string>; stop(): void } {
-  const child = spawn(process.execPath, [join(repository, 'site/.tsbuild/main.js'), '--serve', '--base', base]);
+  const child = spawn(process.execPath, [
+    join(repository, 'site/.tsbuild/main.js'),
+    '--serve',
+    '--base',
+    base,
+  ]);
   const url = new Promise<string>((resolve, reject) => {
     let printed = '';
     for (const stream of [child.stdout, child.stderr])
@@ -34,18 +39,29 @@ export function readPages(): Map<string, string> {
 }
 
 /** Each link within the site, and whether its file and its anchor exist. VitePress checks no anchors. */
-export function followLinks(): { readonly page: string; readonly href: string; readonly exists: boolean }[] {
+export function followLinks(): {
+  readonly page: string;
+  readonly href: string;
+  readonly exists: boolean;
+}[] {
   const pages = readPages();
   const exists = ({ pathname, hash }: URL): boolean => {
     const path = decodeURI(pathname).replace(/\/$/, '/index.html').slice(base.length);
     if (!pathname.startsWith(base) || !existsSync(join(output, path))) return false;
-    return hash === '' || (pages.get(path) ?? readFileSync(join(output, path), 'utf8')).includes(` id="${decodeURI(hash.slice(1))}"`);
+    return (
+      hash === '' ||
+      (pages.get(path) ?? readFileSync(join(output, path), 'utf8')).includes(
+        ` id="${decodeURI(hash.slice(1))}"`,
+      )
+    );
   };
   return [...pages].flatMap(([page, html]) =>
-    [...html.matchAll(/<(?:a|img)\b[^>]* (?:href|src)="(?![a-z]+:)([^"]+)"/g)].map(([, href = '']) => ({
-      page,
-      href,
-      exists: exists(new URL(href, `http://localhost${base}${page}`)),
-    })),
+    [...html.matchAll(/<(?:a|img)\b[^>]* (?:href|src)="(?![a-z]+:)([^"]+)"/g)].map(
+      ([, href = '']) => ({
+        page,
+        href,
+        exists: exists(new URL(href, `http://localhost${base}${page}`)),
+      }),
+    ),
   );
 }

@@ -7,9 +7,11 @@ import type { Reader } from './reader.js';
 
 const markup = '<img src=x onerror=alert(1)>{{1+1}}';
 
-const quickstart = (name: string): string => readFileSync(join(repository, 'examples/quickstart', name), 'utf8');
+const quickstart = (name: string): string =>
+  readFileSync(join(repository, 'examples/quickstart', name), 'utf8');
 
-const click = (page: Page, name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
+const click = (page: Page, name: string): Promise<void> =>
+  page.getByRole('button', { name, exact: true }).click();
 
 async function paste(page: Page, name: string, text: string): Promise<void> {
   await click(page, name);
@@ -19,7 +21,9 @@ async function paste(page: Page, name: string, text: string): Promise<void> {
 export async function checkExamples({ page, open, panel, screenshot }: Reader): Promise<void> {
   await open('try/shoot.html');
   expect(await panel('Verdict')).toContain('Allowed');
-  expect(await panel('Impact')).toMatch(/workers inPlaceAuto.*1443.8.0 → 1592.4.0.*gpu inPlaceManual.*batch rolled.*image changes/s);
+  expect(await panel('Impact')).toMatch(
+    /workers inPlaceAuto.*1443.8.0 → 1592.4.0.*gpu inPlaceManual.*batch rolled.*image changes/s,
+  );
   await screenshot('shoot-allowed');
 
   await click(page, 'Skip a Kubernetes minor');
@@ -32,10 +36,13 @@ export async function checkExamples({ page, open, panel, screenshot }: Reader): 
 }
 
 export async function checkOwnShoot({ page, open, panel }: Reader): Promise<void> {
-  const own = (name: string): string => quickstart(name).replace('name: demo', 'name: secret').replace('name: metal\n', 'name: own\n');
+  const own = (name: string): string =>
+    quickstart(name).replace('name: demo', 'name: secret').replace('name: metal\n', 'name: own\n');
   await open('try/shoot.html');
   await paste(page, 'Changed Shoot', own('shoot.yaml'));
-  expect(await panel('Verdict')).toMatch(/Partly checked.*another name.*CloudProfile is not the one/s);
+  expect(await panel('Verdict')).toMatch(
+    /Partly checked.*another name.*CloudProfile is not the one/s,
+  );
 
   await click(page, 'Copy to the current Shoot');
   await paste(page, 'CloudProfile', own('cloudprofile.yaml'));
@@ -43,23 +50,39 @@ export async function checkOwnShoot({ page, open, panel }: Reader): Promise<void
   expect(await panel('Verdict')).toContain('Allowed');
   expect(await panel('Update path')).toMatch(/gpu needs one update.*1.36.2/s);
 
-  const tainted = own('shoot.yaml').replace('- name: workers', '$&\n        taints: [{ key: a, effect: NoExecute }]');
+  const tainted = own('shoot.yaml').replace(
+    '- name: workers',
+    '$&\n        taints: [{ key: a, effect: NoExecute }]',
+  );
   await paste(page, 'Changed Shoot', tainted);
   expect(await panel('Impact')).toMatch(/Warning.*taints: a new NoExecute taint/s);
 
   await paste(page, 'Changed Shoot', own('shoot.yaml').replace('name: own', 'name: other'));
   expect(await panel('Verdict')).toMatch(/Refused.*V-ADM-18/s);
 
-  const versions = Array.from({ length: 100 }, (_, patch) => `      - version: 1.33.${patch}\n`).join('');
-  await paste(page, 'CloudProfile', own('cloudprofile.yaml').replace('versions:\n', `versions:\n${versions}`));
+  const versions = Array.from(
+    { length: 100 },
+    (_, patch) => `      - version: 1.33.${patch}\n`,
+  ).join('');
+  await paste(
+    page,
+    'CloudProfile',
+    own('cloudprofile.yaml').replace('versions:\n', `versions:\n${versions}`),
+  );
   expect(await panel('Update path')).toContain('more than 100 versions');
 
   for (const name of ['Another OS', 'New OS version', 'Back to my input']) await click(page, name);
   await page.locator('main').getByRole('link', { name: 'The plugin' }).click();
   await page.getByRole('heading', { name: 'Check a Shoot change', level: 1 }).waitFor();
   await page.goBack();
-  expect(await page.getByRole('textbox', { name: 'Changed Shoot' }).inputValue()).toContain('name: secret');
-  expect(await page.evaluate('JSON.stringify([localStorage, sessionStorage, document.cookie, location.href])')).not.toContain('secret');
+  expect(await page.getByRole('textbox', { name: 'Changed Shoot' }).inputValue()).toContain(
+    'name: secret',
+  );
+  expect(
+    await page.evaluate(
+      'JSON.stringify([localStorage, sessionStorage, document.cookie, location.href])',
+    ),
+  ).not.toContain('secret');
 }
 
 const badInput = [
@@ -67,7 +90,11 @@ const badInput = [
   ['Changed Shoot', 'a: 1\na: 2', 'at line 2, column 1'],
   ['Changed Shoot', 'a: 1\n---\nb: 2', 'more than one YAML document'],
   ['Changed Shoot', '['.repeat(1000), 'nested too deeply'],
-  ['Changed Shoot', quickstart('shoot.yaml').replace('1.35.4', '1.35'), 'spec.kubernetes.version: must be a string'],
+  [
+    'Changed Shoot',
+    quickstart('shoot.yaml').replace('1.35.4', '1.35'),
+    'spec.kubernetes.version: must be a string',
+  ],
   ['Changed Shoot', quickstart('shoot.yaml').replace('region:', `"${markup}":`), markup],
   ['Current Shoot', 'x'.repeat(2_000_001), 'more than 2 million characters'],
   ['Current Shoot', 'hello', 'must be an object'],
@@ -117,7 +144,9 @@ export async function sendBadEvents({ page, open, panel }: Reader): Promise<void
   await open('try/node.html');
   await page.getByLabel('Any event').selectOption('move-seen');
   await click(page, 'Send');
-  expect(await page.getByRole('alert').innerText()).toContain('node metal-1 is Idle, where move-seen cannot happen');
+  expect(await page.getByRole('alert').innerText()).toContain(
+    'node metal-1 is Idle, where move-seen cannot happen',
+  );
 
   await click(page, 'template-changed');
   await page.getByLabel('Target version').fill('x'.repeat(201));

@@ -22,10 +22,15 @@ export interface Reader {
   screenshot(name: string): Promise<void>;
 }
 
-export const screenshotPath = (name: string, width: number): string => join(repository, '.cache/site-screenshots', `${name}-${width}.png`);
+export const screenshotPath = (name: string, width: number): string =>
+  join(repository, '.cache/site-screenshots', `${name}-${width}.png`);
 
 /** Uses the site in Chromium. Fails if the console shows an error, or if the browser asks for anything but a file of the site. */
-export async function readSite(url: string, { width, colorScheme }: Screen, work: (reader: Reader) => Promise<void>): Promise<void> {
+export async function readSite(
+  url: string,
+  { width, colorScheme }: Screen,
+  work: (reader: Reader) => Promise<void>,
+): Promise<void> {
   const chromium = findChromium({ install: false });
   if ('missing' in chromium) throw new Unavailable(chromium.missing);
   await withPage(chromium.executable, async (page) => {
@@ -35,20 +40,25 @@ export async function readSite(url: string, { width, colorScheme }: Screen, work
       if (message.type() === 'error') complaints.push(`${page.url()}: ${message.text()}`);
     });
     page.on('request', (request) => {
-      const isFile = request.method() === 'GET' && request.url().startsWith(url) && !request.url().includes('?');
+      const isFile =
+        request.method() === 'GET' && request.url().startsWith(url) && !request.url().includes('?');
       if (!isFile) complaints.push(`${request.method()} ${request.url()}`);
     });
     page.setDefaultTimeout(120_000);
     await page.setViewportSize({ width, height: 800 });
     await page.emulateMedia({ colorScheme });
-    const fitsScreen = async () => (await page.evaluate<number>('document.documentElement.scrollWidth')) <= width;
+    const fitsScreen = async () =>
+      (await page.evaluate<number>('document.documentElement.scrollWidth')) <= width;
     await work({
       page,
       fitsScreen,
       open: async (path) => {
         await page.goto(url + path);
         // VitePress gives the switch its title once Vue has taken over.
-        await page.locator('.VPSwitchAppearance[title^="Switch"]').first().waitFor({ state: 'attached' });
+        await page
+          .locator('.VPSwitchAppearance[title^="Switch"]')
+          .first()
+          .waitFor({ state: 'attached' });
       },
       panel: (name) => page.getByRole('region', { name, exact: true }).innerText(),
       screenshot: async (name) => {

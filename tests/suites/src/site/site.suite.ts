@@ -1,7 +1,13 @@
 import { basename } from 'node:path';
 import { afterAll, beforeAll, describe, expect, jest, test } from '@jest/globals';
 import { followLinks, readPages, startSite } from './built-site.js';
-import { checkBadInput, checkExamples, checkOwnShoot, sendBadEvents, stepThroughUpdate } from './interactive-pages.js';
+import {
+  checkBadInput,
+  checkExamples,
+  checkOwnShoot,
+  sendBadEvents,
+  stepThroughUpdate,
+} from './interactive-pages.js';
 import { type Reader, readSite, type Screen, screenshotPath } from './reader.js';
 
 jest.setTimeout(1_200_000);
@@ -47,11 +53,14 @@ async function search({ page, open, screenshot }: Reader): Promise<void> {
 }
 
 async function drawDiagrams({ page, open, screenshot }: Reader): Promise<void> {
-  const paths = [...readPages()].filter(([, html]) => html.includes('<figure class="diagram"')).map(([path]) => path);
+  const paths = [...readPages()]
+    .filter(([, html]) => html.includes('<figure class="diagram"'))
+    .map(([path]) => path);
   expect(paths).toEqual(expect.arrayContaining(['how-it-works.html', 'control/health.html']));
   for (const path of paths) {
     await open(path);
-    for (const figure of await page.locator('figure.diagram').all()) await figure.locator('svg').first().waitFor();
+    for (const figure of await page.locator('figure.diagram').all())
+      await figure.locator('svg').first().waitFor();
     await screenshot(basename(path, '.html'));
   }
 }
@@ -61,12 +70,16 @@ async function lookUpFunction({ page, open }: Reader): Promise<void> {
   await page.locator('#gardener-inplacevalidation ~ p a').first().click();
   await page.locator('.tsd-comment').getByRole('link', { name: 'judgeShoot' }).first().click();
   await page.getByRole('heading', { name: 'Function judgeShoot' }).waitFor();
-  expect(await page.locator('.col-content').innerText()).toContain('Decides whether a Shoot may be created or updated');
+  expect(await page.locator('.col-content').innerText()).toContain(
+    'Decides whether a Shoot may be created or updated',
+  );
 }
 
 async function showHomePage({ page, open, screenshot }: Reader): Promise<void> {
   await open('');
-  await page.waitForFunction(`document.querySelector('main img[alt^="Timeline"]').naturalWidth > 0`);
+  await page.waitForFunction(
+    `document.querySelector('main img[alt^="Timeline"]').naturalWidth > 0`,
+  );
   expect(await page.locator('main').innerText()).not.toContain('All pages');
   await screenshot('home');
 }
@@ -78,14 +91,21 @@ describe.each([desktop, phone])('at $width pixels', (screen) => {
     ['every diagram is drawn', drawDiagrams],
     ['the API reference explains a function', lookUpFunction],
     ['each example Shoot gets its verdict, impact and path', checkExamples],
-    ['a pasted Shoot is judged only against objects that belong to it, and is not stored', checkOwnShoot],
+    [
+      'a pasted Shoot is judged only against objects that belong to it, and is not stored',
+      checkOwnShoot,
+    ],
     ["a bad Shoot gets the library's message, and stays text", checkBadInput],
-    ['a node fails, is retried and returns to service, with a patch for each step', stepThroughUpdate],
+    [
+      'a node fails, is retried and returns to service, with a patch for each step',
+      stepThroughUpdate,
+    ],
     ["a bad event or target gets the library's message, and stays text", sendBadEvents],
   ])('%s', async (_, work) => readSite(await site.url, screen, work));
 });
 
-const manualPages = (): string[] => [...readPages().keys()].filter((path) => !/^(repository\/|404)/.test(path));
+const manualPages = (): string[] =>
+  [...readPages().keys()].filter((path) => !/^(repository\/|404)/.test(path));
 
 /** Runs in the browser: the samples that scroll sideways, and the rows of tables or drawings that are wrapped. */
 const findBrokenSamples = String.raw`[
@@ -102,7 +122,11 @@ test('every sample of the manual is whole on a desktop', async () =>
       await open(path);
       for (const width of [1280, 1920, desktop.width]) {
         await page.setViewportSize({ width, height: 800 });
-        broken.push(...(await page.evaluate<string[]>(findBrokenSamples)).map((text) => `${path} at ${width} pixels: ${text}`));
+        broken.push(
+          ...(await page.evaluate<string[]>(findBrokenSamples)).map(
+            (text) => `${path} at ${width} pixels: ${text}`,
+          ),
+        );
       }
       if (path.startsWith('start/')) await screenshot(basename(path, '.html'));
     }
@@ -130,7 +154,11 @@ describe.each([
       const menu = page.getByRole('button', { name: 'On this page' });
       const outline = page.locator('.VPDocAsideOutline');
       await page.locator('.VPDocAsideOutline.has-outline').waitFor({ state: 'attached' });
-      expect({ menu: await menu.isVisible(), outline: await outline.isVisible() }).toEqual({ menu: false, outline: false, [form]: true });
+      expect({ menu: await menu.isVisible(), outline: await outline.isVisible() }).toEqual({
+        menu: false,
+        outline: false,
+        [form]: true,
+      });
       if (form === 'menu') await menu.click();
       const link = page.locator('.outline-link:visible', { hasText: 'Unhealthy nodes' });
       // A trial click waits until the menu has opened. A picture of the full page would close it again.

@@ -9,7 +9,9 @@ function survivors(operations: string): Record<string, string | undefined> {
   const root = mkdtempSync(join(tmpdir(), 'inplace-disk-'));
   try {
     const disk = new Disk(root, new Map([['/a', { mode: 0o600, content: 'old' }]]));
-    for (const [verb = '', path = '', target = ''] of operations.split(', ').map((operation) => operation.split(' '))) {
+    for (const [verb = '', path = '', target = ''] of operations
+      .split(', ')
+      .map((operation) => operation.split(' '))) {
       if (verb === 'write') writeFileSync(root + path, 'new');
       if (verb === 'mkdir') mkdirSync(root + path, { recursive: true });
       if (verb === 'rename') renameSync(root + path, root + target);
@@ -33,7 +35,10 @@ describe('a power cut keeps only what was synced', () => {
     ['remove /a', { '/a': 'old' }],
     ['remove /a, fsync /', {}],
     ['mkdir /x/y, write /x/y/b, fsync /x/y/b, fsync /x/y, fsync /', { '/a': 'old' }],
-    ['mkdir /x/y, write /x/y/b, fsync /x/y/b, fsync /x/y, fsync /x, fsync /', { '/a': 'old', '/x/y/b': 'new' }],
+    [
+      'mkdir /x/y, write /x/y/b, fsync /x/y/b, fsync /x/y, fsync /x, fsync /',
+      { '/a': 'old', '/x/y/b': 'new' },
+    ],
   ])('%s', (operations, expected) => {
     expect(survivors(operations)).toEqual(expected);
   });

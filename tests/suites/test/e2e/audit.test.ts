@@ -42,7 +42,12 @@ describe('the audit log', () => {
     const [evicted, created] = await callsOf(
       `${event({ responseObject: { kind: 'Status' } })}\n${event({ objectRef: { resource: 'pods', namespace: 'shop' }, responseObject: made })}\n`,
     );
-    expect(evicted).toMatchObject({ verb: 'create', user: 'somebody', plural: 'pods', subresource: 'eviction' });
+    expect(evicted).toMatchObject({
+      verb: 'create',
+      user: 'somebody',
+      plural: 'pods',
+      subresource: 'eviction',
+    });
     expect(created).toMatchObject({ name: 'web-1' });
   });
 
@@ -58,7 +63,11 @@ describe('evictions', () => {
     ['are all that the controller does to pods', [evicted, call({ verb: 'list' })], []],
     ['are missed', [call({ verb: 'list' })], ['nothing was evicted']],
     ['count where they were granted', [{ ...evicted, code: 429 }], ['nothing was evicted']],
-    ['are no deletions', [evicted, call({ verb: 'delete' })], ['2026-11-30T12:00:00Z pods/shop/web was deleted']],
+    [
+      'are no deletions',
+      [evicted, call({ verb: 'delete' })],
+      ['2026-11-30T12:00:00Z pods/shop/web was deleted'],
+    ],
     ['may be deletions of somebody else', [evicted, call({ verb: 'delete', user: 'kubelet' })], []],
   ])('%s', (_, calls, problems) => {
     expect(evictionCheck(calls).problems).toEqual(problems);

@@ -23,14 +23,20 @@ let cluster: TestCluster;
 let folder: string;
 
 const node = (): Node => cluster.store.get(resources.nodes, { name: 'a' }) as Node;
-const calls = (): string => readFileSync(join(folder, 'calls'), 'utf8').trim().replaceAll('\n', ' ');
+const calls = (): string =>
+  readFileSync(join(folder, 'calls'), 'utf8').trim().replaceAll('\n', ' ');
 const hasResult = (): boolean => decodeNode(node()).marks.results.length > 0;
 
 beforeEach(async () => {
   cluster = await startTestCluster();
   cluster.store.put(resources.nodes, { metadata: { name: 'a' } });
   folder = mkdtempSync(join(tmpdir(), 'custom-agent-'));
-  for (const [name, text] of Object.entries({ 'os-tool': osTool, running: 'v1', calls: '', token: 'token' }))
+  for (const [name, text] of Object.entries({
+    'os-tool': osTool,
+    running: 'v1',
+    calls: '',
+    token: 'token',
+  }))
     writeFileSync(join(folder, name), text, { mode: 0o700 });
 });
 
@@ -39,7 +45,10 @@ afterEach(async () => {
   rmSync(folder, { recursive: true });
 });
 
-function order(target: string, events: readonly NodeEvent[] = ['template-changed', 'slot-granted', 'drained']): void {
+function order(
+  target: string,
+  events: readonly NodeEvent[] = ['template-changed', 'slot-granted', 'drained'],
+): void {
   for (const event of events) {
     const next = transitionNode(node(), event, { now: new Date(), target, vocabulary: 'gep' });
     if (!next.ok) throw new Error(next.error.detail);
@@ -49,16 +58,29 @@ function order(target: string, events: readonly NodeEvent[] = ['template-changed
 
 /** Starts the agent, and again after each reboot, until the condition holds at one of its requests. */
 async function runUntil(isOver: () => boolean): Promise<void> {
-  const args = [agentExampleFile('dist/main.js'), `${cluster.url}/api/v1/nodes/a`, 'token', 'journal', './os-tool'];
+  const args = [
+    agentExampleFile('dist/main.js'),
+    `${cluster.url}/api/v1/nodes/a`,
+    'token',
+    'journal',
+    './os-tool',
+  ];
   for (let boots = 0; boots < 3 && !isOver(); boots += 1) {
-    const agent = spawn(process.execPath, args, { cwd: folder, env: { ...process.env, PAUSE_MILLISECONDS: '10' }, stdio: 'ignore' });
+    const agent = spawn(process.execPath, args, {
+      cwd: folder,
+      env: { ...process.env, PAUSE_MILLISECONDS: '10' },
+      stdio: 'ignore',
+    });
     cluster.onRequest(() => void (isOver() && agent.kill('SIGKILL')));
     await once(agent, 'close');
   }
 }
 
 it('updates its node through a reboot, although answers get lost', async () => {
-  cluster.faults.add({ match: { verb: 'patch' }, effect: { type: 'error', code: 500, afterWrite: true } });
+  cluster.faults.add({
+    match: { verb: 'patch' },
+    effect: { type: 'error', code: 500, afterWrite: true },
+  });
   order('v2');
   await runUntil(hasResult);
   expect([decodeNode(node()).phase, calls()]).toEqual(['Succeeded', 'install reboot']);
@@ -67,14 +89,20 @@ it('updates its node through a reboot, although answers get lost', async () => {
 it.each([
   ['broken', 'booted v1 instead of broken', 'install reboot'],
   ['missing', 'install missing', 'install'],
-])('reports that the version %s has failed, and then takes a fix', async (target, message, done) => {
-  order(target);
-  await runUntil(hasResult);
-  expect([decodeNode(node()).marks.failureMessage, calls()]).toEqual([expect.stringContaining(message), done]);
-  order('v3', ['retargeted', 'drained']);
-  await runUntil(hasResult);
-  expect([decodeNode(node()).phase, calls()]).toEqual(['Succeeded', `${done} install reboot`]);
-});
+])(
+  'reports that the version %s has failed, and then takes a fix',
+  async (target, message, done) => {
+    order(target);
+    await runUntil(hasResult);
+    expect([decodeNode(node()).marks.failureMessage, calls()]).toEqual([
+      expect.stringContaining(message),
+      done,
+    ]);
+    order('v3', ['retargeted', 'drained']);
+    await runUntil(hasResult);
+    expect([decodeNode(node()).phase, calls()]).toEqual(['Succeeded', `${done} install reboot`]);
+  },
+);
 
 it('leaves a node alone that was uncordoned after its drain', async () => {
   order('v2');

@@ -12,20 +12,34 @@ describe('examples/custom-controller', () => {
       const disturb = (): void => {
         const userAgent = /^(?!end-to-end)/;
         for (const resource of ['nodes', 'pods', 'poddisruptionbudgets']) {
-          cluster.faults.add({ match: { verb: 'list', resource, userAgent }, effect: unavailable, times: 1 });
+          cluster.faults.add({
+            match: { verb: 'list', resource, userAgent },
+            effect: unavailable,
+            times: 1,
+          });
           cluster.faults.add({ match: { verb: 'watch', resource }, effect: unavailable, times: 1 });
         }
       };
-      cluster.faults.add({ match: { verb: 'update', resource: 'configmaps' }, effect: { type: 'conflict' }, times: 1 });
+      cluster.faults.add({
+        match: { verb: 'update', resource: 'configmaps' },
+        effect: { type: 'conflict' },
+        times: 1,
+      });
       const mistakes: string[] = [];
       const read = new Set<string | undefined>();
       const stored = (): string => JSON.stringify(cluster.store.list(resources.configMaps));
       cluster.onRequest(({ verb, resource, subresource, name = '' }) => {
         if (verb === 'get' && resource === 'nodes') read.add(name);
-        if (subresource === 'eviction' && !stored().includes(name.replace('store-', ''))) mistakes.push(`${name} had no slot`);
-        if (/disappeared|no nodes/.test(stored())) mistakes.push('planned before the nodes were listed');
+        if (subresource === 'eviction' && !stored().includes(name.replace('store-', '')))
+          mistakes.push(`${name} had no slot`);
+        if (/disappeared|no nodes/.test(stored()))
+          mistakes.push('planned before the nodes were listed');
       });
-      const { problems } = await rollWithExample(cluster.kubeconfig(), cluster.kubeconfig(), disturb);
+      const { problems } = await rollWithExample(
+        cluster.kubeconfig(),
+        cluster.kubeconfig(),
+        disturb,
+      );
       expect([...problems, ...new Set(mistakes)]).toEqual([]);
       // Health is judged on a live read.
       expect([...read].sort()).toEqual(['metal-1', 'metal-2', 'metal-3']);

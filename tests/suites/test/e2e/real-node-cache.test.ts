@@ -30,7 +30,9 @@ describe('the cache of real nodes', () => {
   });
 
   it('has the result of the quicker one of two runs', async () => {
-    const results = await Promise.all(['one', 'other'].map((text) => cached('thing', fillWith(text), folder)));
+    const results = await Promise.all(
+      ['one', 'other'].map((text) => cached('thing', fillWith(text), folder)),
+    );
     expect(new Set(results).size).toBe(1);
     expect(await readdir(folder)).toEqual(['thing']);
   });

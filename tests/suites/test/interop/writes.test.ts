@@ -16,11 +16,16 @@ const call = (more: Partial<AuditedCall>): AuditedCall => ({
 });
 const evicted = (user: string, name: string): AuditedCall =>
   call({ verb: 'create', plural: 'pods', namespace: 'shop', subresource: 'eviction', user, name });
-const problemsOf = (...calls: readonly AuditedCall[]): readonly string[] => drainersCheck(calls).problems;
+const problemsOf = (...calls: readonly AuditedCall[]): readonly string[] =>
+  drainersCheck(calls).problems;
 
 describe('writes of a rollout', () => {
   it('name the pods that two programs evicted', () => {
-    const calls = [evicted('controller', 'web-1'), evicted('machine-controller', 'web-1'), evicted('controller', 'web-2')];
+    const calls = [
+      evicted('controller', 'web-1'),
+      evicted('machine-controller', 'web-1'),
+      evicted('controller', 'web-2'),
+    ];
     expect(problemsOf(...calls)).toEqual(['shop/web-1 by controller and machine-controller']);
     expect(problemsOf(evicted('controller', 'web-1'), evicted('controller', 'web-1'))).toEqual([]);
   });
@@ -28,7 +33,12 @@ describe('writes of a rollout', () => {
   it('are counted per node, kind and program', () => {
     const machines = call({ user: 'machine-controller', plural: 'machines' });
     const manager = call({ user: 'machine-controller-manager' });
-    const ours = [call({}), call({ subresource: 'status' }), machines, call({ plural: 'selfsubjectaccessreviews' })];
+    const ours = [
+      call({}),
+      call({ subresource: 'status' }),
+      machines,
+      call({ plural: 'selfsubjectaccessreviews' }),
+    ];
     const original = [manager, manager, manager, machines];
     const { lines, share } = compare({ ours, original }, 2);
     expect(lines.map((line) => line.split(/\s+/))).toEqual([

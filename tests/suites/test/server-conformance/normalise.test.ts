@@ -24,11 +24,22 @@ describe('what two servers say can be compared', () => {
   });
 
   it('without what a real server fills in and nobody of us reads', () => {
-    const pod = { kind: 'Pod', spec: { priority: 0, containers: [{ name: 'main', imagePullPolicy: 'Always' }] } };
-    const list = { kind: 'PodList', metadata: { resourceVersion: '9' }, items: [{ spec: { priority: 0, nodeName: 'n' } }] };
+    const pod = {
+      kind: 'Pod',
+      spec: { priority: 0, containers: [{ name: 'main', imagePullPolicy: 'Always' }] },
+    };
+    const list = {
+      kind: 'PodList',
+      metadata: { resourceVersion: '9' },
+      items: [{ spec: { priority: 0, nodeName: 'n' } }],
+    };
     expect([createNormaliser()(pod), createNormaliser()(list)]).toEqual([
       { kind: 'Pod', spec: { containers: [{ name: 'main' }] } },
-      { kind: 'PodList', metadata: { resourceVersion: 'version' }, items: [{ spec: { nodeName: 'n' } }] },
+      {
+        kind: 'PodList',
+        metadata: { resourceVersion: 'version' },
+        items: [{ spec: { nodeName: 'n' } }],
+      },
     ]);
   });
 
@@ -40,8 +51,16 @@ describe('what two servers say can be compared', () => {
       code: 422,
       details: { causes: [{ reason: 'R', field: 'f', message: 'm' }] },
     });
-    expect([createNormaliser()(refusal('Invalid')), createNormaliser()(refusal('Conflict'))]).toEqual([
-      { kind: 'Status', reason: 'Invalid', code: 422, details: { causes: [{ reason: 'R', field: 'f' }] } },
+    expect([
+      createNormaliser()(refusal('Invalid')),
+      createNormaliser()(refusal('Conflict')),
+    ]).toEqual([
+      {
+        kind: 'Status',
+        reason: 'Invalid',
+        code: 422,
+        details: { causes: [{ reason: 'R', field: 'f' }] },
+      },
       {
         kind: 'Status',
         reason: 'Conflict',

@@ -22,8 +22,14 @@ const serverOf = (cluster: TestCluster): Server => ({
 
 /** What each row fails with between two test clusters, or "passed". */
 async function outcomesOf(rows: readonly Row[]): Promise<readonly string[]> {
-  const clusters = [await startTestCluster({ namespaces: 'required' }), await startTestCluster({ namespaces: 'required' })] as const;
-  const both = await connect([serverOf(clusters[0]), { ...serverOf(clusters[1]), name: 'control plane' }], 'kubectl');
+  const clusters = [
+    await startTestCluster({ namespaces: 'required' }),
+    await startTestCluster({ namespaces: 'required' }),
+  ] as const;
+  const both = await connect(
+    [serverOf(clusters[0]), { ...serverOf(clusters[1]), name: 'control plane' }],
+    'kubectl',
+  );
   const outcomes: string[] = [];
   for (const row of rows)
     outcomes.push(
@@ -60,12 +66,17 @@ it('a row fails if the servers differ, or if it breaks on one of them', async ()
     { title: 'differs', run: async (on) => on.record('name', on.server.name) },
     { title: 'breaks', run: async (on) => expect(on.server.name).not.toBe('control plane') },
   ];
-  expect(await outcomesOf(rows)).toEqual([expect.stringMatching(/"control plane"[^]*"test-cluster"/), 'the row failed on control plane']);
+  expect(await outcomesOf(rows)).toEqual([
+    expect.stringMatching(/"control plane"[^]*"test-cluster"/),
+    'the row failed on control plane',
+  ]);
 });
 
 it('has a row for everything that is written down as refused', () => {
   const titles = new Set(table.map(({ title }) => title));
-  expect(Object.keys(refusals).filter((title) => !titles.has(title) && !title.startsWith('compacted: '))).toEqual([]);
+  expect(
+    Object.keys(refusals).filter((title) => !titles.has(title) && !title.startsWith('compacted: ')),
+  ).toEqual([]);
 });
 
 it('has no two rows of one title', () => {

@@ -34,5 +34,6 @@ for (const [name, steps] of Object.entries(stories)) {
 describe('a server', () => {
   beforeAll(fail(new Error('no server')));
   afterAll(() => console.error('the start is undone'));
-  for (const name of ['unasked', 'cannot-start-1', 'cannot-start-2']) test.concurrent(name, async () => undefined);
+  for (const name of ['unasked', 'cannot-start-1', 'cannot-start-2'])
+    test.concurrent(name, async () => undefined);
 });

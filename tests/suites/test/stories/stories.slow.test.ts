@@ -11,13 +11,35 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 /** Runs the sample stories under the configuration of the real ones. */
 async function runJest(pattern: string) {
-  const { projects, ...shared } = (await import(join(import.meta.dirname, '../../jest.config.mjs'))).default;
-  const config = { ...shared, ...projects[0], rootDir: import.meta.dirname, testResultsProcessor: './results.cjs' };
+  const { projects, ...shared } = (await import(join(import.meta.dirname, '../../jest.config.mjs')))
+    .default;
+  const config = {
+    ...shared,
+    ...projects[0],
+    rootDir: import.meta.dirname,
+    testResultsProcessor: './results.cjs',
+  };
   const file = join(folder, 'results.json');
-  const jest = [createRequire(import.meta.url).resolve('jest/bin/jest'), '--config', JSON.stringify(config), '-t', pattern, '--forceExit'];
+  const jest = [
+    createRequire(import.meta.url).resolve('jest/bin/jest'),
+    '--config',
+    JSON.stringify(config),
+    '-t',
+    pattern,
+    '--forceExit',
+  ];
   const env = { ...process.env, RESULTS: file };
-  const { status, stdout, stderr } = spawnSync(process.execPath, ['--experimental-vm-modules', ...jest], { env, encoding: 'utf8' });
-  return { status, stdout, stderr, results: () => JSON.parse(readFileSync(file, 'utf8')) as Results };
+  const { status, stdout, stderr } = spawnSync(
+    process.execPath,
+    ['--experimental-vm-modules', ...jest],
+    { env, encoding: 'utf8' },
+  );
+  return {
+    status,
+    stdout,
+    stderr,
+    results: () => JSON.parse(readFileSync(file, 'utf8')) as Results,
+  };
 }
 
 it('counts the checks that held and the stories that were skipped, but not those that nobody asked for', async () => {
@@ -36,7 +58,9 @@ it('fails a story that has a failed check, throws, checks nothing or hangs, and 
   expect([status, totalsOf(results(), true)]).toEqual([1, { passed: 3, failed: 5, skipped: 0 }]);
   expect(names.filter((name) => !stderr.includes(`${name} is undone`))).toEqual([]);
   expect(
-    ['the node is gone', 'a slip', 'checks-nothing checked nothing', 'Exceeded timeout'].filter((text) => !stderr.includes(text)),
+    ['the node is gone', 'a slip', 'checks-nothing checked nothing', 'Exceeded timeout'].filter(
+      (text) => !stderr.includes(text),
+    ),
   ).toEqual([]);
 });
 
@@ -47,14 +71,29 @@ it('has one failure if the start of many tests fails, and undoes it', async () =
 });
 
 it('undoes a story before a signal ends the run', async () => {
-  expect(await runJest('is-interrupted')).toMatchObject({ status: 143, stderr: expect.stringContaining('is-interrupted is undone') });
+  expect(await runJest('is-interrupted')).toMatchObject({
+    status: 143,
+    stderr: expect.stringContaining('is-interrupted is undone'),
+  });
 });
 
 it.each([
-  ['ran no test', { success: true, testResults: [{ testResults: [{ status: 'pending', duration: null, numPassingAsserts: 0 }] }] }, 0],
+  [
+    'ran no test',
+    {
+      success: true,
+      testResults: [{ testResults: [{ status: 'pending', duration: null, numPassingAsserts: 0 }] }],
+    },
+    0,
+  ],
   [
     'failed outside its tests',
-    { success: false, testResults: [{ testResults: [{ status: 'passed', duration: 0, numPassingAsserts: 1 }] }] },
+    {
+      success: false,
+      testResults: [{ testResults: [{ status: 'passed', duration: 0, numPassingAsserts: 1 }] }],
+    },
     1,
   ],
-])('has one failure in a run that %s', (_, results, passed) => expect(totalsOf(results, false)).toEqual({ passed, failed: 1, skipped: 0 }));
+])('has one failure in a run that %s', (_, results, passed) =>
+  expect(totalsOf(results, false)).toEqual({ passed, failed: 1, skipped: 0 }),
+);

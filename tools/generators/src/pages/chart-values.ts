@@ -44,14 +44,16 @@ export function chartValues(): Generated {
   const text = readFileSync(join(root, source), 'utf8');
   const defaults = parseDocument(text);
   const values = documentedValues(text);
-  const inside = (parent: Value): Value[] => values.filter(({ path }) => path.startsWith(`${parent.path}.`));
+  const inside = (parent: Value): Value[] =>
+    values.filter(({ path }) => path.startsWith(`${parent.path}.`));
   const isGroup = (value: Value): boolean => inside(value).length > 0;
   const rowOf = (value: Value): string[] => [
     `\`${value.path}\``,
     isGroup(value) ? '' : defaultText(defaults.getIn(value.path.split('.'))),
     value.description,
   ];
-  const tableOf = (rows: readonly Value[]): string[] => table(['Value', 'Default', 'Description'], rows.map(rowOf));
+  const tableOf = (rows: readonly Value[]): string[] =>
+    table(['Value', 'Default', 'Description'], rows.map(rowOf));
   const topLevel = values.filter(({ path }) => !path.includes('.'));
   const lines = blocks(
     ['# Chart values'],
@@ -60,7 +62,11 @@ export function chartValues(): Generated {
       [Configuration files](configuration.md) explains the keys under each \`config\`.`),
     ['## General'],
     tableOf(topLevel.filter((value) => !isGroup(value))),
-    ...topLevel.filter(isGroup).map((group) => blocks([`## ${group.path}`], prose(group.description), tableOf(inside(group)))),
+    ...topLevel
+      .filter(isGroup)
+      .map((group) =>
+        blocks([`## ${group.path}`], prose(group.description), tableOf(inside(group))),
+      ),
   );
   return { outputs: [page('docs/reference/chart-values.md', source, lines)] };
 }

@@ -22,11 +22,17 @@ const isAdmission = ({ kind = '' }: Manifest): boolean => kind.startsWith('Valid
 const textOf = (objects: readonly Manifest[], program: string): string =>
   objects
     .map((object) => ({ ...object, metadata: { ...object.metadata, labels: 'LABELS' } }))
-    .map((object) => `---\n${stringify(object, { aliasDuplicateObjects: false, lineWidth: 0, version: '1.1' })}`)
+    .map(
+      (object) =>
+        `---\n${stringify(object, { aliasDuplicateObjects: false, lineWidth: 0, version: '1.1' })}`,
+    )
     .join('')
     .replaceAll(`:${namespace}:`, ':{{ .Release.Namespace }}:')
     .replaceAll(namespace, '{{ quote .Release.Namespace }}')
-    .replaceAll('labels: LABELS', `labels:\n    {{- include "gardener-inplace.labels" (dict "root" . "name" "${program}") | nindent 4 }}`)
+    .replaceAll(
+      'labels: LABELS',
+      `labels:\n    {{- include "gardener-inplace.labels" (dict "root" . "name" "${program}") | nindent 4 }}`,
+    )
     .replace(/( +)caBundle: .*/, '$1{{- with .caBundle }}\n$1caBundle: {{ . }}\n$1{{- end }}')
     .replace(
       /name: gardener-inplace-pools\n/,
@@ -34,14 +40,21 @@ const textOf = (objects: readonly Manifest[], program: string): string =>
     );
 
 export function chart(): Generated {
-  const controller = controllerManifests({ image, config: { namespace, inPlacePools: true } }).control;
+  const controller = controllerManifests({
+    image,
+    config: { namespace, inPlacePools: true },
+  }).control;
   const config = { kubernetesVersion: '1.36.2', inPlacePools: true };
-  const webhookWith = (authority: string) => webhookManifests({ image, namespace, config, authority }).control;
+  const webhookWith = (authority: string) =>
+    webhookManifests({ image, namespace, config, authority }).control;
   const webhook = webhookWith(rootCertificates[0]!);
   const [ofController, ofWebhook] = ['gardener-inplace-controller', 'gardener-inplace-admission'];
   const templates = {
     controllerAccess: textOf(controller.filter(isAccess), ofController),
-    agentAccess: textOf(agentManifests({ inPlacePools: { image, namespace } }).filter(isAccess), 'gardener-inplace-node-agent'),
+    agentAccess: textOf(
+      agentManifests({ inPlacePools: { image, namespace } }).filter(isAccess),
+      'gardener-inplace-node-agent',
+    ),
     webhookAccess: textOf(webhook.filter(isAccess), ofWebhook),
     webhookRegistration: textOf(webhook.filter(isAdmission), ofWebhook),
     selfSignedWebhook: textOf(
@@ -49,21 +62,35 @@ export function chart(): Generated {
       ofWebhook,
     ),
   };
-  const defined = Object.entries(templates).map(([name, text]) => `{{- define "gardener-inplace.${name}" }}\n${text}{{- end }}\n`);
+  const defined = Object.entries(templates).map(
+    ([name, text]) => `{{- define "gardener-inplace.${name}" }}\n${text}{{- end }}\n`,
+  );
   // Helm never upgrades what is in crds/. Deleting the CRD would delete every pool.
   const definitions = controller
     .filter(({ kind }) => kind === 'CustomResourceDefinition')
-    .map((each) => ({ ...each, metadata: { ...each.metadata, annotations: { 'helm.sh/resource-policy': 'keep' } } }));
+    .map((each) => ({
+      ...each,
+      metadata: { ...each.metadata, annotations: { 'helm.sh/resource-policy': 'keep' } },
+    }));
   const folder = 'charts/gardener-inplace/templates';
   return {
     outputs: [
-      { path: `${folder}/_access.generated.tpl`, text: [`{{/* ${head} */}}\n`, ...defined].join('\n') },
-      { path: `${folder}/crd.generated.yaml`, text: `# ${head}\n${unlessTurnedOff}\n${textOf(definitions, ofController)}{{- end }}\n` },
+      {
+        path: `${folder}/_access.generated.tpl`,
+        text: [`{{/* ${head} */}}\n`, ...defined].join('\n'),
+      },
+      {
+        path: `${folder}/crd.generated.yaml`,
+        text: `# ${head}\n${unlessTurnedOff}\n${textOf(definitions, ofController)}{{- end }}\n`,
+      },
       {
         path: `charts/gardener-inplace/files/alerts.generated.yaml`,
         text: `# Copied from examples/alerts.yaml by \`npm run generate\`.\n${readFileSync(join(root, 'examples/alerts.yaml'), 'utf8')}`,
       },
-      { path: `charts/gardener-inplace/files/dashboard.generated.json`, text: `${JSON.stringify(dashboard, undefined, 2)}\n` },
+      {
+        path: `charts/gardener-inplace/files/dashboard.generated.json`,
+        text: `${JSON.stringify(dashboard, undefined, 2)}\n`,
+      },
     ],
   };
 }

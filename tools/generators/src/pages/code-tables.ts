@@ -20,38 +20,51 @@ type BlockerCode = keyof typeof blockerCodes;
 const fixes: Readonly<Record<string, string>> = {
   AGENT_TOO_OLD: 'Upgrade the agent, or remove the key or variable from the pool.',
   BLOCKED: 'Remove the cause that `kubectl inplace explain` names.',
-  BUDGET_IN_USE: 'Wait until the other pods of the PodDisruptionBudget are ready. If no node has room for them, add a node.',
-  BUDGET_USED_UP: 'Get the other pods of the PodDisruptionBudget ready again. If no node has room for them, add a node.',
+  BUDGET_IN_USE:
+    'Wait until the other pods of the PodDisruptionBudget are ready. If no node has room for them, add a node.',
+  BUDGET_USED_UP:
+    'Get the other pods of the PodDisruptionBudget ready again. If no node has room for them, add a node.',
   CHECK_FAILED: 'Fix what the check reports. The rollout continues once the check passes.',
   CHECK_MISSING: 'Pass the file that defines the check or hook to `roll`, with `--policy`.',
-  CONTROL_PLANE: 'Wait, or repair the unhealthy node. Control plane nodes are updated one at a time.',
+  CONTROL_PLANE:
+    'Wait, or repair the unhealthy node. Control plane nodes are updated one at a time.',
   DRAIN_GIVEN_UP: 'Find out why the pods could not leave. The node is uncordoned next.',
-  DRAIN_IMPOSSIBLE: 'Follow the advice of `kubectl inplace explain NODE`, which depends on what keeps the pod.',
-  EVICTION_BLOCKED: 'The eviction is retried. If this lasts, see the cause with `kubectl inplace explain NODE`.',
-  EVICTION_ERROR: 'The eviction is retried. If this lasts, see the cause with `kubectl inplace explain NODE`.',
+  DRAIN_IMPOSSIBLE:
+    'Follow the advice of `kubectl inplace explain NODE`, which depends on what keeps the pod.',
+  EVICTION_BLOCKED:
+    'The eviction is retried. If this lasts, see the cause with `kubectl inplace explain NODE`.',
+  EVICTION_ERROR:
+    'The eviction is retried. If this lasts, see the cause with `kubectl inplace explain NODE`.',
   HELD: 'Wait for the hold to expire, or run `kubectl inplace release NODE`.',
   HELD_BY_POD: 'Wait for the pod, or remove its annotation.',
   IMPOSSIBLE_BUDGET:
     "Wait if the workload's operator moves the pod. Otherwise relax the PodDisruptionBudget. More replicas help only with a `minAvailable` below 100%.",
   LIMIT_PER_LABEL: 'Wait until one of those nodes is back in service.',
-  MANUAL: 'Run `kubectl inplace select NODE`, or `kubectl inplace roll` for a whole pool of a Shoot.',
+  MANUAL:
+    'Run `kubectl inplace select NODE`, or `kubectl inplace roll` for a whole pool of a Shoot.',
   NODE_LOST: 'Bring the node back, or run `kubectl inplace set-aside NODE --because gone`.',
-  NODE_UNREACHABLE: 'Repair the node. Or power it off, and then add the taint `node.kubernetes.io/out-of-service`.',
-  NODE_WORSE: 'Repair the node, which needs no retry. Or continue without it, with `kubectl inplace set-aside`.',
-  NOTHING_TO_SELECT: "If this lasts, check that the controller is running. If the pool has no nodes, check the pool's selector.",
+  NODE_UNREACHABLE:
+    'Repair the node. Or power it off, and then add the taint `node.kubernetes.io/out-of-service`.',
+  NODE_WORSE:
+    'Repair the node, which needs no retry. Or continue without it, with `kubectl inplace set-aside`.',
+  NOTHING_TO_SELECT:
+    "If this lasts, check that the controller is running. If the pool has no nodes, check the pool's selector.",
   NO_FREE_SLOT:
     'Wait for running updates, and repair or retry the nodes that are down or have failed. To update more nodes at once, raise `maxUnavailable`, or `manualMaximumParallel` if you select the nodes.',
-  NO_REPORT: 'If this lasts for minutes, run `journalctl -u gardener-inplace-node-agent` on the node.',
+  NO_REPORT:
+    'If this lasts for minutes, run `journalctl -u gardener-inplace-node-agent` on the node.',
   PAUSED: 'Run `kubectl inplace resume POOL`.',
   POOL_SEEMS_AUTOMATIC:
     "Check the pool's `updateStrategy` in the Shoot. If the pool is manual, stop selecting nodes by hand, and run `roll` again 10 minutes after the last update.",
-  RECORD_UNREADABLE: 'Upgrade, or [remove the stored state](../troubleshoot.md#the-stored-state-is-damaged).',
+  RECORD_UNREADABLE:
+    'Upgrade, or [remove the stored state](../troubleshoot.md#the-stored-state-is-damaged).',
   SELECTED_WITHOUT_CANDIDATE:
     'Remove the label `node.machine.sapcloud.io/selected-for-update`, or the next rollout drains the node at once.',
   SELECTION: 'In a manual pool, run `kubectl inplace select NODE` or `kubectl inplace roll`.',
   SET_ASIDE: 'To include the node again, run `kubectl inplace set-aside NODE --undo`.',
   SEVERAL_BUDGETS: 'Change the selectors so that only one PodDisruptionBudget covers the pod.',
-  TWO_ETCD_MEMBERS: 'Add a third member, or [accept the outage](../without-gardener/control-plane.md#two-etcd-members).',
+  TWO_ETCD_MEMBERS:
+    'Add a third member, or [accept the outage](../without-gardener/control-plane.md#two-etcd-members).',
   UNREADABLE: 'Correct the field that `kubectl inplace status -o yaml` lists under `unreadable`.',
 } satisfies Partial<Record<BlockerCode, string>>;
 
@@ -73,15 +86,22 @@ function blockers(group: string): CodeRow[] {
 function progress(): CodeRow[] {
   const { text } = readSource('validation/src/form/update-progress.ts');
   const rows = text.matchAll(/^ +([A-Z_]+): \[\s*'(\w+)',\s+'(.+)',?\s*\],$/gm);
-  return [...rows].map(([, code = '', state, meaning]) => [code, { meaning: `${meaning} The state is \`${state}\`.` }]);
+  return [...rows].map(([, code = '', state, meaning]) => [
+    code,
+    { meaning: `${meaning} The state is \`${state}\`.` },
+  ]);
 }
 
 /** The tables of the packages, by the name that a section uses. */
 export async function codeTables(): Promise<Readonly<Record<string, readonly CodeRow[]>>> {
-  const { failureCodes } = (await importSources(join(root, 'packages/node-update/src/problems'), 'failure-codes.ts')) as {
+  const { failureCodes } = (await importSources(
+    join(root, 'packages/node-update/src/problems'),
+    'failure-codes.ts',
+  )) as {
     readonly failureCodes: Readonly<Record<string, Description & { readonly mode: string }>>;
   };
-  const failures = (wanted: string): CodeRow[] => Object.entries(failureCodes).filter(([, { mode }]) => mode === wanted || mode === 'both');
+  const failures = (wanted: string): CodeRow[] =>
+    Object.entries(failureCodes).filter(([, { mode }]) => mode === wanted || mode === 'both');
   return {
     ...Object.fromEntries(
       Object.values(blockerCodes)

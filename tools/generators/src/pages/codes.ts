@@ -21,7 +21,8 @@ interface Section {
 
 const files = ['rollouts', 'node-agent', 'programs', 'libraries'];
 
-const sectionsOf = (name: string): Section[] => parse(readFileSync(join(root, `tools/generators/codes/${name}.yaml`), 'utf8')) as Section[];
+const sectionsOf = (name: string): Section[] =>
+  parse(readFileSync(join(root, `tools/generators/codes/${name}.yaml`), 'utf8')) as Section[];
 
 const introduction = `The plugin, the controller, the node agent and the libraries name each wait, warning and error with a code, such as
   \`WINDOW_CLOSED\`. Search this page for a code to see what it means and what to do. An empty last cell means that you need not act.
@@ -34,16 +35,24 @@ function rowsOf(section: Section, tables: Readonly<Record<string, readonly CodeR
   const ofTable = section.table === undefined ? [] : tables[section.table];
   if (ofTable === undefined) throw new Error(`there is no table of codes named ${section.table}`);
   const ofUnion = section.union === undefined ? [] : unionMembers(section.union);
-  return [...ofTable, ...ofUnion, ...Object.entries(section.codes ?? {})].sort(([a], [b]) => (a < b ? -1 : 1));
+  return [...ofTable, ...ofUnion, ...Object.entries(section.codes ?? {})].sort(([a], [b]) =>
+    a < b ? -1 : 1,
+  );
 }
 
 const cellsOf = ([code, { meaning, fix = '' }]: CodeRow): string[] => [`\`${code}\``, meaning, fix];
 
 export async function codes(): Promise<Generated> {
   const tables = await codeTables();
-  const sections = files.flatMap(sectionsOf).map((section) => ({ ...section, rows: rowsOf(section, tables) }));
+  const sections = files
+    .flatMap(sectionsOf)
+    .map((section) => ({ ...section, rows: rowsOf(section, tables) }));
   const chapters = sections.map(({ heading, intro, rows }) =>
-    blocks([heading], intro === undefined ? [] : prose(intro), table(['Code', 'Meaning', 'What to do'], rows.map(cellsOf))),
+    blocks(
+      [heading],
+      intro === undefined ? [] : prose(intro),
+      table(['Code', 'Meaning', 'What to do'], rows.map(cellsOf)),
+    ),
   );
   const lines = blocks(['# Codes'], prose(introduction), ...chapters);
   const listed = new Set(sections.flatMap(({ rows }) => rows.map(([code]) => code)));

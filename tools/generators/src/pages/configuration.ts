@@ -9,7 +9,9 @@ import { fieldsOf, fieldTable } from './field-tables.js';
 /** A policy has a page of its own. */
 function keysOf(schema: ConfigSchema): string[] {
   const fields = fieldsOf(schema).filter(({ path }) => !path.startsWith('policy.'));
-  return fieldTable(fields, ({ path }) => (path === 'policy' ? 'See [Policy fields](policy.md).' : ''));
+  return fieldTable(fields, ({ path }) =>
+    path === 'policy' ? 'See [Policy fields](policy.md).' : '',
+  );
 }
 
 const rulesOf = (place: string, rules: readonly AccessRule[]): string[] => [
@@ -22,12 +24,25 @@ const rulesOf = (place: string, rules: readonly AccessRule[]): string[] => [
 
 const rolesOf = (manifests: readonly Manifest[], cluster = ''): string[] =>
   manifests.flatMap(({ metadata, rules }) =>
-    rules ? rulesOf(`${metadata?.namespace ? `In \`${metadata.namespace}\`` : 'Cluster-wide'}${cluster}`, rules as AccessRule[]) : [],
+    rules
+      ? rulesOf(
+          `${metadata?.namespace ? `In \`${metadata.namespace}\`` : 'Cluster-wide'}${cluster}`,
+          rules as AccessRule[],
+        )
+      : [],
   );
 
 const pools = ['workers'];
-const config = { namespace: 'shoot--dev--demo', policy: { window: 'shoot', hooks: [{ name: 'chat', secret: 'ops/chat' }] } } as const;
-const { control, target } = controllerManifests({ image: 'image', config, pools, target: { user: 'user', secret: 'secret' } });
+const config = {
+  namespace: 'shoot--dev--demo',
+  policy: { window: 'shoot', hooks: [{ name: 'chat', secret: 'ops/chat' }] },
+} as const;
+const { control, target } = controllerManifests({
+  image: 'image',
+  config,
+  pools,
+  target: { user: 'user', secret: 'secret' },
+});
 
 const sections = (): string[] =>
   blocks(
@@ -41,7 +56,9 @@ const sections = (): string[] =>
 
       The packages export the JSON Schemas as \`controllerConfigSchema\`, \`admissionConfigSchema\` and \`agentConfigSchema\`.`),
     ['## Controller'],
-    prose('The controller selects the nodes to update, drains them, and uncordons them after the update.'),
+    prose(
+      'The controller selects the nodes to update, drains them, and uncordons them after the update.',
+    ),
     keysOf(controllerConfigSchema),
     ['## Webhook'],
     prose('The admission webhook refuses changes that break a [validation rule](rules.md).'),
@@ -62,5 +79,7 @@ const sections = (): string[] =>
   );
 
 export const configuration = (): Generated => ({
-  outputs: [page('docs/reference/configuration.md', 'the schemas and roles of the programs', sections())],
+  outputs: [
+    page('docs/reference/configuration.md', 'the schemas and roles of the programs', sections()),
+  ],
 });

@@ -4,10 +4,13 @@ const pools = 'namespace=~"$namespace", pool=~"$pool"';
 const programs = 'namespace=~"$namespace", job=~"gardener-inplace-.+|inplace-conductor-.+"';
 const perPool = 'namespace, pool';
 
-const metric = (name: string, filter?: string): string => `gardener_inplace_${name}{${[pools, filter].filter(Boolean).join(', ')}}`;
-const nodesIn = (state: string): string => `max by (${perPool}) (${metric('pool_nodes', `state="${state}"`)})`;
+const metric = (name: string, filter?: string): string =>
+  `gardener_inplace_${name}{${[pools, filter].filter(Boolean).join(', ')}}`;
+const nodesIn = (state: string): string =>
+  `max by (${perPool}) (${metric('pool_nodes', `state="${state}"`)})`;
 const allNodes = `sum by (${perPool}) (max by (${perPool}, state) (${metric('pool_nodes')}))`;
-const current = (name: string, label: string): string => `topk by (${perPool}) (1, max by (${perPool}, ${label}) (${metric(name)} == 1))`;
+const current = (name: string, label: string): string =>
+  `topk by (${perPool}) (1, max by (${perPool}, ${label}) (${metric(name)} == 1))`;
 const nodesWithReason = (states: string): string =>
   `max by (${perPool}, node, state, reason) (${metric('node_reason', `state=~"${states}"`)} == 1)`;
 
@@ -15,9 +18,14 @@ const nodesWithReason = (states: string): string =>
 const withLabel = (rows: string, label: string, source: string): string =>
   `(${rows}) * on (${perPool}) group_left (${label}) (${source} or on (${perPool}) group by (${perPool}) (${metric('rollout_state')}))`;
 
-const countAsLabel = (label: string, count: string): string => `count_values by (${perPool}) ("${label}", ${count})`;
+const countAsLabel = (label: string, count: string): string =>
+  `count_values by (${perPool}) ("${label}", ${count})`;
 const counts = `${countAsLabel('done', nodesIn('done'))} * on (${perPool}) group_left (all) ${countAsLabel('all', allNodes)}`;
-const states = withLabel(current('rollout_state', 'state'), 'reason', current('pool_blocker', 'reason'));
+const states = withLabel(
+  current('rollout_state', 'state'),
+  'reason',
+  current('pool_blocker', 'reason'),
+);
 
 /** 1 for each controller that leads and each program that reports a pool. 0 for any other that was scraped in the last day. */
 const running = [

@@ -5,9 +5,28 @@ import { queries } from './dashboard-queries.js';
 const datasource = { type: 'prometheus', uid: '${datasource}' };
 
 /** Each colour has one meaning in all panels. Without a fixed one, Grafana would colour series by their order. */
-const colors = { good: 'green', busy: 'blue', waiting: 'yellow', held: 'purple', bad: 'red', unknown: 'orange', plain: 'text' };
-const poolColors = { done: colors.good, rolling: colors.busy, waiting: colors.waiting, held: colors.held, stopped: colors.bad };
-const nodeColors = { updating: colors.busy, unavailable: colors.waiting, ill: colors.bad, failed: colors.bad };
+const colors = {
+  good: 'green',
+  busy: 'blue',
+  waiting: 'yellow',
+  held: 'purple',
+  bad: 'red',
+  unknown: 'orange',
+  plain: 'text',
+};
+const poolColors = {
+  done: colors.good,
+  rolling: colors.busy,
+  waiting: colors.waiting,
+  held: colors.held,
+  stopped: colors.bad,
+};
+const nodeColors = {
+  updating: colors.busy,
+  unavailable: colors.waiting,
+  ill: colors.bad,
+  failed: colors.bad,
+};
 /** One graph shows them all, so phases with the same meaning differ in shade. */
 const phaseColors: Record<Exclude<Phase, 'Idle'>, string> = {
   Candidate: colors.waiting,
@@ -25,26 +44,43 @@ const stateWords: Record<string, string> = { ill: 'unhealthy' };
 const fixed = (fixedColor: string) => ({ mode: 'fixed', fixedColor });
 const override = (id: 'byName' | 'byRegexp', options: string, properties: object) => ({
   matcher: { id, options },
-  properties: Object.entries(properties).map(([key, value]: [string, unknown]) => ({ id: key, value })),
+  properties: Object.entries(properties).map(([key, value]: [string, unknown]) => ({
+    id: key,
+    value,
+  })),
 });
 
 type Meaning = readonly [value: string | number, text: string, color: string];
 
 const mappingOf = (meanings: readonly Meaning[]) => ({
   type: 'value',
-  options: Object.fromEntries(meanings.map(([value, text, color], index) => [value, { text, color, index }])),
+  options: Object.fromEntries(
+    meanings.map(([value, text, color], index) => [value, { text, color, index }]),
+  ),
 });
-const whenUnknown = { type: 'special', options: { match: 'null+nan', result: { text: 'Unknown', color: colors.unknown } } };
+const whenUnknown = {
+  type: 'special',
+  options: { match: 'null+nan', result: { text: 'Unknown', color: colors.unknown } },
+};
 const whetherRunning = mappingOf([
   [0, 'Not running', colors.bad],
   [1, 'Running', colors.good],
 ]);
 
 /** A query over a range would show its last point, however old. */
-const now = (expr: string, format = 'time_series') => [{ refId: 'A', datasource, expr, format, instant: true, range: false }];
-const overTime = (expr: string, legendFormat: string) => [{ refId: 'A', datasource, expr, legendFormat }];
+const now = (expr: string, format = 'time_series') => [
+  { refId: 'A', datasource, expr, format, instant: true, range: false },
+];
+const overTime = (expr: string, legendFormat: string) => [
+  { refId: 'A', datasource, expr, legendFormat },
+];
 
-function stat(title: string, description: string, expr: string, { color = colors.plain, mappings = [] as readonly object[], w = 5 }) {
+function stat(
+  title: string,
+  description: string,
+  expr: string,
+  { color = colors.plain, mappings = [] as readonly object[], w = 5 },
+) {
   // A zero is not green, because it counts only the pools that are reported.
   const steps = [
     { color: colors.plain, value: null },
@@ -71,8 +107,22 @@ function stat(title: string, description: string, expr: string, { color = colors
 }
 
 /** A row for each series, and a column for each of these labels. */
-function table(title: string, description: string, expr: string, columns: readonly string[], stateColors: Record<string, string>) {
-  const mappings = [mappingOf(Object.entries(stateColors).map(([state, color]) => [state, stateWords[state] ?? state, color]))];
+function table(
+  title: string,
+  description: string,
+  expr: string,
+  columns: readonly string[],
+  stateColors: Record<string, string>,
+) {
+  const mappings = [
+    mappingOf(
+      Object.entries(stateColors).map(([state, color]) => [
+        state,
+        stateWords[state] ?? state,
+        color,
+      ]),
+    ),
+  ];
   return {
     type: 'table',
     title,
@@ -81,16 +131,27 @@ function table(title: string, description: string, expr: string, columns: readon
     targets: now(expr, 'table'),
     transformations: [
       { id: 'filterFieldsByName', options: { include: { names: columns } } },
-      { id: 'organize', options: { indexByName: Object.fromEntries(columns.map((name, index) => [name, index])) } },
+      {
+        id: 'organize',
+        options: { indexByName: Object.fromEntries(columns.map((name, index) => [name, index])) },
+      },
     ],
     fieldConfig: {
       defaults: { color: fixed(colors.plain) },
-      overrides: [override('byName', 'state', { mappings, 'custom.cellOptions': { type: 'color-text' } })],
+      overrides: [
+        override('byName', 'state', { mappings, 'custom.cellOptions': { type: 'color-text' } }),
+      ],
     },
   };
 }
 
-const timeline = (title: string, description: string, expr: string, legend: string, mapping: object) => ({
+const timeline = (
+  title: string,
+  description: string,
+  expr: string,
+  legend: string,
+  mapping: object,
+) => ({
   type: 'state-timeline',
   title,
   description,
@@ -100,7 +161,14 @@ const timeline = (title: string, description: string, expr: string, legend: stri
 });
 
 /** @param seriesColors by a pattern for the series' name. Other series get `others`. */
-function graph(title: string, description: string, targets: object, unit: string, others: string, seriesColors = {}) {
+function graph(
+  title: string,
+  description: string,
+  targets: object,
+  unit: string,
+  others: string,
+  seriesColors = {},
+) {
   return {
     type: 'timeseries',
     title,
@@ -109,8 +177,15 @@ function graph(title: string, description: string, targets: object, unit: string
     targets,
     options: { tooltip: { mode: 'multi' } },
     fieldConfig: {
-      defaults: { unit, min: 0, color: fixed(others), custom: { lineInterpolation: 'stepAfter', fillOpacity: 15 } },
-      overrides: Object.entries<string>(seriesColors).map(([pattern, color]) => override('byRegexp', pattern, { color: fixed(color) })),
+      defaults: {
+        unit,
+        min: 0,
+        color: fixed(others),
+        custom: { lineInterpolation: 'stepAfter', fillOpacity: 15 },
+      },
+      overrides: Object.entries<string>(seriesColors).map(([pattern, color]) =>
+        override('byRegexp', pattern, { color: fixed(color) }),
+      ),
     },
   };
 }
@@ -119,16 +194,30 @@ const nodeColumns = ['node', 'state', 'reason', 'pool', 'namespace'];
 const explainNode = 'Run kubectl inplace explain NODE.';
 
 const panels = [
-  stat('Controller', 'Whether every controller and roll Deployment of the last day is running.', queries.allRunning, {
-    mappings: [whetherRunning],
-    w: 4,
+  stat(
+    'Controller',
+    'Whether every controller and roll Deployment of the last day is running.',
+    queries.allRunning,
+    {
+      mappings: [whetherRunning],
+      w: 4,
+    },
+  ),
+  stat('Pools that need manual action', 'Run kubectl inplace status.', queries.needingPerson, {
+    color: colors.bad,
   }),
-  stat('Pools that need manual action', 'Run kubectl inplace status.', queries.needingPerson, { color: colors.bad }),
   stat('Failed nodes', explainNode, queries.nodesIn('failed'), { color: colors.bad }),
-  stat('Nodes being updated', 'From their selection until they are healthy and back in service.', queries.nodesIn('updating'), {
-    color: colors.busy,
+  stat(
+    'Nodes being updated',
+    'From their selection until they are healthy and back in service.',
+    queries.nodesIn('updating'),
+    {
+      color: colors.busy,
+    },
+  ),
+  stat('Nodes waiting', 'They need an update, and have not started.', queries.nodesIn('waiting'), {
+    color: colors.waiting,
   }),
-  stat('Nodes waiting', 'They need an update, and have not started.', queries.nodesIn('waiting'), { color: colors.waiting }),
   table(
     'Progress of each pool',
     'The reason says why no further node starts. A pool that no program reports has no row.',
@@ -136,15 +225,29 @@ const panels = [
     ['pool', 'updated', 'state', 'reason', 'namespace'],
     poolColors,
   ),
-  table('What needs manual action', `${explainNode} A row without a node is about its pool.`, queries.problems, nodeColumns, nodeColors),
-  table('Unavailable nodes', 'They are being updated, are cordoned or are not ready.', queries.unavailable, nodeColumns, nodeColors),
+  table(
+    'What needs manual action',
+    `${explainNode} A row without a node is about its pool.`,
+    queries.problems,
+    nodeColumns,
+    nodeColors,
+  ),
+  table(
+    'Unavailable nodes',
+    'They are being updated, are cordoned or are not ready.',
+    queries.unavailable,
+    nodeColumns,
+    nodeColors,
+  ),
   graph(
     'Nodes by phase',
     'Nodes that are up to date are left out.',
     overTime(queries.phases, '{{phase}}'),
     'short',
     colors.unknown,
-    Object.fromEntries(Object.entries(phaseColors).map(([phase, color]) => [`/^${phase}$/`, color])),
+    Object.fromEntries(
+      Object.entries(phaseColors).map(([phase, color]) => [`/^${phase}$/`, color]),
+    ),
   ),
   timeline(
     'State of each pool',
@@ -160,10 +263,17 @@ const panels = [
     '{{namespace}} {{job}}',
     whetherRunning,
   ),
-  graph('Checks and hooks', 'Calls by their result.', overTime(queries.calls, '{{pool}} {{name}} {{result}}'), 'opm', colors.plain, {
-    '/.* success$/': colors.good,
-    '/.* failure$/': colors.bad,
-  }),
+  graph(
+    'Checks and hooks',
+    'Calls by their result.',
+    overTime(queries.calls, '{{pool}} {{name}} {{result}}'),
+    'opm',
+    colors.plain,
+    {
+      '/.* success$/': colors.good,
+      '/.* failure$/': colors.bad,
+    },
+  ),
   graph(
     'Requests to the API server',
     'Conflicts (409) are normal.',
@@ -175,7 +285,13 @@ const panels = [
       '/.* (401|403|5\\d\\d|<error>)$/': colors.bad,
     },
   ),
-  graph('Memory', 'The memory of the largest pod of each program.', overTime(queries.memory, '{{job}}'), 'bytes', colors.plain),
+  graph(
+    'Memory',
+    'The memory of the largest pod of each program.',
+    overTime(queries.memory, '{{job}}'),
+    'bytes',
+    colors.plain,
+  ),
 ];
 
 const variable = (name: string) => ({
@@ -200,7 +316,13 @@ export const dashboard = {
   schemaVersion: 39,
   time: { from: 'now-24h', to: 'now' },
   refresh: '1m',
-  templating: { list: [{ name: 'datasource', type: 'datasource', query: 'prometheus' }, variable('namespace'), variable('pool')] },
+  templating: {
+    list: [
+      { name: 'datasource', type: 'datasource', query: 'prometheus' },
+      variable('namespace'),
+      variable('pool'),
+    ],
+  },
   panels: panels.map(({ size, ...panel }, index) => {
     const gridPos = { x, y, ...size };
     [x, y] = x + size.w < 24 ? [x + size.w, y] : [0, y + size.h];

@@ -23,7 +23,9 @@ export interface Field {
 export function fieldsOf({ properties = {}, required = [] }: FieldSchema, prefix = ''): Field[] {
   return Object.entries(properties).flatMap(([key, schema]) => {
     const path = prefix + key;
-    const inner = schema.properties ? fieldsOf(schema, `${path}.`) : fieldsOf(schema.items ?? {}, `${path}[].`);
+    const inner = schema.properties
+      ? fieldsOf(schema, `${path}.`)
+      : fieldsOf(schema.items ?? {}, `${path}[].`);
     return [{ path, schema, isRequired: required.includes(key) }, ...inner];
   });
 }
@@ -43,12 +45,19 @@ function typeOf({ type, title, enum: values, items }: FieldSchema): string {
 }
 
 /** @throws Error if a field has no description */
-export function fieldTable(fields: readonly Field[], noteOn: (field: Field) => string = () => ''): string[] {
+export function fieldTable(
+  fields: readonly Field[],
+  noteOn: (field: Field) => string = () => '',
+): string[] {
   const rows = fields.map((field) => {
     const { path, schema, isRequired } = field;
     if (schema.description === undefined) throw new Error(`the field ${path} has no description`);
     const requirement = path.includes('.') ? 'Required within its object. ' : '**Required.** ';
-    return [`\`${path}\``, typeOf(schema), `${isRequired ? requirement : ''}${schema.description} ${noteOn(field)}`.trim()];
+    return [
+      `\`${path}\``,
+      typeOf(schema),
+      `${isRequired ? requirement : ''}${schema.description} ${noteOn(field)}`.trim(),
+    ];
   });
   return table(['Field', 'Type', 'Description'], rows);
 }

@@ -5,7 +5,11 @@ import { type FieldSchema, fieldsOf, fieldTable } from './field-tables.js';
 
 interface Version {
   readonly name: string;
-  readonly schema: { readonly openAPIV3Schema: { readonly properties: { readonly spec: FieldSchema; readonly status: FieldSchema } } };
+  readonly schema: {
+    readonly openAPIV3Schema: {
+      readonly properties: { readonly spec: FieldSchema; readonly status: FieldSchema };
+    };
+  };
 }
 
 export function inPlacePool(): Generated {
@@ -22,10 +26,14 @@ export function inPlacePool(): Generated {
       The resource is cluster-scoped, and its \`apiVersion\` is \`inplace.gardener.cloud/${version.name}\`. Anyone who may write an
       InPlacePool can run commands as root on the nodes: see [Permissions and security](permissions.md).`),
     ['## Spec'],
-    prose(`${spec.description} See also [Write your own update commands](../without-gardener/commands.md).`),
+    prose(
+      `${spec.description} See also [Write your own update commands](../without-gardener/commands.md).`,
+    ),
     fieldTable(ofSpec, ({ path }) => (path === 'policy' ? 'See [Policy fields](policy.md).' : '')),
     ['## Status'],
-    prose('The controller writes these fields under `status`. [States of a pool](states.md#conditions) explains each condition.'),
+    prose(
+      'The controller writes these fields under `status`. [States of a pool](states.md#conditions) explains each condition.',
+    ),
     fieldTable(ofStatus),
   );
   return { outputs: [page('docs/reference/inplacepool.md', 'the CRD of InPlacePool', lines)] };

@@ -17,14 +17,18 @@ const meanings = {
   InPlacePool: 'An InPlacePool, in a cluster without Gardener.',
   'manual InPlacePool': 'An InPlacePool in which you select each node.',
   Machines: "A Shoot's pool under this project's controller.",
-  'manual Machines': "A Shoot's pool under this project's controller, in which you select each node.",
+  'manual Machines':
+    "A Shoot's pool under this project's controller, in which you select each node.",
   conductor: "A Shoot's manual pool under `kubectl inplace roll`.",
-  'selecting conductor': "A Shoot's manual pool in which `roll` only selects nodes, and leaves the drain to Gardener.",
+  'selecting conductor':
+    "A Shoot's manual pool in which `roll` only selects nodes, and leaves the drain to Gardener.",
   planNodes: 'A pool under `runNodeRollout`, or under your own controller that calls `planNodes`.',
 };
 
 export function kindsOfPool(): Generated {
-  const differences = Object.values(JSON.parse(readFileSync(join(root, source), 'utf8')) as Readonly<Record<string, Difference>>);
+  const differences = Object.values(
+    JSON.parse(readFileSync(join(root, source), 'utf8')) as Readonly<Record<string, Difference>>,
+  );
   const lines = blocks(
     ['# Kinds of pool'],
     prose(`One planner rolls out every [kind of pool](../how-it-works.md#kinds-of-pool), so a rule normally holds for all kinds. This

@@ -24,6 +24,9 @@ export function mainApis(): Generated {
   }));
   const problems = packages
     .filter(({ names }) => names.length === 0 || names.length > limit)
-    .map(({ folder, names }) => `packages/${folder}/src/index.ts: its first comment needs 1 to ${limit} {@link}s, not ${names.length}`);
+    .map(
+      ({ folder, names }) =>
+        `packages/${folder}/src/index.ts: its first comment needs 1 to ${limit} {@link}s, not ${names.length}`,
+    );
   return { outputs, problems };
 }

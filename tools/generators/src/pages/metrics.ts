@@ -4,7 +4,8 @@ import type { Generated } from '../output.js';
 import { packageSources, type Source } from './package-sources.js';
 
 /** `gauge(name, help, labels)` or `counter(...)`. The programs register these while they run, so they are read from the text. */
-const registration = /(\.?)(gauge|counter|histogram)\(\s*'(gardener_inplace_\w+)',\s*(?:(['"])(.+?)\4)?([^)]*)\)/g;
+const registration =
+  /(\.?)(gauge|counter|histogram)\(\s*'(gardener_inplace_\w+)',\s*(?:(['"])(.+?)\4)?([^)]*)\)/g;
 
 interface Metric {
   readonly cells: readonly string[];
@@ -14,7 +15,8 @@ interface Metric {
 
 const metricsIn = ({ path, text }: Source): Metric[] =>
   [...text.matchAll(registration)].map(([, dot, type = '', name, , help, rest = '']) => {
-    if (help === undefined) throw new Error(`packages/${path}: write the help of ${name} as a string in the call`);
+    if (help === undefined)
+      throw new Error(`packages/${path}: write the help of ${name} as a string in the call`);
     const isPoolGauge = dot === '';
     const labels = [...(isPoolGauge ? ['pool'] : []), ...(rest.match(/\w+/g) ?? [])];
     return { cells: [`\`${name}\``, type, codeList(labels), help], isPoolGauge };
@@ -37,8 +39,18 @@ async function standardMetrics(): Promise<string[]> {
   // The metrics of a webhook are registered on first use.
   registry.webhook.certificateRead(true);
   const found = (await registry.text()).matchAll(/^# HELP (\w+) (.+)\n# TYPE \w+ (\w+)/gm);
-  const rows = [...found].map(([, name = '', help = '', type = '']) => [`\`${name}\``, type, programsOf(name), help]);
-  const ofProcess = ['`process_*`, `nodejs_*`', 'various', 'all', 'Memory, CPU and the event loop of Node.js.'];
+  const rows = [...found].map(([, name = '', help = '', type = '']) => [
+    `\`${name}\``,
+    type,
+    programsOf(name),
+    help,
+  ]);
+  const ofProcess = [
+    '`process_*`, `nodejs_*`',
+    'various',
+    'all',
+    'Memory, CPU and the event loop of Node.js.',
+  ];
   return table(['Metric', 'Type', 'Programs', 'Meaning'], [...rows, ofProcess]);
 }
 
@@ -80,5 +92,7 @@ export async function metrics(): Promise<Generated> {
     prose('Most of these metrics have the same names as in controller-runtime and client-go.'),
     await standardMetrics(),
   );
-  return { outputs: [page('docs/reference/metrics.md', 'the metrics that the programs register', lines)] };
+  return {
+    outputs: [page('docs/reference/metrics.md', 'the metrics that the programs register', lines)],
+  };
 }

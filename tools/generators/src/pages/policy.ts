@@ -44,7 +44,8 @@ const isDeprecated = ({ schema }: Field): boolean => 'deprecated' in schema;
 
 /** The fields of a policy by topic. */
 function policyChapters(fields: readonly Field[], noteOn: (field: Field) => string): string[] {
-  const chapter = (title: string, own: readonly Field[]): string[] => blocks([`## ${title}`], fieldTable(own, noteOn));
+  const chapter = (title: string, own: readonly Field[]): string[] =>
+    blocks([`## ${title}`], fieldTable(own, noteOn));
   const fieldsUnder = (key: string): Field[] => fields.filter((field) => keyOf(field) === key);
   const named = Object.values(topics).flat();
   const others = fields.filter((field) => !named.includes(keyOf(field)) && !isDeprecated(field));
@@ -85,14 +86,26 @@ const formats = [
     'A duration in a flag, policy or configuration',
     'Write `90s`, `10 min`, `1h 30m`, `2d` or `1w`. Units are lowercase, and a day is 24 hours. The maximum in a policy is `99999h`.',
   ],
-  ["A duration in a Shoot, a Machine or gardener-node-agent's configuration", "Use Go's syntax, which has no days."],
+  [
+    "A duration in a Shoot, a Machine or gardener-node-agent's configuration",
+    "Use Go's syntax, which has no days.",
+  ],
   [
     'A duration without a unit',
     "Only `0` is accepted. In `--request-timeout` and the node agent's configuration, a plain number means seconds.",
   ],
-  ['A window', 'Write a string, or an object with `days`, `start` and `end`. A list may mix both. `24:00` is the end of the day.'],
-  ['Days of the week', 'Write short or full English names in any case, as a string or a list. A range may wrap, as in `Fri-Mon`.'],
-  ['`excludedDays`', 'Write a list of dates and inclusive ranges. A single date or range needs no list.'],
+  [
+    'A window',
+    'Write a string, or an object with `days`, `start` and `end`. A list may mix both. `24:00` is the end of the day.',
+  ],
+  [
+    'Days of the week',
+    'Write short or full English names in any case, as a string or a list. A range may wrap, as in `Fri-Mon`.',
+  ],
+  [
+    '`excludedDays`',
+    'Write a list of dates and inclusive ranges. A single date or range needs no list.',
+  ],
   [
     '`timeZone`',
     'Write a name from the tz database, such as `Europe/London`. Abbreviations such as `BST`, offsets such as `UTC+2` and bare city names are refused.',
@@ -110,7 +123,9 @@ export async function policy(): Promise<Generated> {
   const noteOn = ({ path }: Field): string => {
     const pools = keyRows.flatMap(([name, key]) => (name === path ? ignoredBy(key) : []));
     const inPlacePool = notesForInPlacePools[path.replace(/^(checks|hooks)\[\]\./, '')] ?? '';
-    return pools.length === 0 ? inPlacePool : `${inPlacePool} No effect for ${pools.join(', or for ')}.`.trimStart();
+    return pools.length === 0
+      ? inPlacePool
+      : `${inPlacePool} No effect for ${pools.join(', or for ')}.`.trimStart();
   };
   const lines = blocks(
     ['# Policy fields'],
@@ -121,5 +136,7 @@ export async function policy(): Promise<Generated> {
     table(['Value', 'How to write it'], formats),
     prose(timeZones),
   );
-  return { outputs: [page('docs/reference/policy.md', 'packages/rollout/src/policy/keys.ts', lines)] };
+  return {
+    outputs: [page('docs/reference/policy.md', 'packages/rollout/src/policy/keys.ts', lines)],
+  };
 }

@@ -16,12 +16,22 @@ const documentedRule = /\/\*\*((?:(?!\*\/)[^])*)\*\/\n.*\{\n +id: '([^']+)'/g;
 /** Finds the documented rules in a folder, by id. */
 function readDefinitions(folder: string): ReadonlyMap<string, Definition> {
   const definitions = new Map<string, Definition>();
-  const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.ts'));
+  const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) =>
+    name.endsWith('.ts'),
+  );
   for (const file of files) {
-    for (const [, comment = '', id = ''] of readFileSync(join(folder, file), 'utf8').matchAll(documentedRule)) {
+    for (const [, comment = '', id = ''] of readFileSync(join(folder, file), 'utf8').matchAll(
+      documentedRule,
+    )) {
       const other = definitions.get(id);
-      if (other) throw new Error(`Rule ${id} is defined in both ${other.file} and ${file}. Give one of them a new id.`);
-      definitions.set(id, { file: file.replaceAll(sep, '/'), reason: comment.replace(/\s*\n\s*\*? ?/g, ' ').trim() });
+      if (other)
+        throw new Error(
+          `Rule ${id} is defined in both ${other.file} and ${file}. Give one of them a new id.`,
+        );
+      definitions.set(id, {
+        file: file.replaceAll(sep, '/'),
+        reason: comment.replace(/\s*\n\s*\*? ?/g, ' ').trim(),
+      });
     }
   }
   return definitions;
@@ -34,29 +44,54 @@ interface Chapter {
 }
 
 const chapters: readonly Chapter[] = [
-  { prefix: 'V-SHOOT', title: 'Shoot', intro: 'Checked by `validateShootCreate` and `validateShootUpdate`.' },
+  {
+    prefix: 'V-SHOOT',
+    title: 'Shoot',
+    intro: 'Checked by `validateShootCreate` and `validateShootUpdate`.',
+  },
   { prefix: 'V-ADM', title: 'Shoot against its CloudProfile', intro: 'Checked by `admitShoot`.' },
-  { prefix: 'V-PROV', title: 'Shoot on its provider', intro: 'Checked by `judgeShoot`, for updates on AWS, Azure, GCP and OpenStack.' },
-  { prefix: 'M-', title: 'Defaults', intro: 'Checked by `judgeShoot` while it fills in defaults; `defaultMachineImages` checks M-01.' },
+  {
+    prefix: 'V-PROV',
+    title: 'Shoot on its provider',
+    intro: 'Checked by `judgeShoot`, for updates on AWS, Azure, GCP and OpenStack.',
+  },
+  {
+    prefix: 'M-',
+    title: 'Defaults',
+    intro:
+      'Checked by `judgeShoot` while it fills in defaults; `defaultMachineImages` checks M-01.',
+  },
   {
     prefix: 'V-CP',
     title: 'CloudProfile',
     intro: 'Checked by `validateCloudProfile`, and for the versions in a NamespacedCloudProfile.',
   },
-  { prefix: 'V-NCP', title: 'NamespacedCloudProfile', intro: 'Checked by `validateNamespacedCloudProfile`.' },
+  {
+    prefix: 'V-NCP',
+    title: 'NamespacedCloudProfile',
+    intro: 'Checked by `validateNamespacedCloudProfile`.',
+  },
   {
     prefix: 'V-EXT',
     title: 'Worker and OperatingSystemConfig',
     intro: 'Checked by `validateWorkerResource` and `validateOperatingSystemConfig`.',
   },
   { prefix: 'V-MD', title: 'MachineDeployment', intro: 'Checked by `validateMachineDeployment`.' },
-  { prefix: 'V-POOL', title: 'InPlacePool', intro: 'Checked by `reviewInPlacePool`. V-POOL-09 to V-POOL-12 apply to single nodes.' },
+  {
+    prefix: 'V-POOL',
+    title: 'InPlacePool',
+    intro: 'Checked by `reviewInPlacePool`. V-POOL-09 to V-POOL-12 apply to single nodes.',
+  },
   {
     prefix: 'STRICT',
     title: 'Stricter than upstream',
     intro: 'Checked with `strict: true`; each closes a gap that upstream leaves open.',
   },
-  { prefix: 'PATH', title: 'Update paths', intro: 'Reported by `planUpdatePath`, along with some of the Shoot rules.' },
+  {
+    prefix: 'PATH',
+    title: 'Update paths',
+    intro: 'Reported by `planUpdatePath`, along with some of the Shoot rules.',
+  },
   { prefix: 'S', title: 'Shape', intro: 'Checked for every object.' },
   { prefix: 'VOCABULARY', title: 'Vocabulary', intro: 'Checked for every object.' },
 ];
@@ -71,8 +106,12 @@ const introduction = `\`kubectl inplace validate\`, the admission webhook and th
 
   See also the [differences from upstream](differences.md) and [how to add a rule](../maintainers/rules.md).`;
 
-function entry({ id, sentence, condition, exceptions, source, since }: RuleDescription, definition: Definition | undefined): string {
-  if (!definition) throw new Error(`Rule ${id} has no reason. Write it as a doc comment directly above the rule.`);
+function entry(
+  { id, sentence, condition, exceptions, source, since }: RuleDescription,
+  definition: Definition | undefined,
+): string {
+  if (!definition)
+    throw new Error(`Rule ${id} has no reason. Write it as a doc comment directly above the rule.`);
   const own = Object.entries(messages).filter(([key]) => key.split('/')[0] === id);
   return [
     `### ${id}`,
@@ -81,22 +120,32 @@ function entry({ id, sentence, condition, exceptions, source, since }: RuleDescr
     '',
     item(`${condition}${exceptions === undefined ? '' : ` Exceptions: ${exceptions}`}`),
     ...own.map(([, message]) => item(`\`${message}\``)),
-    item(`[Source](../../packages/validation/src/${definition.file}): ${source}${since === undefined ? '' : `; since ${since}`}`),
+    item(
+      `[Source](../../packages/validation/src/${definition.file}): ${source}${since === undefined ? '' : `; since ${since}`}`,
+    ),
     '',
   ].join('\n');
 }
 
 /** `V-SHOOT-2` before `V-SHOOT-10`. */
-const byNumber = (a: RuleDescription, b: RuleDescription): number => a.id.localeCompare(b.id, 'en', { numeric: true });
+const byNumber = (a: RuleDescription, b: RuleDescription): number =>
+  a.id.localeCompare(b.id, 'en', { numeric: true });
 
 /** The rules as Markdown. Every rule is in the first chapter whose prefix it has. */
 export function rules(): Generated {
   const definitions = readDefinitions(join(root, 'packages/validation/src'));
-  const unused = [...definitions.keys()].filter((id) => !ruleDescriptions.some((rule) => rule.id === id));
-  if (unused.length > 0) throw new Error(`${unused.join(', ')} would never run. Add it to a list of rules: see docs/maintainers/rules.md.`);
-  const chapterOf = ({ id }: RuleDescription): Chapter | undefined => chapters.find(({ prefix }) => id.startsWith(prefix));
+  const unused = [...definitions.keys()].filter(
+    (id) => !ruleDescriptions.some((rule) => rule.id === id),
+  );
+  if (unused.length > 0)
+    throw new Error(
+      `${unused.join(', ')} would never run. Add it to a list of rules: see docs/maintainers/rules.md.`,
+    );
+  const chapterOf = ({ id }: RuleDescription): Chapter | undefined =>
+    chapters.find(({ prefix }) => id.startsWith(prefix));
   const homeless = ruleDescriptions.filter((rule) => !chapterOf(rule));
-  if (homeless.length > 0) throw new Error(`no chapter for ${homeless.map(({ id }) => id).join(', ')}`);
+  if (homeless.length > 0)
+    throw new Error(`no chapter for ${homeless.map(({ id }) => id).join(', ')}`);
   const lines = [
     '# Validation rules',
     '',

@@ -14,7 +14,9 @@ import type { Generated } from '../output.js';
 
 /** One arrow for each pair of phases. With a labeled arrow for each transition, the picture is too wide to read. */
 function diagram(): string[] {
-  const arrows = transitions.filter(({ from, to }) => from !== to).map(({ from, to }) => `  ${from} --> ${to}`);
+  const arrows = transitions
+    .filter(({ from, to }) => from !== to)
+    .map(({ from, to }) => `  ${from} --> ${to}`);
   return ['```mermaid', 'stateDiagram-v2', '  [*] --> Idle', ...new Set(arrows), '```'];
 }
 
@@ -46,7 +48,13 @@ const transitionRow = ({ on, by, to, then, why }: Transition): readonly string[]
 ];
 
 const chapter = (phase: Phase): string[] =>
-  blocks([`### ${phase}`], table(['Event', 'Next phase', 'Reason', 'Effects'], possibleTransitions(phase).map(transitionRow)));
+  blocks(
+    [`### ${phase}`],
+    table(
+      ['Event', 'Next phase', 'Reason', 'Effects'],
+      possibleTransitions(phase).map(transitionRow),
+    ),
+  );
 
 export function stateMachine(): Generated {
   const lines = blocks(
@@ -59,7 +67,15 @@ export function stateMachine(): Generated {
       Normally, a node goes from \`Idle\` through \`Candidate\`, \`Draining\`, \`Ready\`, \`Updating\` and \`Succeeded\` back to \`Idle\`.
       The phase \`Ready\` means ready for the update. It is unrelated to the Node condition \`Ready\`.`),
     ['## Phases'],
-    table(['Phase', 'Meaning', 'Counts against `maxUnavailable`', 'Reason of the condition `InPlaceUpdate`'], phases.map(phaseRow)),
+    table(
+      [
+        'Phase',
+        'Meaning',
+        'Counts against `maxUnavailable`',
+        'Reason of the condition `InPlaceUpdate`',
+      ],
+      phases.map(phaseRow),
+    ),
     ['## Actors'],
     prose('Each transition is caused by one of these actors.'),
     table(
@@ -67,7 +83,9 @@ export function stateMachine(): Generated {
       Object.entries(actors).map(([actor, meaning]) => [`\`${actor}\``, meaning]),
     ),
     ['## Diagram'],
-    prose('Each arrow stands for one or more of the events below. You can also [step through them in your browser](../try/node.md).'),
+    prose(
+      'Each arrow stands for one or more of the events below. You can also [step through them in your browser](../try/node.md).',
+    ),
     diagram(),
     ['## Transitions'],
     prose(`In the [node-state library](../libraries/node-state.md), \`transitionFor\` looks up the effects of an event, \`encodeEffects\`
@@ -85,5 +103,7 @@ export function stateMachine(): Generated {
     ),
     ...phases.map(chapter),
   );
-  return { outputs: [page('docs/reference/state-machine.md', 'the tables of packages/node-state', lines)] };
+  return {
+    outputs: [page('docs/reference/state-machine.md', 'the tables of packages/node-state', lines)],
+  };
 }

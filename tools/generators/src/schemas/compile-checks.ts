@@ -26,7 +26,9 @@ function createAjv(): Ajv {
     ajv.addKeyword({
       keyword,
       code({ gen, it, schema }) {
-        const validate = gen.scopeValue('validate', { ref: ajv.getSchema(schema as string) as ValidateFunction });
+        const validate = gen.scopeValue('validate', {
+          ref: ajv.getSchema(schema as string) as ValidateFunction,
+        });
         gen.code(_`this[${keyword}](${validate}, ${it.parentData}, ${it.parentDataProperty})`);
       },
     });
@@ -35,7 +37,9 @@ function createAjv(): Ajv {
     keyword: 'only',
     type: 'object',
     code({ gen, data, schema }) {
-      gen.code(_`this.only(${data}, ${gen.scopeValue('obj', { ref: schema, code: stringify(schema) })})`);
+      gen.code(
+        _`this.only(${data}, ${gen.scopeValue('obj', { ref: schema, code: stringify(schema) })})`,
+      );
     },
   });
   // Lets a value of the wrong type be reported as "not a duration" rather than "not a string".
@@ -53,7 +57,8 @@ export function compileChecks(schemaOf: (kind: Kind) => Schema): string {
   const ajv = createAjv();
   const ids = new Map<string, string>();
 
-  const descend = (keyword: string, schema: Schema): Schema => (schema.type === undefined ? {} : { [keyword]: register(schema) });
+  const descend = (keyword: string, schema: Schema): Schema =>
+    schema.type === undefined ? {} : { [keyword]: register(schema) };
 
   function register({ items, properties, additionalProperties: others, ...rest }: Schema): string {
     const schema = {
@@ -61,9 +66,16 @@ export function compileChecks(schemaOf: (kind: Kind) => Schema): string {
       type: rest.type?.length === 1 ? rest.type[0] : rest.type,
       ...('format' in rest && { expects: rest['format'] }),
       // Go prints an empty map as null, also in a list.
-      ...(items && { items: descend(items.additionalProperties && !items.properties ? 'optional' : 'present', items) }),
+      ...(items && {
+        items: descend(
+          items.additionalProperties && !items.properties ? 'optional' : 'present',
+          items,
+        ),
+      }),
       ...(properties && {
-        properties: mapValues(properties, (field, name) => descend(rest.required?.includes(name) ? 'present' : 'optional', field)),
+        properties: mapValues(properties, (field, name) =>
+          descend(rest.required?.includes(name) ? 'present' : 'optional', field),
+        ),
       }),
       ...(typeof others === 'object' && { additionalProperties: descend('entry', others) }),
       ...(others === false && { only: Object.keys(properties ?? {}) }),
@@ -75,7 +87,10 @@ export function compileChecks(schemaOf: (kind: Kind) => Schema): string {
     return id;
   }
 
-  const code = standalone.default(ajv, Object.fromEntries(kinds.map((kind) => [kind, register(schemaOf(kind))])));
+  const code = standalone.default(
+    ajv,
+    Object.fromEntries(kinds.map((kind) => [kind, register(schemaOf(kind))])),
+  );
   return `${header}${tidy(code)}export const validators = { ${kinds.join(', ')} };\n`;
 }
 

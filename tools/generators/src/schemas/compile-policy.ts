@@ -10,7 +10,11 @@ interface Key {
   readonly value: {
     readonly type: string;
     readonly spelledType?: string;
-    readonly schema: { readonly title: string; readonly maximum?: number; readonly maxItems?: number };
+    readonly schema: {
+      readonly title: string;
+      readonly maximum?: number;
+      readonly maxItems?: number;
+    };
   };
   readonly help: string;
   readonly ignoredBy?: Readonly<Record<string, string>>;
@@ -37,10 +41,21 @@ const header = '// Generated from keys.ts by `npm run generate`. Do not edit.\n'
 
 /** The validator of rollout policies in their canonical form. */
 export function policyValidator({ policySchema, keyRows }: PolicyTable): string {
-  const canonical = { ...policySchema, properties: Object.fromEntries(keyRows.map(([name, key]) => [name, key.value.schema])) };
+  const canonical = {
+    ...policySchema,
+    properties: Object.fromEntries(keyRows.map(([name, key]) => [name, key.value.schema])),
+  };
   const isForReaders = (keyword: string): boolean => keyword === 'description';
-  const schema = JSON.parse(JSON.stringify(canonical, (key, value: unknown) => (isForReaders(key) ? undefined : value))) as object;
-  const ajv = new Ajv({ allErrors: true, allowUnionTypes: true, messages: false, verbose: true, code: { source: true, esm: true } });
+  const schema = JSON.parse(
+    JSON.stringify(canonical, (key, value: unknown) => (isForReaders(key) ? undefined : value)),
+  ) as object;
+  const ajv = new Ajv({
+    allErrors: true,
+    allowUnionTypes: true,
+    messages: false,
+    verbose: true,
+    code: { source: true, esm: true },
+  });
   const code = standalone
     .default(ajv, ajv.compile(schema))
     .replace(/"use strict";|export default \w+;|schemaPath:"[^"]*",/g, '')
@@ -76,14 +91,20 @@ export const ignoredBy = (key: Key): string[] =>
 export function policyTypes({ keyRows, scheduleKeys, helpText }: PolicyTable): string {
   const optional = ([name, key]: Row): string => {
     const { maximum = Infinity, maxItems = maximum } = key.value.schema;
-    const limit = maxItems < Number.MAX_SAFE_INTEGER ? ` Limit: ${maxItems}${maxItems === maximum ? '' : ' entries'}.` : '';
+    const limit =
+      maxItems < Number.MAX_SAFE_INTEGER
+        ? ` Limit: ${maxItems}${maxItems === maximum ? '' : ' entries'}.`
+        : '';
     const unused = key.ignoredBy ? ` No effect for ${ignoredBy(key).join(' or ')}.` : '';
     const tags = key.deprecated === undefined ? [] : [`@deprecated ${key.deprecated}`];
     return `${docComment([helpText(key) + limit + unused, ...tags])}  readonly ${name}?: ${key.value.spelledType ?? key.value.type};\n`;
   };
-  const canonical = ([name, key]: Row): string => `${docComment([key.help])}  readonly ${name}?: ${key.value.type};\n`;
-  const required = ([name, key]: Row): string => `${docComment([key.help])}  readonly ${name}: ${key.value.type};\n`;
-  const fields = (write: (row: Row) => string, has: (row: Row) => boolean): string => keyRows.filter(has).map(write).join('');
+  const canonical = ([name, key]: Row): string =>
+    `${docComment([key.help])}  readonly ${name}?: ${key.value.type};\n`;
+  const required = ([name, key]: Row): string =>
+    `${docComment([key.help])}  readonly ${name}: ${key.value.type};\n`;
+  const fields = (write: (row: Row) => string, has: (row: Row) => boolean): string =>
+    keyRows.filter(has).map(write).join('');
   return `${header}import type { IntOrString } from '@gardener-inplace/api';
 import type { CandidateView, Check, Hook, TimeWindow } from './values.js';
 

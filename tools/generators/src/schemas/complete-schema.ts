@@ -22,7 +22,9 @@ function scalarWith(pattern: string): Schema {
   if (expression.test('2026-01-02T03:04:05Z')) return scalars.time;
   if (expression.test('1h20m')) return scalars.duration;
   if (expression.test('1.5Gi')) return scalars.quantity;
-  throw new Error(`no format matches the pattern ${pattern}: add one here and in packages/api/src/check`);
+  throw new Error(
+    `no format matches the pattern ${pattern}: add one here and in packages/api/src/check`,
+  );
 }
 
 /** Alternatives differ in type or in allowed values, so a single schema covers them and reports a single error. */
@@ -35,19 +37,33 @@ const union = (a: Schema, b: Schema): Schema => ({
 
 /** A published schema without references, alternatives, descriptions and `null`. */
 function flatten(schema: Schema, root: Schema): Schema {
-  const { $ref, allOf, anyOf, pattern, items, properties, required, additionalProperties: others } = schema;
-  const target = $ref === undefined ? allOf?.[0] : root.definitions?.[$ref.replace('#/definitions/', '')];
+  const {
+    $ref,
+    allOf,
+    anyOf,
+    pattern,
+    items,
+    properties,
+    required,
+    additionalProperties: others,
+  } = schema;
+  const target =
+    $ref === undefined ? allOf?.[0] : root.definitions?.[$ref.replace('#/definitions/', '')];
   if (target) return flatten(target, root);
   if (anyOf) return anyOf.map((each) => flatten(each, root)).reduce(union);
   if (typeof pattern === 'string') return scalarWith(pattern);
   const values = 'const' in schema ? [schema.const] : schema.enum;
   return {
-    ...(schema.type !== undefined && { type: [schema.type].flat().filter((type) => type !== 'null') }),
+    ...(schema.type !== undefined && {
+      type: [schema.type].flat().filter((type) => type !== 'null'),
+    }),
     ...(values && { enum: values.filter((value) => value !== null) }),
     ...(items && { items: flatten(items, root) }),
     ...(required && { required }),
     ...(properties && { properties: mapValues(properties, (each) => flatten(each, root)) }),
-    ...(others !== undefined && { additionalProperties: typeof others === 'object' ? flatten(others, root) : others }),
+    ...(others !== undefined && {
+      additionalProperties: typeof others === 'object' ? flatten(others, root) : others,
+    }),
   };
 }
 
@@ -65,16 +81,20 @@ const gepSpellings = new Set([
 function withFields(ours: Schema | undefined, fields: Fields): Schema {
   if (fields === 'any') return ours ?? {};
   // Our types may know more about a string: its allowed values, or that it is a duration.
-  if (typeof fields === 'string') return fields === 'string' && ours?.type?.toString() === 'string' ? ours : scalars[fields];
+  if (typeof fields === 'string')
+    return fields === 'string' && ours?.type?.toString() === 'string' ? ours : scalars[fields];
   if (Array.isArray(fields)) return { type: ['array'], items: withFields(ours?.items, fields[0]) };
-  if (fields['*']) return { type: ['object'], additionalProperties: withFields(undefined, fields['*']) };
+  if (fields['*'])
+    return { type: ['object'], additionalProperties: withFields(undefined, fields['*']) };
   const { properties = {} } = ours ?? {};
   return {
     type: ['object'],
     ...ours,
     properties: {
       // Listed first, so that errors come in the order of our types rather than alphabetically.
-      ...Object.fromEntries(Object.entries(properties).filter(([name]) => name in fields || gepSpellings.has(name))),
+      ...Object.fromEntries(
+        Object.entries(properties).filter(([name]) => name in fields || gepSpellings.has(name)),
+      ),
       ...mapValues(fields, (inner, name) => withFields(properties[name], inner)),
     },
     additionalProperties: false,

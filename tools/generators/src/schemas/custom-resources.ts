@@ -15,7 +15,9 @@ export interface ResourceTables {
 }
 
 const definedIn = ({ resources, customResources }: ResourceTables): readonly CustomResource[] =>
-  Object.entries(customResources).map(([name, traits]) => ({ ...resources[name], ...traits }) as CustomResource);
+  Object.entries(customResources).map(
+    ([name, traits]) => ({ ...resources[name], ...traits }) as CustomResource,
+  );
 
 const note = '# Generated from the types of packages/api by `npm run generate`. Do not edit.\n';
 
@@ -28,7 +30,10 @@ export const structures =
   };
 
 /** The module with the definition of InPlacePool, for the programs that install it. */
-export function renderPoolDefinition(tables: ResourceTables, structureOf: (kind: Kind) => Schema): string {
+export function renderPoolDefinition(
+  tables: ResourceTables,
+  structureOf: (kind: Kind) => Schema,
+): string {
   const resource = definedIn(tables).find(({ kind }) => kind === 'InPlacePool')!;
   return `${note.replace('#', '//')}import type { KubernetesObject } from '../kinds/meta.js';
 
@@ -41,7 +46,10 @@ export const inPlacePoolDefinition: Required<KubernetesObject<'apiextensions.k8s
 }
 
 /** File name to manifest of every CustomResourceDefinition. */
-export const renderDefinitions = (tables: ResourceTables, structureOf: (kind: Kind) => Schema): ReadonlyMap<string, string> =>
+export const renderDefinitions = (
+  tables: ResourceTables,
+  structureOf: (kind: Kind) => Schema,
+): ReadonlyMap<string, string> =>
   new Map(
     definedIn(tables).map((resource) => [
       `${resource.group}_${resource.plural}.generated.yaml`,
@@ -53,16 +61,26 @@ export const renderDefinitions = (tables: ResourceTables, structureOf: (kind: Ki
 const renderDefinition = (resource: CustomResource, schema: object): string =>
   stringify(definitionOf(resource, {})).replace(
     /^( +)openAPIV3Schema: \{\}$/m,
-    (_, indent: string) => `${indent}openAPIV3Schema: ${compactJson(schema).replaceAll('\n', `\n${indent} `)}`,
+    (_, indent: string) =>
+      `${indent}openAPIV3Schema: ${compactJson(schema).replaceAll('\n', `\n${indent} `)}`,
   );
 
-const definitionOf = ({ group, version, plural, kind, namespaced, shortNames, hasStatus }: CustomResource, schema: object): object => ({
+const definitionOf = (
+  { group, version, plural, kind, namespaced, shortNames, hasStatus }: CustomResource,
+  schema: object,
+): object => ({
   apiVersion: 'apiextensions.k8s.io/v1',
   kind: 'CustomResourceDefinition',
   metadata: { name: `${plural}.${group}` },
   spec: {
     group,
-    names: { kind, listKind: `${kind}List`, plural, singular: kind.toLowerCase(), ...(shortNames.length === 0 ? {} : { shortNames }) },
+    names: {
+      kind,
+      listKind: `${kind}List`,
+      plural,
+      singular: kind.toLowerCase(),
+      ...(shortNames.length === 0 ? {} : { shortNames }),
+    },
     scope: namespaced ? 'Namespaced' : 'Cluster',
     versions: [
       {

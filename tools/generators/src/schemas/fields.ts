@@ -1,6 +1,16 @@
 import { join } from 'node:path';
 
-export type Scalar = 'any' | 'string' | 'boolean' | 'number' | 'int32' | 'int64' | 'int-or-string' | 'time' | 'duration' | 'quantity';
+export type Scalar =
+  | 'any'
+  | 'string'
+  | 'boolean'
+  | 'number'
+  | 'int32'
+  | 'int64'
+  | 'int-or-string'
+  | 'time'
+  | 'duration'
+  | 'quantity';
 
 /** The type of a value: a scalar, a list with the type of its items, or an object with its fields. A map has the single field `*`. */
 export type Fields = Scalar | [Fields] | { readonly [name: string]: Fields };
@@ -13,5 +23,10 @@ export function mergeFields(older: Fields | undefined, newer: Fields): Fields {
   if (typeof older !== 'object' || typeof newer !== 'object') return newer;
   if (Array.isArray(newer)) return Array.isArray(older) ? [mergeFields(older[0], newer[0])] : newer;
   if (Array.isArray(older)) return newer;
-  return { ...older, ...Object.fromEntries(Object.entries(newer).map(([name, fields]) => [name, mergeFields(older[name], fields)])) };
+  return {
+    ...older,
+    ...Object.fromEntries(
+      Object.entries(newer).map(([name, fields]) => [name, mergeFields(older[name], fields)]),
+    ),
+  };
 }

@@ -2,24 +2,29 @@ import { changeInside, type Schema } from './schema.js';
 
 const reference = '#/definitions/';
 
-const isClosedObject = (schema: Schema | undefined): boolean => schema?.type === 'object' && schema.properties !== undefined;
+const isClosedObject = (schema: Schema | undefined): boolean =>
+  schema?.type === 'object' && schema.properties !== undefined;
 
 /** Doc tag `@integer`: the alias stands for whole numbers, among other types perhaps. */
 const applyInteger = ({ integer, ...schema }: Schema): Schema => {
   if (integer === undefined || schema.type === undefined) return schema;
   const types = [schema.type].flat().map((type) => (type === 'number' ? 'integer' : type));
   const [only, ...further] = types;
-  return further.length === 0 && only !== undefined ? { ...schema, type: only } : { ...schema, type: types };
+  return further.length === 0 && only !== undefined
+    ? { ...schema, type: only }
+    : { ...schema, type: types };
 };
 
 /** Only objects with named fields stay definitions; aliases such as `Timestamp` are written out where they are used. */
 const inlineAliases =
   (definitions: Readonly<Record<string, Schema>>) =>
   (schema: Schema): Schema => {
-    const target = schema.$ref === undefined ? undefined : definitions[schema.$ref.slice(reference.length)];
+    const target =
+      schema.$ref === undefined ? undefined : definitions[schema.$ref.slice(reference.length)];
     if (!target || isClosedObject(target)) return changeInside(schema, inlineAliases(definitions));
     const { $ref: _resolved, quantities, ...beside } = schema;
-    if (quantities !== undefined) return { type: 'object', additionalProperties: { type: ['string', 'number'] }, ...beside };
+    if (quantities !== undefined)
+      return { type: 'object', additionalProperties: { type: ['string', 'number'] }, ...beside };
     return { ...applyInteger(changeInside(target, inlineAliases(definitions))), ...beside };
   };
 
@@ -36,7 +41,9 @@ const applyOpen = (schema: Schema, inherited = false): Schema => {
 const mergeAlternatives = (schema: Schema): Schema => {
   const changed = changeInside(schema, mergeAlternatives);
   const { anyOf = [], ...beside } = changed;
-  return new Set(anyOf.map((alternative) => JSON.stringify(alternative))).size === 1 ? { ...anyOf[0], ...beside } : changed;
+  return new Set(anyOf.map((alternative) => JSON.stringify(alternative))).size === 1
+    ? { ...anyOf[0], ...beside }
+    : changed;
 };
 
 const withNull = (schema: Schema): Schema => {
@@ -75,9 +82,22 @@ export function finish(kind: string, generated: Schema): Schema {
   const definitions = generated.definitions ?? {};
   const objects = Object.entries(definitions)
     .filter(([, schema]) => isClosedObject(schema))
-    .map(([name, schema]) => [name, acceptNull(mergeAlternatives(applyOpen(inlineAliases(definitions)(schema))))] as const);
+    .map(
+      ([name, schema]) =>
+        [
+          name,
+          acceptNull(mergeAlternatives(applyOpen(inlineAliases(definitions)(schema)))),
+        ] as const,
+    );
   const root = objects.find(([name]) => name === kind)?.[1];
   if (!root) throw new Error(`the generator found no type ${kind}`);
-  const others = objects.filter(([name]) => name !== kind).map(([name, schema]) => [name, withNull(schema)] as const);
-  return { $schema: 'http://json-schema.org/draft-07/schema#', title: kind, ...root, definitions: Object.fromEntries(others) };
+  const others = objects
+    .filter(([name]) => name !== kind)
+    .map(([name, schema]) => [name, withNull(schema)] as const);
+  return {
+    $schema: 'http://json-schema.org/draft-07/schema#',
+    title: kind,
+    ...root,
+    definitions: Object.fromEntries(others),
+  };
 }

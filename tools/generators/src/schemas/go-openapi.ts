@@ -8,7 +8,11 @@ interface Literal {
 /** Relies on gofmt: a line opens a literal, closes one, or is a whole entry. */
 function readLiteral(lines: Iterator<string, undefined>): Literal {
   const literal: Literal = {};
-  for (let line = lines.next().value; line !== undefined && !line.startsWith('}'); line = lines.next().value) {
+  for (
+    let line = lines.next().value;
+    line !== undefined && !line.startsWith('}');
+    line = lines.next().value
+  ) {
     const [, key = '', value = ''] = /^"?([^":]+)"?:\s+(.*)$/.exec(line) ?? [];
     literal[key] = line.endsWith('{') ? readLiteral(lines) : value;
   }
@@ -29,19 +33,28 @@ const matchIn = (value: Literal[string], pattern: RegExp): string | undefined =>
  * @returns the schema of a type by the name of its function, such as `schema_pkg_apis_core_v1beta1_Shoot`. A `$ref` is such a name too.
  */
 export function readGoOpenApi(source: string): (name: string) => Schema {
-  const functions = new Map([...source.matchAll(/^\t\t(\S+):\s+(schema_\w+)\(ref\),$/gm)].map(([, model, name]) => [model, name]));
+  const functions = new Map(
+    [...source.matchAll(/^\t\t(\S+):\s+(schema_\w+)\(ref\),$/gm)].map(([, model, name]) => [
+      model,
+      name,
+    ]),
+  );
 
   const schemaOf = (literal: Literal | undefined): Schema => {
     const props = inner(literal, 'SchemaProps') ?? {};
     const model = matchIn(props['Ref'], /^ref\((.*)\),$/);
     if (model !== undefined) return { $ref: functions.get(model) ?? model };
     const type = matchIn(props['Type'], /"(\w+)"/);
-    const [properties, items, values] = ['Properties', 'Items', 'AdditionalProperties'].map((key) => inner(props, key));
+    const [properties, items, values] = ['Properties', 'Items', 'AdditionalProperties'].map((key) =>
+      inner(props, key),
+    );
     return {
       ...(type !== undefined && { type }),
       format: matchIn(props['Format'], /"(.+)"/),
       ...(properties && {
-        properties: Object.fromEntries(Object.keys(properties).map((name) => [name, schemaOf(inner(properties, name))])),
+        properties: Object.fromEntries(
+          Object.keys(properties).map((name) => [name, schemaOf(inner(properties, name))]),
+        ),
       }),
       ...(items && { items: schemaOf(inner(items, 'Schema')) }),
       ...(values && { additionalProperties: schemaOf(inner(values, 'Schema')) }),
@@ -50,8 +63,14 @@ export function readGoOpenApi(source: string): (name: string) => Schema {
 
   return (name) => {
     const start = source.indexOf(`\nfunc ${name}(`);
-    if (start < 0) throw new Error(`openapi_generated.go does not define ${name}: adapt go-openapi.ts to this release`);
-    const body = source.slice(source.indexOf('SchemaProps:', start), source.indexOf('\n}\n', start));
+    if (start < 0)
+      throw new Error(
+        `openapi_generated.go does not define ${name}: adapt go-openapi.ts to this release`,
+      );
+    const body = source.slice(
+      source.indexOf('SchemaProps:', start),
+      source.indexOf('\n}\n', start),
+    );
     return schemaOf(readLiteral(body.split(/\n\s*/).values()));
   };
 }

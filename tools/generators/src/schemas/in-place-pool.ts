@@ -16,7 +16,12 @@ const longestName = 63;
 
 const command: Change = (schema) =>
   withRule(
-    { ...schema, minItems: 1, maxItems: 100, items: { type: 'string', maxLength: 65_536, pattern: withoutNul } },
+    {
+      ...schema,
+      minItems: 1,
+      maxItems: 100,
+      items: { type: 'string', maxLength: 65_536, pattern: withoutNul },
+    },
     "size(self) == 0 || self[0] != ''",
     'must start with a program',
   );
@@ -24,9 +29,15 @@ const command: Change = (schema) =>
 /** By path; `*` is an item of a list or a value of a map. Inner changes are made first. */
 const changes: Readonly<Record<string, Change>> = {
   '': (schema) =>
-    withRule(schema, '!has(self.spec.after) || !(self.metadata.name in self.spec.after)', 'spec.after must not name the pool itself'),
+    withRule(
+      schema,
+      '!has(self.spec.after) || !(self.metadata.name in self.spec.after)',
+      'spec.after must not name the pool itself',
+    ),
   // The name becomes part of marks on nodes.
-  '.metadata': add({ properties: { name: { type: 'string', maxLength: longestName, pattern: `^${subdomain}$` } } }),
+  '.metadata': add({
+    properties: { name: { type: 'string', maxLength: longestName, pattern: `^${subdomain}$` } },
+  }),
   '.spec': (schema) =>
     withRule(
       schema,
@@ -44,13 +55,17 @@ const changes: Readonly<Record<string, Change>> = {
       "(self.operator == 'In' || self.operator == 'NotIn') == (has(self.values) && size(self.values) > 0)",
       'In and NotIn need values; Exists and DoesNotExist take none',
     ),
-  '.spec.nodeSelector.matchExpressions.*.key': add({ maxLength: 317, pattern: `^(${subdomain}/)?${labelName}$` }),
+  '.spec.nodeSelector.matchExpressions.*.key': add({
+    maxLength: 317,
+    pattern: `^(${subdomain}/)?${labelName}$`,
+  }),
   '.spec.nodeSelector.matchExpressions.*.values': add({ maxItems: 1000 }),
   '.spec.nodeSelector.matchExpressions.*.values.*': labelValue,
   '.spec.target': add({ maxLength: 1024, pattern: withoutNul }),
   '.spec.kubernetesVersion': add({
     maxLength: 64,
-    pattern: '^v?(0|[1-9]\\d{0,3})(\\.(0|[1-9]\\d{0,3})){2}(-[0-9A-Za-z-]+(\\.[0-9A-Za-z-]+)*)?(\\+[0-9A-Za-z-]+(\\.[0-9A-Za-z-]+)*)?$',
+    pattern:
+      '^v?(0|[1-9]\\d{0,3})(\\.(0|[1-9]\\d{0,3})){2}(-[0-9A-Za-z-]+(\\.[0-9A-Za-z-]+)*)?(\\+[0-9A-Za-z-]+(\\.[0-9A-Za-z-]+)*)?$',
   }),
   '.spec.upToDate': command,
   '.spec.prepare': command,
@@ -66,7 +81,11 @@ const changes: Readonly<Record<string, Change>> = {
   // By the rules of kstatus, which Helm and Flux follow, an object without a status is ready.
   '.status': add({ default: { observedGeneration: -1 } }),
   '.status.pendingKubernetesVersion': add({ maxLength: 64 }),
-  '.status.conditions': add({ maxItems: 8, 'x-kubernetes-list-type': 'map', 'x-kubernetes-list-map-keys': ['type'] }),
+  '.status.conditions': add({
+    maxItems: 8,
+    'x-kubernetes-list-type': 'map',
+    'x-kubernetes-list-map-keys': ['type'],
+  }),
   '.status.conditions.*.type': add({ maxLength: 316 }),
   '.status.conditions.*.reason': add({ maxLength: 1024 }),
   '.status.conditions.*.message': add({ maxLength: 32_768 }),
@@ -79,16 +98,22 @@ const changes: Readonly<Record<string, Change>> = {
  * @throws Error if a change names a field that the types lack
  */
 export function inPlacePoolStructure(structure: Schema, policySchema: Schema): Schema {
-  const pending = new Map(Object.entries({ ...changes, '.spec.policy': add(policyStructure(policySchema)) }));
+  const pending = new Map(
+    Object.entries({ ...changes, '.spec.policy': add(policyStructure(policySchema)) }),
+  );
   const visit = ({ nullable: _, ...schema }: Schema, path: string): Schema => {
     const { additionalProperties: __, ...withoutEntries } = schema;
-    const changed = changeInside(path === '.spec.policy' ? withoutEntries : schema, (inner, key = '*') => visit(inner, `${path}.${key}`));
+    const changed = changeInside(
+      path === '.spec.policy' ? withoutEntries : schema,
+      (inner, key = '*') => visit(inner, `${path}.${key}`),
+    );
     const change = pending.get(path);
     pending.delete(path);
     return change?.(changed) ?? changed;
   };
   const result = visit(structure, '');
-  if (pending.size > 0) throw new Error(`InPlacePool has no field ${[...pending.keys()].join(', ')}`);
+  if (pending.size > 0)
+    throw new Error(`InPlacePool has no field ${[...pending.keys()].join(', ')}`);
   return result;
 }
 
@@ -102,7 +127,12 @@ export const inPlacePoolColumns: readonly object[] = [
   { name: 'Updated', type: 'integer', jsonPath: '.status.updatedNodes' },
   { name: 'Updating', type: 'integer', jsonPath: '.status.updatingNodes' },
   { name: 'Failed', type: 'integer', jsonPath: '.status.failedNodes' },
-  { name: 'Ready', type: 'string', jsonPath: '.status.conditions[?(@.type=="Ready")].status', priority: 1 },
+  {
+    name: 'Ready',
+    type: 'string',
+    jsonPath: '.status.conditions[?(@.type=="Ready")].status',
+    priority: 1,
+  },
   { name: 'Complete', type: 'string', jsonPath: `${complete}.status` },
   { name: 'Reason', type: 'string', jsonPath: `${complete}.reason` },
   { name: 'Age', type: 'date', jsonPath: '.metadata.creationTimestamp' },

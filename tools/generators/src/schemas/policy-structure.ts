@@ -6,7 +6,10 @@ const preserved = { 'x-kubernetes-preserve-unknown-fields': true };
 /** A schema with one more CEL rule. */
 export const withRule = (schema: Schema, rule: string, message: string): Schema => ({
   ...schema,
-  'x-kubernetes-validations': [...((schema['x-kubernetes-validations'] as readonly object[] | undefined) ?? []), { rule, message }],
+  'x-kubernetes-validations': [
+    ...((schema['x-kubernetes-validations'] as readonly object[] | undefined) ?? []),
+    { rule, message },
+  ],
 });
 
 /**
@@ -14,8 +17,14 @@ export const withRule = (schema: Schema, rule: string, message: string): Schema 
  * validation. CEL cannot name a preserved key, but counts it. `dyn` reaches the keys that have several types.
  */
 export function closed(schema: Schema, advice: string): Schema {
-  const known = Object.keys(schema.properties ?? {}).map((key) => `(has(dyn(self).${key}) ? 1 : 0)`);
-  return withRule({ ...schema, ...preserved }, `size(dyn(self)) == ${sum(known)}`, `has an unknown key; ${advice}`);
+  const known = Object.keys(schema.properties ?? {}).map(
+    (key) => `(has(dyn(self).${key}) ? 1 : 0)`,
+  );
+  return withRule(
+    { ...schema, ...preserved },
+    `size(dyn(self)) == ${sum(known)}`,
+    `has an unknown key; ${advice}`,
+  );
 }
 
 /** Balanced, because CEL limits the depth of an expression. */
@@ -44,7 +53,9 @@ function typeOf(types: readonly string[]): Schema {
 const forGo = (pattern: string): string =>
   pattern
     .replaceAll('[^]', '[\\s\\S]')
-    .replace(/\{(\d+),(\d+)\}/g, (all, least: string, most: string) => (+most > 1000 ? `{${least},}` : all));
+    .replace(/\{(\d+),(\d+)\}/g, (all, least: string, most: string) =>
+      +most > 1000 ? `{${least},}` : all,
+    );
 
 const longestString = 5000;
 
@@ -52,7 +63,16 @@ const longestString = 5000;
 const localKeys = ['command', 'secretDirectory'];
 
 function convert(schema: Schema): Schema {
-  const { title: _, deprecated: __, type = 'string', pattern, items, properties, additionalProperties: values, ...rest } = schema;
+  const {
+    title: _,
+    deprecated: __,
+    type = 'string',
+    pattern,
+    items,
+    properties,
+    additionalProperties: values,
+    ...rest
+  } = schema;
   const types = [type].flat();
   // A duration may be a bare 0. As a bound, that would tell the author of `soak: 600` to write less than 0.
   if (rest['maximum'] === 0)
@@ -87,7 +107,8 @@ function actionList({ items = {}, ...list }: Schema): Schema {
 /** `spec.policy` of an InPlacePool, from the `policySchema` of rollout. */
 export function policyStructure(policySchema: Schema): Schema {
   const { properties = {}, ...policy } = convert(policySchema);
-  const forPools = (key: Schema, name: string): Schema => (name === 'checks' || name === 'hooks' ? actionList(key) : key);
+  const forPools = (key: Schema, name: string): Schema =>
+    name === 'checks' || name === 'hooks' ? actionList(key) : key;
   return closed(
     { ...policy, properties: mapValues(properties, forPools) },
     '`kubectl inplace validate -f FILE` names it, and `kubectl explain inplacepool.spec.policy` lists the keys',

@@ -1,7 +1,8 @@
 import { kinds, type Kind } from './kinds.js';
 import { changeInside, type Schema } from './schema.js';
 
-const note = '// Generated from the types and doc comments in src/kinds by `npm run generate`. Do not edit.';
+const note =
+  '// Generated from the types and doc comments in src/kinds by `npm run generate`. Do not edit.';
 
 const fileNameOf = (kind: Kind, ending: 'ts' | 'js' | 'json'): string =>
   `${kind.replace(/(?<=[a-z])(?=[A-Z])/g, '-').toLowerCase()}.generated.${ending}`;
@@ -9,13 +10,16 @@ const identifierOf = (definition: string): string => `$${definition.replace(/\W/
 const constantOf = (kind: Kind): string => `${kind.charAt(0).toLowerCase()}${kind.slice(1)}Schema`;
 
 /** What checks an object needs no words, and a page that loads it should not have to either. */
-const withoutWords = ({ description: _, ...schema }: Schema): Schema => changeInside(schema, withoutWords);
+const withoutWords = ({ description: _, ...schema }: Schema): Schema =>
+  changeInside(schema, withoutWords);
 
 const header = `${note}\nimport type { JsonSchema } from './json-schema.js';\n`;
 
 /** A kind's schema refers to its definitions by constant: most of them occur in several kinds. */
 function renderSchema(kind: Kind, { definitions = {}, ...schema }: Schema): string {
-  const members = Object.keys(definitions).map((name) => `    ${JSON.stringify(name)}: shared.${identifierOf(name)},\n`);
+  const members = Object.keys(definitions).map(
+    (name) => `    ${JSON.stringify(name)}: shared.${identifierOf(name)},\n`,
+  );
   const literal = `${JSON.stringify(schema, null, 2).slice(0, -2)},\n  "definitions": {\n${members.join('')}  }\n}`;
   return `${header}import * as shared from './definitions.generated.js';\n\nexport const ${constantOf(kind)}: JsonSchema = ${literal};\n`;
 }
@@ -23,7 +27,10 @@ function renderSchema(kind: Kind, { definitions = {}, ...schema }: Schema): stri
 function renderShared(schemas: readonly Schema[]): string {
   const lines = schemas
     .flatMap(({ definitions = {} }) => Object.entries(definitions))
-    .map(([name, definition]) => `export const ${identifierOf(name)}: JsonSchema = ${JSON.stringify(definition)};\n`);
+    .map(
+      ([name, definition]) =>
+        `export const ${identifierOf(name)}: JsonSchema = ${JSON.stringify(definition)};\n`,
+    );
   return `${header}\n${[...new Set(lines)].sort().join('')}`;
 }
 
@@ -42,9 +49,15 @@ const renderIndex = (): string =>
 
 /** File name to content of the schemas that the package's code has: they check, and carry no words. */
 export function renderModules(schemaOf: (kind: Kind) => Schema): ReadonlyMap<string, string> {
-  const files = kinds.map((kind) => [fileNameOf(kind, 'ts'), renderSchema(kind, withoutWords(schemaOf(kind)))] as const);
+  const files = kinds.map(
+    (kind) => [fileNameOf(kind, 'ts'), renderSchema(kind, withoutWords(schemaOf(kind)))] as const,
+  );
   const shared = renderShared(kinds.map((kind) => withoutWords(schemaOf(kind))));
-  return new Map([...files, ['definitions.generated.ts', shared], ['schemas.generated.ts', renderIndex()]]);
+  return new Map([
+    ...files,
+    ['definitions.generated.ts', shared],
+    ['schemas.generated.ts', renderIndex()],
+  ]);
 }
 
 /** File name to content of the schemas for editors and forms, which show what a field means. */

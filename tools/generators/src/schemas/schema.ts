@@ -25,16 +25,26 @@ export interface Schema {
   readonly [keyword: string]: unknown;
 }
 
-export const mapValues = <From, To>(record: Readonly<Record<string, From>>, change: (value: From, key: string) => To): Record<string, To> =>
+export const mapValues = <From, To>(
+  record: Readonly<Record<string, From>>,
+  change: (value: From, key: string) => To,
+): Record<string, To> =>
   Object.fromEntries(Object.entries(record).map(([key, value]) => [key, change(value, key)]));
 
 /** The schema with a change made to each schema directly inside it. */
-export const changeInside = (schema: Schema, change: (inner: Schema, property?: string) => Schema): Schema => ({
+export const changeInside = (
+  schema: Schema,
+  change: (inner: Schema, property?: string) => Schema,
+): Schema => ({
   ...schema,
   ...(schema.properties && { properties: mapValues(schema.properties, change) }),
-  ...(schema.definitions && { definitions: mapValues(schema.definitions, (inner) => change(inner)) }),
+  ...(schema.definitions && {
+    definitions: mapValues(schema.definitions, (inner) => change(inner)),
+  }),
   ...(schema.items && { items: change(schema.items) }),
   ...(schema.anyOf && { anyOf: schema.anyOf.map((inner) => change(inner)) }),
   ...(schema.allOf && { allOf: schema.allOf.map((inner) => change(inner)) }),
-  ...(typeof schema.additionalProperties === 'object' && { additionalProperties: change(schema.additionalProperties) }),
+  ...(typeof schema.additionalProperties === 'object' && {
+    additionalProperties: change(schema.additionalProperties),
+  }),
 });

@@ -11,12 +11,17 @@ const isDocumented = (node: ts.Node): boolean =>
 export function undocumentedIn(content: string): readonly string[] {
   const found: string[] = [];
   const visit = (node: ts.Node, path: string): void => {
-    const inner = ts.isPropertySignature(node) || ts.isMethodSignature(node) ? `${path}.${node.name.getText()}` : path;
+    const inner =
+      ts.isPropertySignature(node) || ts.isMethodSignature(node)
+        ? `${path}.${node.name.getText()}`
+        : path;
     if (inner !== path && !isDocumented(node)) found.push(inner);
     ts.forEachChild(node, (child) => visit(child, inner));
   };
-  for (const node of ts.createSourceFile('types.ts', content, ts.ScriptTarget.ES2022, true).statements) {
-    if (!(ts.isInterfaceDeclaration(node) || ts.isTypeAliasDeclaration(node)) || !isExported(node)) continue;
+  for (const node of ts.createSourceFile('types.ts', content, ts.ScriptTarget.ES2022, true)
+    .statements) {
+    if (!(ts.isInterfaceDeclaration(node) || ts.isTypeAliasDeclaration(node)) || !isExported(node))
+      continue;
     if (!isDocumented(node)) found.push(node.name.text);
     visit(node, node.name.text);
   }

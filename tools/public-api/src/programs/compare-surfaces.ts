@@ -8,5 +8,7 @@ export const compareSurfaces = (before: Surface, after: Surface): readonly Diffe
   Object.entries(before).flatMap(([place, offered]) => {
     const now = after[place];
     if (now === undefined) return [{ place, what: 'is gone' }];
-    return offered.filter((each) => !now.includes(each)).map((each) => ({ place, what: `no longer has ${each}` }));
+    return offered
+      .filter((each) => !now.includes(each))
+      .map((each) => ({ place, what: `no longer has ${each}` }));
   });

@@ -12,17 +12,24 @@ export type Reader = (text: string, file: string) => Promise<string | undefined>
  *
  * @param directory files named after a reader, several documents in each
  */
-export async function checkConfigurations(directory: string, readers: Readonly<Record<string, Reader>>): Promise<readonly Difference[]> {
+export async function checkConfigurations(
+  directory: string,
+  readers: Readonly<Record<string, Reader>>,
+): Promise<readonly Difference[]> {
   // Git keeps no empty folder, so a baseline without new configuration keys has none.
   if (!existsSync(directory)) return [];
   const found: Difference[] = [];
   for (const file of readdirSync(directory)) {
     const name = basename(file, '.yaml');
     const read = readers[name];
-    if (read === undefined) throw new Error(`${file} is named after no program; programs are ${Object.keys(readers).join(', ')}`);
+    if (read === undefined)
+      throw new Error(
+        `${file} is named after no program; programs are ${Object.keys(readers).join(', ')}`,
+      );
     for (const text of readFileSync(join(directory, file), 'utf8').split(/^---\n/m)) {
       const complaint = await read(text, file);
-      if (complaint !== undefined) found.push({ place: `configuration of ${name}`, what: `is no longer taken: ${complaint}` });
+      if (complaint !== undefined)
+        found.push({ place: `configuration of ${name}`, what: `is no longer taken: ${complaint}` });
     }
   }
   return found;
@@ -33,15 +40,23 @@ interface Programs {
   readonly controller: { readonly parseControllerConfig: Parser };
   readonly admission: { readonly parseAdmissionConfig: Parser };
   readonly 'node-agent': {
-    readonly readAgentConfig: (value: unknown) => { readonly problem?: { readonly path: string; readonly detail: string } };
+    readonly readAgentConfig: (value: unknown) => {
+      readonly problem?: { readonly path: string; readonly detail: string };
+    };
   };
 }
 
 /** The readers of a built checkout. */
 export async function readersOf(checkout: string): Promise<Readonly<Record<string, Reader>>> {
   const load = async <Name extends keyof Programs>(name: Name): Promise<Programs[Name]> =>
-    (await import(pathToFileURL(join(checkout, 'packages', name, 'dist/index.js')).href)) as Programs[Name];
-  const [controller, admission, agent] = await Promise.all([load('controller'), load('admission'), load('node-agent')]);
+    (await import(
+      pathToFileURL(join(checkout, 'packages', name, 'dist/index.js')).href
+    )) as Programs[Name];
+  const [controller, admission, agent] = await Promise.all([
+    load('controller'),
+    load('admission'),
+    load('node-agent'),
+  ]);
   return {
     controller: complaintOf(controller.parseControllerConfig),
     admission: complaintOf(admission.parseAdmissionConfig),

@@ -11,28 +11,42 @@ interface KubeRuntime {
   readonly silentLogger: object;
 }
 interface Admission {
-  startWebhook(options: object, signal: AbortSignal): { readonly routes: object; readonly stopped: Promise<unknown> };
+  startWebhook(
+    options: object,
+    signal: AbortSignal,
+  ): { readonly routes: object; readonly stopped: Promise<unknown> };
 }
 
 /** Starts webhook and probes of a built checkout for a moment, on loopback; the API server that they follow has nothing to say. */
 export async function readPaths(checkout: string): Promise<Surface> {
-  const load = (name: string): Promise<unknown> => import(pathToFileURL(join(checkout, 'packages', name, 'dist/index.js')).href);
+  const load = (name: string): Promise<unknown> =>
+    import(pathToFileURL(join(checkout, 'packages', name, 'dist/index.js')).href);
   const runtime = (await load('kube-runtime')) as KubeRuntime;
   const { startWebhook } = (await load('admission')) as Admission;
   const apiServer = createServer((_, response) => void response.writeHead(503).end());
   await new Promise<void>((resolve) => apiServer.listen(0, '127.0.0.1', resolve));
   const { port } = apiServer.address() as AddressInfo;
-  const client = await runtime.createKubeClient({ server: { url: `http://127.0.0.1:${port}` }, userAgent: 'public-api' });
+  const client = await runtime.createKubeClient({
+    server: { url: `http://127.0.0.1:${port}` },
+    userAgent: 'public-api',
+  });
   const stopping = new AbortController();
-  const webhook = startWebhook({ client, log: runtime.silentLogger, server: { version: '1.36.2' } }, stopping.signal);
+  const webhook = startWebhook(
+    { client, log: runtime.silentLogger, server: { version: '1.36.2' } },
+    stopping.signal,
+  );
   const metrics = runtime.createMetrics({ program: 'public-api', version: '0' });
   const probes = await runtime.startProbeServer({ port: 0, host: '127.0.0.1', metrics });
-  const isAnswered = async (path: string): Promise<boolean> => (await fetch(`${probes.url}${path}`)).status !== 404;
+  const isAnswered = async (path: string): Promise<boolean> =>
+    (await fetch(`${probes.url}${path}`)).status !== 404;
   const asked = ['/healthz', '/metrics', '/readyz'];
   const answers = await Promise.all(asked.map(isAnswered));
   stopping.abort();
   await Promise.all([webhook.stopped, probes.stop(), client.close()]);
   apiServer.closeAllConnections();
   apiServer.close();
-  return { 'paths of the webhook': Object.keys(webhook.routes).sort(), 'paths of the probes': asked.filter((_, index) => answers[index]) };
+  return {
+    'paths of the webhook': Object.keys(webhook.routes).sort(),
+    'paths of the probes': asked.filter((_, index) => answers[index]),
+  };
 }

@@ -20,9 +20,13 @@ const hangMilliseconds = 600_000;
 /** Asks the programs of a built checkout for their help, and its servers for their paths. */
 export async function readSurface(checkout: string): Promise<Surface> {
   const help = async (name: string, ...args: readonly string[]): Promise<string> => {
-    const { stdout, stderr } = await run(process.execPath, [join(checkout, 'packages', name, 'dist/bin.js'), ...args], {
-      timeout: hangMilliseconds,
-    });
+    const { stdout, stderr } = await run(
+      process.execPath,
+      [join(checkout, 'packages', name, 'dist/bin.js'), ...args],
+      {
+        timeout: hangMilliseconds,
+      },
+    );
     return stdout + stderr;
   };
   const [pages, paths, ...usages] = await Promise.all([
@@ -30,8 +34,15 @@ export async function readSurface(checkout: string): Promise<Surface> {
     readPaths(checkout),
     ...Object.values(programs).map((name) => help(name, '--help')),
   ]);
-  const flags = Object.keys(programs).map((name, index) => [name, flagsIn(withoutExamples(usages[index] ?? ''))] as const);
-  return { 'installed commands': commandsOf(checkout), ...helpPages(pages), ...Object.fromEntries(flags), ...paths };
+  const flags = Object.keys(programs).map(
+    (name, index) => [name, flagsIn(withoutExamples(usages[index] ?? ''))] as const,
+  );
+  return {
+    'installed commands': commandsOf(checkout),
+    ...helpPages(pages),
+    ...Object.fromEntries(flags),
+    ...paths,
+  };
 }
 
 /** In an example, a flag with its value would look like a flag that takes none. */

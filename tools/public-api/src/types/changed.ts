@@ -14,9 +14,11 @@ export function changedNames(before: Declarations, after: Declarations): Readonl
   const [old, now] = [before, after].map((tree) => [...tree.values()].flatMap(statementsOf));
   const texts = new Set(now?.map(({ text }) => text));
   const users = new Map<string, Statement[]>();
-  for (const statement of old ?? []) for (const word of statement.words) users.set(word, [...(users.get(word) ?? []), statement]);
+  for (const statement of old ?? [])
+    for (const word of statement.words) users.set(word, [...(users.get(word) ?? []), statement]);
   const changed = new Set((old ?? []).flatMap(({ names, text }) => (texts.has(text) ? [] : names)));
-  for (const name of changed) for (const user of users.get(name) ?? []) user.names.forEach((each) => changed.add(each));
+  for (const name of changed)
+    for (const user of users.get(name) ?? []) user.names.forEach((each) => changed.add(each));
   return changed;
 }
 
@@ -25,7 +27,13 @@ const statementsOf = (text: string): readonly Statement[] =>
   text.split(/^(?=[a-z@])/m).flatMap((statement) => {
     if (/^(?:import|export (?:type )?[{*])/.test(statement)) return passedOn(statement);
     // Names of fields, parameters and methods mention nothing.
-    return [{ names: declaredIn(statement), words: new Set(statement.match(/[\w$]+\b(?!\??[:(])/g)), text: statement }];
+    return [
+      {
+        names: declaredIn(statement),
+        words: new Set(statement.match(/[\w$]+\b(?!\??[:(])/g)),
+        text: statement,
+      },
+    ];
   });
 
 /** `export { a, type B as C } from …`: how a name is passed on counts, from where does not. */
@@ -35,12 +43,19 @@ function passedOn(statement: string): readonly Statement[] {
     const [, from = '', to = from] = /^\s*(?:type )?([\w$]+)(?: as ([\w$]+))?\s*$/.exec(part) ?? [];
     if (from === '' || (kind === 'import' && from === to)) return [];
     const isType = statement.startsWith('export type') || part.trim().startsWith('type ');
-    return [{ names: [to], words: new Set(from === to ? [] : [from]), text: `${kind} ${isType ? 'type ' : ''}${from} as ${to}` }];
+    return [
+      {
+        names: [to],
+        words: new Set(from === to ? [] : [from]),
+        text: `${kind} ${isType ? 'type ' : ''}${from} as ${to}`,
+      },
+    ];
   });
 }
 
 function declaredIn(statement: string): readonly string[] {
-  const [, kind, first = ''] = /\b(interface|type|class|function|const|let|enum|namespace) ([\w$]+)/.exec(statement) ?? [];
+  const [, kind, first = ''] =
+    /\b(interface|type|class|function|const|let|enum|namespace) ([\w$]+)/.exec(statement) ?? [];
   return kind === 'const' ? [first, ...furtherConstants(statement)] : [first];
 }
 
@@ -57,5 +72,7 @@ function furtherConstants(statement: string): readonly string[] {
 /** Names that are declared with parameters of their own: what they mean depends on who uses them. */
 export const genericNames = (declarations: Declarations): ReadonlySet<string> =>
   new Set(
-    [...declarations.values()].flatMap((text) => [...text.matchAll(/\b(?:interface|type|class) ([\w$]+)</g)].map(([, name = '']) => name)),
+    [...declarations.values()].flatMap((text) =>
+      [...text.matchAll(/\b(?:interface|type|class) ([\w$]+)</g)].map(([, name = '']) => name),
+    ),
   );

@@ -13,7 +13,11 @@ const type = 788_968;
  *
  * @param taken types that programs hand over although no function asks for them, such as configurations: `controller: ControllerConfig`
  */
-export function comparePackages(before: Declarations, after: Declarations, taken: readonly string[] = []): readonly Difference[] {
+export function comparePackages(
+  before: Declarations,
+  after: Declarations,
+  taken: readonly string[] = [],
+): readonly Difference[] {
   const trees = openTrees({ before, after });
   try {
     const { checker, exportsOf, isDeclaredAlike, resolve } = trees;
@@ -23,7 +27,10 @@ export function comparePackages(before: Declarations, after: Declarations, taken
     for (const [entry, file] of entriesOf(before)) {
       const now = exportsOf('after', entry);
       if (now === undefined) tell(entry, 'can no longer be imported');
-      const [wereTypes, areTypes] = [typesPassedOn(before.get(file)), typesPassedOn(after.get(entriesOf(after).get(entry) ?? ''))];
+      const [wereTypes, areTypes] = [
+        typesPassedOn(before.get(file)),
+        typesPassedOn(after.get(entriesOf(after).get(entry) ?? '')),
+      ];
       for (const [name, exported] of (now && exportsOf('before', entry)) ?? []) {
         const place = `${entry}: ${name}`;
         const counterpart = now?.get(name);
@@ -33,17 +40,26 @@ export function comparePackages(before: Declarations, after: Declarations, taken
         }
         if (isDeclaredAlike(name)) continue;
         const [old, current] = [resolve(exported), resolve(counterpart)];
-        const isLost = (kind: number): boolean => (old.flags & kind) !== 0 && (current.flags & kind) === 0;
+        const isLost = (kind: number): boolean =>
+          (old.flags & kind) !== 0 && (current.flags & kind) === 0;
         const isOnlyType = (old.flags & value) !== 0 && areTypes.has(name) && !wereTypes.has(name);
         if (isLost(value) || isLost(type) || isOnlyType) {
-          tell(place, `is no longer exported as a ${isLost(value) || isOnlyType ? 'value' : 'type'}`);
+          tell(
+            place,
+            `is no longer exported as a ${isLost(value) || isOnlyType ? 'value' : 'type'}`,
+          );
           continue;
         }
         if ((old.flags & value) !== 0) {
           const [was, is] = checker.getTypeOfSymbol([old, current]);
           if (was !== undefined && is !== undefined) compare(was, is, 'gives', place);
         }
-        if ((old.flags & type) !== 0) types.push([place, checker.getDeclaredTypeOfSymbol(old), checker.getDeclaredTypeOfSymbol(current)]);
+        if ((old.flags & type) !== 0)
+          types.push([
+            place,
+            checker.getDeclaredTypeOfSymbol(old),
+            checker.getDeclaredTypeOfSymbol(current),
+          ]);
       }
     }
     // Functions showed which way most types travel; what none of them speaks of may travel both ways.

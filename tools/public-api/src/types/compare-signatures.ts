@@ -23,9 +23,16 @@ export function compareSignatures(
 }
 
 const sameNames = (a: Signature, b: Signature): boolean =>
-  String(a.getParameters().map(({ name }) => name)) === String(b.getParameters().map(({ name }) => name));
+  String(a.getParameters().map(({ name }) => name)) ===
+  String(b.getParameters().map(({ name }) => name));
 
-function compareSignature(comparison: Comparison, before: Signature, after: Signature, role: Role, place: string): void {
+function compareSignature(
+  comparison: Comparison,
+  before: Signature,
+  after: Signature,
+  role: Role,
+  place: string,
+): void {
   const { trees, compare, tell } = comparison;
   const { checker } = trees;
   const [old, now] = [before.getParameters(), after.getParameters()];
@@ -34,9 +41,18 @@ function compareSignature(comparison: Comparison, before: Signature, after: Sign
     const inner = `${place}(${parameter.name})`;
     const counterpart = now[index];
     if (counterpart === undefined && !after.hasRestParameter) return tell(inner, 'is gone');
-    const [was, is] = [checker.getParameterType(before, index), checker.getParameterType(after, index)];
-    const isNeeded = counterpart !== undefined && !canBeLeftOut(trees, counterpart, after.hasRestParameter && index === now.length - 1);
-    const wasNeeded = !canBeLeftOut(trees, parameter, before.hasRestParameter && index === old.length - 1);
+    const [was, is] = [
+      checker.getParameterType(before, index),
+      checker.getParameterType(after, index),
+    ];
+    const isNeeded =
+      counterpart !== undefined &&
+      !canBeLeftOut(trees, counterpart, after.hasRestParameter && index === now.length - 1);
+    const wasNeeded = !canBeLeftOut(
+      trees,
+      parameter,
+      before.hasRestParameter && index === old.length - 1,
+    );
     if (arguments_ === 'takes' && isNeeded && !wasNeeded) tell(inner, 'must be given now');
     else if (arguments_ === 'gives' && !isNeeded && wasNeeded) tell(inner, 'may be missing now');
     else if (was !== undefined && is !== undefined) compare(was, is, arguments_, inner);
@@ -44,13 +60,23 @@ function compareSignature(comparison: Comparison, before: Signature, after: Sign
   if (arguments_ === 'takes')
     now.slice(old.length).forEach((parameter, index) => {
       const isRest = after.hasRestParameter && old.length + index === now.length - 1;
-      if (!canBeLeftOut(trees, parameter, isRest)) tell(`${place}(${parameter.name})`, 'is new and must be given');
+      if (!canBeLeftOut(trees, parameter, isRest))
+        tell(`${place}(${parameter.name})`, 'is new and must be given');
     });
-  const [was, is] = [checker.getReturnTypeOfSignature(before), checker.getReturnTypeOfSignature(after)];
+  const [was, is] = [
+    checker.getReturnTypeOfSignature(before),
+    checker.getReturnTypeOfSignature(after),
+  ];
   if (was !== undefined && is !== undefined) compare(was, is, role, `${place}()`);
 }
 
-function canBeLeftOut({ project }: Comparison['trees'], parameter: Symbol, isRest: boolean): boolean {
-  const declaration = parameter.valueDeclaration?.resolve(project) as { readonly questionToken?: unknown } | undefined;
+function canBeLeftOut(
+  { project }: Comparison['trees'],
+  parameter: Symbol,
+  isRest: boolean,
+): boolean {
+  const declaration = parameter.valueDeclaration?.resolve(project) as
+    | { readonly questionToken?: unknown }
+    | undefined;
   return isRest || declaration?.questionToken !== undefined;
 }

@@ -26,7 +26,8 @@ import type { Trees } from './compiler.js';
 const deepest = 30;
 
 /** The name of a unique symbol ends with a number that differs between the two trees. */
-const keyOf = ({ escapedName }: Symbol): string => String(escapedName).replace(/(?<=^__@.+)@\d+$/, '');
+const keyOf = ({ escapedName }: Symbol): string =>
+  String(escapedName).replace(/(?<=^__@.+)@\d+$/, '');
 
 /**
  * Compares types part by part, each in the direction in which it travels: what is handed out must be assignable to what it was, what is
@@ -41,7 +42,9 @@ export function createComparison(trees: Trees): Comparison {
 
   const nameOf = (type: Type): Symbol | undefined => {
     const symbol = type.getAliasSymbol() ?? type.getSymbol();
-    return symbol === undefined || !isTypeName(symbol) || packageOf(symbol) === undefined ? undefined : symbol;
+    return symbol === undefined || !isTypeName(symbol) || packageOf(symbol) === undefined
+      ? undefined
+      : symbol;
   };
 
   const compare: Comparison['compare'] = (before, after, role, place) => {
@@ -53,7 +56,8 @@ export function createComparison(trees: Trees): Comparison {
       met.add(name.id);
       if (isSame(name.name)) return;
     }
-    const here = name === undefined || isFunction(before) ? place : `${packageOf(name)}: ${name.name}`;
+    const here =
+      name === undefined || isFunction(before) ? place : `${packageOf(name)}: ${name.name}`;
     depth += 1;
     compareAlternatives(before, after, role, here);
     depth -= 1;
@@ -68,7 +72,11 @@ export function createComparison(trees: Trees): Comparison {
     for (const part of alternativesOf(source)) {
       if (targets.some((each) => each.id === part.id)) continue;
       if (isTypeParameter(part) && targets.some(isTypeParameter)) continue;
-      if (isDeferred(part) && targets.some((each) => textOf(checker, each) === textOf(checker, part))) continue;
+      if (
+        isDeferred(part) &&
+        targets.some((each) => textOf(checker, each) === textOf(checker, part))
+      )
+        continue;
       if (role === 'gives' && isCode(part) && targets.some(isCode)) continue;
       if (!isObject(part)) {
         if (!checker.isTypeAssignableTo(part, target)) tell(place, lost(part, target, role));
@@ -96,7 +104,13 @@ export function createComparison(trees: Trees): Comparison {
     if (kind === 'list' || kind === 'foreign') return compareArguments(before, after, role, place);
     const calls = [callsOf, constructorsOf] as const;
     for (const signaturesOf of calls)
-      compareSignatures(comparison, signaturesOf(checker, before), signaturesOf(checker, after), role, place);
+      compareSignatures(
+        comparison,
+        signaturesOf(checker, before),
+        signaturesOf(checker, after),
+        role,
+        place,
+      );
     compareProperties(before, after, role, place);
     compareIndexes(before, after, role, place);
   };
@@ -113,7 +127,9 @@ export function createComparison(trees: Trees): Comparison {
   };
 
   const compareProperties = (before: Type, after: Type, role: Role, place: string): void => {
-    const now = new Map(checker.getPropertiesOfType(after).map((property) => [keyOf(property), property]));
+    const now = new Map(
+      checker.getPropertiesOfType(after).map((property) => [keyOf(property), property]),
+    );
     const isOpen = checker.getIndexInfosOfType(after).length > 0;
     const old = checker.getPropertiesOfType(before).filter(({ name }) => name !== 'prototype');
     const pairs = old.flatMap((property) => {
@@ -128,26 +144,36 @@ export function createComparison(trees: Trees): Comparison {
       const [was, is] = [types[2 * index], types[2 * index + 1]];
       const inner = `${place}.${property.name}`;
       const [source, target] = role === 'gives' ? [counterpart, property] : [property, counterpart];
-      if (isOptional(source) && !isOptional(target)) tell(inner, role === 'gives' ? 'may be missing now' : 'must be given now');
+      if (isOptional(source) && !isOptional(target))
+        tell(inner, role === 'gives' ? 'may be missing now' : 'must be given now');
       else if (was !== undefined && is !== undefined) compare(was, is, role, inner);
     });
     if (role === 'takes')
-      for (const property of now.values()) if (!isOptional(property)) tell(`${place}.${property.name}`, 'is new and must be given');
+      for (const property of now.values())
+        if (!isOptional(property)) tell(`${place}.${property.name}`, 'is new and must be given');
   };
 
   const compareIndexes = (before: Type, after: Type, role: Role, place: string): void => {
     const now = checker.getIndexInfosOfType(after);
     for (const { keyType, valueType } of checker.getIndexInfosOfType(before)) {
       const counterpart = now.find((info) => info.keyType.id === keyType.id);
-      if (counterpart === undefined) tell(place, `no longer has any ${textOf(checker, keyType)} as a key`);
+      if (counterpart === undefined)
+        tell(place, `no longer has any ${textOf(checker, keyType)} as a key`);
       else compare(valueType, counterpart.valueType, role, `${place}[${textOf(checker, keyType)}]`);
     }
   };
 
   const tell: Comparison['tell'] = (place, what) => {
-    if (!differences.some((each) => each.place === place && each.what === what)) differences.push({ place, what });
+    if (!differences.some((each) => each.place === place && each.what === what))
+      differences.push({ place, what });
   };
 
-  const comparison: Comparison = { trees, compare, tell, differences, hasMet: (type) => met.has(nameOf(type)?.id ?? -1) };
+  const comparison: Comparison = {
+    trees,
+    compare,
+    tell,
+    differences,
+    hasMet: (type) => met.has(nameOf(type)?.id ?? -1),
+  };
   return comparison;
 }

@@ -49,11 +49,16 @@ export function openTrees(trees: Readonly<Record<Tree, Declarations>>): Trees {
     if (project === undefined) throw new Error('TypeScript did not open the declarations');
     const { checker, program } = project;
     rememberAnswers(checker);
-    const [changed, generic] = [changedNames(trees.before, trees.after), genericNames(trees.before)];
+    const [changed, generic] = [
+      changedNames(trees.before, trees.after),
+      genericNames(trees.before),
+    ];
     /** Path below its tree. */
     const fileOf = ({ declarations }: Symbol): string | undefined => {
       const path = declarations[0]?.path ?? '';
-      return path.startsWith(`${folder}/`) ? path.slice(folder.length + 1).replace(/^\w+\//, '') : undefined;
+      return path.startsWith(`${folder}/`)
+        ? path.slice(folder.length + 1).replace(/^\w+\//, '')
+        : undefined;
     };
     return {
       checker,
@@ -61,7 +66,8 @@ export function openTrees(trees: Readonly<Record<Tree, Declarations>>): Trees {
       close,
       exportsOf: (tree, entry) => {
         const path = entriesOf(trees[tree]).get(entry);
-        const source = path === undefined ? undefined : program.getSourceFile(join(folder, tree, path));
+        const source =
+          path === undefined ? undefined : program.getSourceFile(join(folder, tree, path));
         const module = source && checker.getSymbolAtLocation(source);
         if (module === undefined) return undefined;
         return new Map(checker.getExportsOfModule(module).map((symbol) => [symbol.name, symbol]));
@@ -69,7 +75,8 @@ export function openTrees(trees: Readonly<Record<Tree, Declarations>>): Trees {
       packageOf: (symbol) => fileOf(symbol)?.split('/')[0],
       isSame: (name) => !changed.has(name) && !generic.has(name),
       isDeclaredAlike: (name) => !changed.has(name),
-      resolve: (exported) => ((exported.flags & alias) === 0 ? exported : checker.getAliasedSymbol(exported)),
+      resolve: (exported) =>
+        (exported.flags & alias) === 0 ? exported : checker.getAliasedSymbol(exported),
     };
   } catch (error) {
     close();
@@ -83,7 +90,9 @@ interface Child {
 
 /** A compiler that is asked to end complains about it on standard error, so it is not asked. */
 function endQuietly(api: API): void {
-  const { client } = api as unknown as { readonly client?: { readonly channel?: { readonly child?: Child } } };
+  const { client } = api as unknown as {
+    readonly client?: { readonly channel?: { readonly child?: Child } };
+  };
   const child = client?.channel?.child;
   if (child !== undefined) {
     const kill = child.kill.bind(child);
@@ -114,7 +123,9 @@ const alias = 2_097_152;
 
 /** Every question goes to another process, and many are asked again. */
 function rememberAnswers(checker: Checker): void {
-  const remembered = <Rest extends readonly unknown[], Answer>(ask: (type: Type, ...rest: Rest) => Answer) => {
+  const remembered = <Rest extends readonly unknown[], Answer>(
+    ask: (type: Type, ...rest: Rest) => Answer,
+  ) => {
     const answers = new Map<string, Answer>();
     return (type: Type, ...rest: Rest): Answer => {
       const key = [type.id, ...rest].join(' ');

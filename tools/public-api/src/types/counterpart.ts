@@ -5,25 +5,41 @@ import { alternativesOf, callsOf, isList, isObject } from './facts.js';
 /** `foreign`: declared by the language, by Node or by another library. */
 export type Kind = 'list' | 'function' | 'foreign' | 'record';
 
-export function kindOf(checker: Checker, type: Type, packageOf: Trees['packageOf'] = () => 'ours'): Kind {
+export function kindOf(
+  checker: Checker,
+  type: Type,
+  packageOf: Trees['packageOf'] = () => 'ours',
+): Kind {
   if (isList(checker, type)) return 'list';
   const symbol = type.getSymbol();
-  if (symbol !== undefined && !symbol.name.startsWith('__') && packageOf(symbol) === undefined) return 'foreign';
+  if (symbol !== undefined && !symbol.name.startsWith('__') && packageOf(symbol) === undefined)
+    return 'foreign';
   return callsOf(checker, type).length > 0 ? 'function' : 'record';
 }
 
 /** The alternative that stands for the same thing: told apart by literal fields such as `kind`, then by name, then by shape. */
-export function chooseCounterpart({ checker, packageOf }: Trees, type: Type, candidates: readonly Type[]): Type | undefined {
+export function chooseCounterpart(
+  { checker, packageOf }: Trees,
+  type: Type,
+  candidates: readonly Type[],
+): Type | undefined {
   const kind = kindOf(checker, type, packageOf);
-  const alike = candidates.filter((candidate) => kindOf(checker, candidate, packageOf) === kind && agree(checker, type, candidate));
+  const alike = candidates.filter(
+    (candidate) =>
+      kindOf(checker, candidate, packageOf) === kind && agree(checker, type, candidate),
+  );
   if (alike.length < 2) return alike[0];
   const name = nameOf(type);
   const named = alike.filter((candidate) => name !== undefined && nameOf(candidate) === name);
   // Two uses of one generic type, such as `Pick`, have the same name.
-  const withSameKeys = [...named, ...alike].filter((candidate) => keysOf(checker, candidate) === keysOf(checker, type));
+  const withSameKeys = [...named, ...alike].filter(
+    (candidate) => keysOf(checker, candidate) === keysOf(checker, type),
+  );
   return (
     // Kubernetes objects have the same keys, and differ only inside `spec`.
-    withSameKeys.find((candidate) => innerKeysOf(checker, candidate) === innerKeysOf(checker, type)) ??
+    withSameKeys.find(
+      (candidate) => innerKeysOf(checker, candidate) === innerKeysOf(checker, type),
+    ) ??
     withSameKeys[0] ??
     named[0] ??
     alike.find((candidate) => checker.isTypeAssignableTo(type, candidate)) ??
@@ -58,8 +74,11 @@ function innerKeysOf(checker: Checker, type: Type): string {
 }
 
 const shared = (checker: Checker, type: Type, candidate: Type): number => {
-  const names = new Set(checker.getPropertiesOfType(candidate).map(({ escapedName }) => escapedName));
-  return checker.getPropertiesOfType(type).filter(({ escapedName }) => names.has(escapedName)).length;
+  const names = new Set(
+    checker.getPropertiesOfType(candidate).map(({ escapedName }) => escapedName),
+  );
+  return checker.getPropertiesOfType(type).filter(({ escapedName }) => names.has(escapedName))
+    .length;
 };
 
 /** No field has a literal value on both sides without a value in common. */

@@ -10,8 +10,12 @@ const entriesFile = 'entries.json';
 /** Path of the declarations behind everything that can be imported: `validation`, `validation/rules`. */
 export const entriesOf = (declarations: Declarations): ReadonlyMap<string, string> =>
   new Map([
-    ...[...declarations.keys()].flatMap((path) => (/^[^/]+\/index\.d\.ts$/.test(path) ? [[path.replace(/\/.*/, ''), path] as const] : [])),
-    ...Object.entries(JSON.parse(declarations.get(entriesFile) ?? '{}') as Readonly<Record<string, string>>),
+    ...[...declarations.keys()].flatMap((path) =>
+      /^[^/]+\/index\.d\.ts$/.test(path) ? [[path.replace(/\/.*/, ''), path] as const] : [],
+    ),
+    ...Object.entries(
+      JSON.parse(declarations.get(entriesFile) ?? '{}') as Readonly<Record<string, string>>,
+    ),
   ]);
 
 /** Promises nothing. Its types count only where those of another entry use them. */
@@ -30,41 +34,58 @@ export function readDeclarations(checkout: string, prepare = bare): Declarations
   const packages = join(checkout, 'packages');
   const allEntries = readdirSync(packages).flatMap((name) => furtherEntries(packages, name));
   const entries = allEntries.filter(([entry]) => !isUnsupported(entry));
-  if (entries.length > 0) found.set(entriesFile, `${JSON.stringify(Object.fromEntries(entries), undefined, 1)}\n`);
+  if (entries.length > 0)
+    found.set(entriesFile, `${JSON.stringify(Object.fromEntries(entries), undefined, 1)}\n`);
   const paths = new Map(allEntries);
-  const waiting = [...readdirSync(packages).map((name) => `${name}/index.d.ts`), ...entries.map(([, path]) => path)];
+  const waiting = [
+    ...readdirSync(packages).map((name) => `${name}/index.d.ts`),
+    ...entries.map(([, path]) => path),
+  ];
   for (let path = waiting.pop(); path !== undefined; path = waiting.pop()) {
     if (found.has(path)) continue;
     const [name = '', ...rest] = path.split('/');
     const file = join(packages, name, '.tsbuild/src', ...rest);
     if (!existsSync(file)) throw new Error(`${file} is missing: run \`npm run build\` there first`);
     const folder = dirname(path);
-    const text = prepare(readFileSync(file, 'utf8')).replace(specifier, (whole, before: string, quote: string, imported: string) => {
-      const target = targetOf(imported, folder, paths);
-      if (target === undefined) return whole;
-      waiting.push(target.replace(/\.js$/, '.d.ts'));
-      const relative = posix.relative(folder, target);
-      return `${before}${quote}${relative.startsWith('.') ? relative : `./${relative}`}${quote}`;
-    });
+    const text = prepare(readFileSync(file, 'utf8')).replace(
+      specifier,
+      (whole, before: string, quote: string, imported: string) => {
+        const target = targetOf(imported, folder, paths);
+        if (target === undefined) return whole;
+        waiting.push(target.replace(/\.js$/, '.d.ts'));
+        const relative = posix.relative(folder, target);
+        return `${before}${quote}${relative.startsWith('.') ? relative : `./${relative}`}${quote}`;
+      },
+    );
     found.set(path, text);
   }
   return new Map([...found].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
 interface Manifest {
-  readonly exports?: Readonly<Record<string, { readonly import?: { readonly types?: string } } | string>>;
+  readonly exports?: Readonly<
+    Record<string, { readonly import?: { readonly types?: string } } | string>
+  >;
 }
 
 function furtherEntries(packages: string, name: string): readonly (readonly [string, string])[] {
-  const { exports = {} } = JSON.parse(readFileSync(join(packages, name, 'package.json'), 'utf8')) as Manifest;
+  const { exports = {} } = JSON.parse(
+    readFileSync(join(packages, name, 'package.json'), 'utf8'),
+  ) as Manifest;
   return Object.entries(exports).flatMap(([entry, target]) => {
     const types = typeof target === 'string' ? undefined : target.import?.types;
-    return entry === '.' || types === undefined ? [] : [[`${name}${entry.slice(1)}`, types.replace('./dist/types', name)] as const];
+    return entry === '.' || types === undefined
+      ? []
+      : [[`${name}${entry.slice(1)}`, types.replace('./dist/types', name)] as const];
   });
 }
 
 /** Where an import of ours leads; undefined for anything else. */
-function targetOf(imported: string, folder: string, paths: ReadonlyMap<string, string>): string | undefined {
+function targetOf(
+  imported: string,
+  folder: string,
+  paths: ReadonlyMap<string, string>,
+): string | undefined {
   if (imported.startsWith('.')) return posix.join(folder, imported);
   const entry = /^@gardener-inplace\/(.+)$/.exec(imported)?.[1];
   if (entry === undefined) return undefined;

@@ -33,29 +33,38 @@ export const isDeferred = has(indexedAccess | conditional);
 
 /** `NO_FREE_SLOT`: codes of reasons and problems are meant to grow, and come with a text that explains those that a program doesn't know. */
 export const isCode = (type: Type): boolean =>
-  type.isStringLiteralType() && /^[A-Z][A-Z\d]*(?:_[A-Z\d]+)*$/.test(type.value) && type.value.length > 2;
+  type.isStringLiteralType() &&
+  /^[A-Z][A-Z\d]*(?:_[A-Z\d]+)*$/.test(type.value) &&
+  type.value.length > 2;
 
 /** A class, an interface, an enum or an alias; not a function or a method, and nothing without a name. */
-export const isTypeName = ({ flags, name }: Symbol): boolean => (flags & typeName) !== 0 && !name.startsWith('__');
+export const isTypeName = ({ flags, name }: Symbol): boolean =>
+  (flags & typeName) !== 0 && !name.startsWith('__');
 
 export const isOptional = ({ flags }: Symbol): boolean => (flags & optional) !== 0;
 
 /** Members of a union, or the type itself. */
-export const alternativesOf = (type: Type): readonly Type[] => (type.isUnionType() ? type.getTypes() : [type]);
+export const alternativesOf = (type: Type): readonly Type[] =>
+  type.isUnionType() ? type.getTypes() : [type];
 
 const reference = 4;
 
-const isReference = (type: Type): boolean => 'objectFlags' in type && ((type.objectFlags as number) & reference) !== 0;
+const isReference = (type: Type): boolean =>
+  'objectFlags' in type && ((type.objectFlags as number) & reference) !== 0;
 
 /** Undefined for a type that is not generic; asking the compiler about one would crash it. */
 export const argumentsOf = (checker: Checker, type: Type): readonly Type[] | undefined =>
-  isReference(type) ? checker.getTypeArguments(type as Parameters<typeof checker.getTypeArguments>[0]) : undefined;
+  isReference(type)
+    ? checker.getTypeArguments(type as Parameters<typeof checker.getTypeArguments>[0])
+    : undefined;
 
 export const isList = (checker: Checker, type: Type): boolean =>
   isReference(type) && (checker.isArrayType(type) || checker.isTupleType(type));
 
-export const callsOf = (checker: Checker, type: Type): readonly Signature[] => checker.getSignaturesOfType(type, call);
-export const constructorsOf = (checker: Checker, type: Type): readonly Signature[] => checker.getSignaturesOfType(type, construct);
+export const callsOf = (checker: Checker, type: Type): readonly Signature[] =>
+  checker.getSignaturesOfType(type, call);
+export const constructorsOf = (checker: Checker, type: Type): readonly Signature[] =>
+  checker.getSignaturesOfType(type, construct);
 
 const longest = 90;
 

@@ -10,7 +10,8 @@ const question = new RegExp(`^(?:${questionWords.split(/\s+/).join('|')})(?:[A-Z
 
 /** A wrapped yes or no misleads under any name that does not mention the wrapper. */
 function misleads(name: string, returned: string): boolean {
-  if (question.test(name)) return !/^(?:boolean(?: \| undefined)?|Promise<boolean>)$/.test(returned);
+  if (question.test(name))
+    return !/^(?:boolean(?: \| undefined)?|Promise<boolean>)$/.test(returned);
   const wrapper = /^(Result|Reading)<boolean>$/.exec(returned)?.[1];
   return wrapper !== undefined && !name.endsWith(wrapper);
 }
@@ -26,14 +27,18 @@ const resultsOf = (checker: Checker, type: Type): readonly string[] =>
  * @param declarations with their comments
  */
 export function misleadingNames(declarations: Declarations): readonly string[] {
-  const { checker, exportsOf, packageOf, resolve, close } = openTrees({ before: new Map(), after: declarations });
+  const { checker, exportsOf, packageOf, resolve, close } = openTrees({
+    before: new Map(),
+    after: declarations,
+  });
   try {
     return [...entriesOf(declarations).keys()].flatMap((entry) =>
       [...(exportsOf('after', entry) ?? [])].flatMap(([name, exported]) => {
         const symbol = resolve(exported);
         const [type] = checker.getTypeOfSymbol([symbol]);
         const returned = type && resultsOf(checker, type).find((each) => misleads(name, each));
-        if (returned === undefined || isDeprecated(declarations, packageOf(symbol), name)) return [];
+        if (returned === undefined || isDeprecated(declarations, packageOf(symbol), name))
+          return [];
         return `${entry}: ${name} reads like a yes or a no, but returns ${returned}; name it after what it returns`;
       }),
     );
@@ -42,7 +47,15 @@ export function misleadingNames(declarations: Declarations): readonly string[] {
   }
 }
 
-function isDeprecated(declarations: Declarations, owner: string | undefined, name: string): boolean {
-  const tagged = new RegExp(`@deprecated(?:(?!\\*/)[^])*\\*/\\s*export declare (?:function|const) ${name}\\b`);
-  return [...declarations].some(([path, text]) => path.startsWith(`${owner}/`) && tagged.test(text));
+function isDeprecated(
+  declarations: Declarations,
+  owner: string | undefined,
+  name: string,
+): boolean {
+  const tagged = new RegExp(
+    `@deprecated(?:(?!\\*/)[^])*\\*/\\s*export declare (?:function|const) ${name}\\b`,
+  );
+  return [...declarations].some(
+    ([path, text]) => path.startsWith(`${owner}/`) && tagged.test(text),
+  );
 }

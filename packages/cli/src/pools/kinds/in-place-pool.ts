@@ -45,10 +45,26 @@ export function inPlacePool(stored: InPlacePool, objects: ClusterObjects): Pool 
         if (!obeyed.includes(stored)) return [];
         const { phase: shown, marks } = decodeNode(node);
         // The marks of a shared node may be those of another pool.
-        const isClaimedBy = (other: InPlacePool): boolean => marks.claim?.target.startsWith(`pool:${nameOf(other)}:`) === true;
-        const isNeedless = marks.claim === undefined && obeyed.length > 1 && hostReportOf(poolView(node, name).node)?.state !== 'outdated';
-        const phase = isNeedless || obeyed.some((other) => other !== stored && isClaimedBy(other)) ? 'Idle' : shown;
-        return { name: nameOf(node), pool, node, phase, marks, isAuto, target: marks.claim?.target, drainPolicy };
+        const isClaimedBy = (other: InPlacePool): boolean =>
+          marks.claim?.target.startsWith(`pool:${nameOf(other)}:`) === true;
+        const isNeedless =
+          marks.claim === undefined &&
+          obeyed.length > 1 &&
+          hostReportOf(poolView(node, name).node)?.state !== 'outdated';
+        const phase =
+          isNeedless || obeyed.some((other) => other !== stored && isClaimedBy(other))
+            ? 'Idle'
+            : shown;
+        return {
+          name: nameOf(node),
+          pool,
+          node,
+          phase,
+          marks,
+          isAuto,
+          target: marks.claim?.target,
+          drainPolicy,
+        };
       }),
     unknowns: (call) => uncheckedPods(call, objects),
     report: (policy, now) => reportOf(snapshotWith(policy), isAuto, absence, now),
@@ -61,7 +77,8 @@ export function inPlacePool(stored: InPlacePool, objects: ClusterObjects): Pool 
       const snapshot = snapshotWith(policy);
       const { status, decisions, blocker } = planInPlacePool(snapshot, now);
       warnAhead(call, snapshot, absence);
-      if (blocker?.code === 'POOL_INVALID') writeLine(call.stderr, `warning: pool ${name}: ${shorten(blocker.detail)}`);
+      if (blocker?.code === 'POOL_INVALID')
+        writeLine(call.stderr, `warning: pool ${name}: ${shorten(blocker.detail)}`);
       return { decisions: [...recording(stored, status), ...decisions] };
     },
     pause: () => ({ store: 'target', resource: resources.inPlacePools, objects: [stored] }),
@@ -74,41 +91,81 @@ type Snapshot = ReturnType<typeof snapshotOf>;
 
 /** What the controller would plan with. A policy that is not empty replaces the pool's own. */
 function snapshotOf(stored: InPlacePool, objects: ClusterObjects, policy: PoolPolicy = {}) {
-  const { inPlacePools = [], nodes, pods = [], budgets = [], volumes, replicas, resourceSlices, serverVersion } = objects;
-  const pool = ifGiven(policy) ? { ...stored, spec: { ...stored.spec, policy: { ...policy } } } : stored;
+  const {
+    inPlacePools = [],
+    nodes,
+    pods = [],
+    budgets = [],
+    volumes,
+    replicas,
+    resourceSlices,
+    serverVersion,
+  } = objects;
+  const pool = ifGiven(policy)
+    ? { ...stored, spec: { ...stored.spec, policy: { ...policy } } }
+    : stored;
   const pools = inPlacePools.map((each) => (each === stored ? pool : each));
   const review = judgeInPlacePool(pool, { pools, nodes, serverVersion });
   const errors = review.errors.length > 0 || pool !== stored ? review.errors : errorsInStatus(pool);
-  return { pool, pools, nodes, pods, budgets, volumes, replicas, resourceSlices, review: { ...review, errors } };
+  return {
+    pool,
+    pools,
+    nodes,
+    pods,
+    budgets,
+    volumes,
+    replicas,
+    resourceSlices,
+    review: { ...review, errors },
+  };
 }
 
 /** Only the controller knows its namespace, and so which Secrets the checks and hooks may name. */
-function errorsInStatus(pool: InPlacePool): readonly { readonly field: string; readonly detail: string }[] {
+function errorsInStatus(
+  pool: InPlacePool,
+): readonly { readonly field: string; readonly detail: string }[] {
   const [blocked, policy] = [findCondition(pool, 'Blocked'), checkPolicy(pool.spec.policy ?? {})];
   const hasCalls = policy.ok && (policy.value.checks ?? policy.value.hooks) !== undefined;
   const isRefused = hasCalls && blocked?.reason === 'PoolInvalid' && doubtAbout(pool) === undefined;
-  return isRefused ? [{ field: 'status', detail: `the controller reports "${blocked.message}"` }] : [];
+  return isRefused
+    ? [{ field: 'status', detail: `the controller reports "${blocked.message}"` }]
+    : [];
 }
 
 function doubtAbout({ metadata, status }: InPlacePool): Doubt | undefined {
   const seen = status?.observedGeneration;
   // Only a manifest that has not been applied has no generation.
-  if (metadata?.generation === undefined || (seen !== undefined && seen >= metadata.generation)) return undefined;
+  if (metadata?.generation === undefined || (seen !== undefined && seen >= metadata.generation))
+    return undefined;
   const detail = `no controller has seen ${seen === undefined ? '' : 'the last change of '}this pool`;
-  return { detail, help: 'check that gardener-inplace-controller is running with inPlacePools: true', isStale: true };
+  return {
+    detail,
+    help: 'check that gardener-inplace-controller is running with inPlacePools: true',
+    isStale: true,
+  };
 }
 
-function absenceOf({ status }: InPlacePool, { lapsedController: lease }: ClusterObjects): (Absence & Doubt) | undefined {
+function absenceOf(
+  { status }: InPlacePool,
+  { lapsedController: lease }: ClusterObjects,
+): (Absence & Doubt) | undefined {
   if (lease === undefined) return undefined;
   // A controller without leader election may have followed the one that left the Lease behind.
-  const isAfterLease = (time = ''): boolean => Date.parse(time) > Date.parse(lease.since) + lastWritesMilliseconds;
-  if (status?.conditions?.some(({ lastTransitionTime }) => isAfterLease(lastTransitionTime))) return undefined;
+  const isAfterLease = (time = ''): boolean =>
+    Date.parse(time) > Date.parse(lease.since) + lastWritesMilliseconds;
+  if (status?.conditions?.some(({ lastTransitionTime }) => isAfterLease(lastTransitionTime)))
+    return undefined;
   const summary = 'no controller is active';
   const detail = `${summary}: the Lease ${lease.namespace}/${lease.name} was last renewed at ${lease.since}`;
   return { summary, detail, help: 'find out why', namespace: lease.namespace };
 }
 
-function reportOf(snapshot: Snapshot, isAuto: boolean, absence: (Absence & Doubt) | undefined, now: string): PoolFigures {
+function reportOf(
+  snapshot: Snapshot,
+  isAuto: boolean,
+  absence: (Absence & Doubt) | undefined,
+  now: string,
+): PoolFigures {
   const { pool, review } = snapshot;
   const plan = planInPlacePool(snapshot, now);
   const { budget, versions, checks, nodes } = plan;
@@ -121,11 +178,22 @@ function reportOf(snapshot: Snapshot, isAuto: boolean, absence: (Absence & Doubt
   };
   const shown = new Set(nodes.map(({ node }) => node));
   const answers = snapshot.nodes.flatMap((node) => {
-    const found = shown.has(nameOf(node)) ? hostReportOf(poolView(node, nameOf(pool)).node) : undefined;
-    return found ? [[nameOf(node), { ...found, isCurrent: found.revision === assignmentOf(node, [pool]).revision }] as const] : [];
+    const found = shown.has(nameOf(node))
+      ? hostReportOf(poolView(node, nameOf(pool)).node)
+      : undefined;
+    return found
+      ? [
+          [
+            nameOf(node),
+            { ...found, isCurrent: found.revision === assignmentOf(node, [pool]).revision },
+          ] as const,
+        ]
+      : [];
   });
   const byNode = Object.fromEntries(answers);
-  const remarks = review.warnings.filter((warning) => !report.warnings.some(({ detail }) => warning.includes(detail)));
+  const remarks = review.warnings.filter(
+    (warning) => !report.warnings.some(({ detail }) => warning.includes(detail)),
+  );
   const limit = isAuto ? budget.maxUnavailable + budget.surge : '';
   return {
     ...{ report, doubt, absence },
@@ -134,9 +202,17 @@ function reportOf(snapshot: Snapshot, isAuto: boolean, absence: (Absence & Doubt
       return { inPlacePool: { target: pool.spec.target, warnings: review.warnings, hostReports } };
     },
     // It also counts the nodes that it has lost, or shares with another pool.
-    ...{ total: nodes.length, away: budget.selected + budget.down, limit, limitLines: limitLines(report, limit) },
+    ...{
+      total: nodes.length,
+      away: budget.selected + budget.down,
+      limit,
+      limitLines: limitLines(report, limit),
+    },
     ...{ target: pool.spec.target ?? '', remarks },
-    cells: { AGENT: ({ node }) => (own(byNode, node)?.isCurrent === false ? 'superseded' : (own(byNode, node)?.state ?? '')) },
+    cells: {
+      AGENT: ({ node }) =>
+        own(byNode, node)?.isCurrent === false ? 'superseded' : (own(byNode, node)?.state ?? ''),
+    },
     nodeLine({ node }) {
       const found = own(byNode, node);
       if (found === undefined) return 'agent: no report';
@@ -154,25 +230,40 @@ function warnAhead(call: Call, snapshot: Snapshot, absence: Doubt | undefined): 
   const note = absence?.detail ?? (doubt && `${doubt.detail}; ${doubt.help}`);
   if (note !== undefined) writeLine(stderr, `note: pool ${nameOf(pool)}: ${note}`);
   const refused = review.versionErrors.map(({ field, detail }) => `${field}: ${detail}`);
-  for (const warning of [...refused, ...review.warnings, ...lostFeatures(snapshot, commandsFor(call, ''))])
+  for (const warning of [
+    ...refused,
+    ...review.warnings,
+    ...lostFeatures(snapshot, commandsFor(call, '')),
+  ])
     writeLine(stderr, `warning: pool ${nameOf(pool)}: ${warning}`);
 }
 
 /** Forecasts the pool after those that go before it. They keep their own policy unless `isForAll`. */
-function forecastInOrder(last: InPlacePool, objects: ClusterObjects, given: ForecastPoolOptions, isForAll: boolean): PoolForecast {
+function forecastInOrder(
+  last: InPlacePool,
+  objects: ClusterObjects,
+  given: ForecastPoolOptions,
+  isForAll: boolean,
+): PoolForecast {
   const ends = new Map<string, number>();
   function endOf(name: string): number {
     const pool = objects.inPlacePools?.find((each) => nameOf(each) === name);
-    if (pool !== undefined && !ends.has(name)) forecast(pool, isForAll ? given : { ...given, policy: undefined, changes: undefined });
+    if (pool !== undefined && !ends.has(name))
+      forecast(pool, isForAll ? given : { ...given, policy: undefined, changes: undefined });
     return ends.get(name) ?? Infinity;
   }
   function forecast(pool: InPlacePool, options: ForecastPoolOptions): PoolForecast {
     // A pool that is still being forecast waits for itself.
     ends.set(nameOf(pool), Infinity);
     const end = Math.max(...(pool.spec.after ?? []).map(endOf));
-    const afterEndsAt = Number.isFinite(end) && end > new Date(options.now).getTime() ? new Date(end) : undefined;
-    const result = forecastPool(snapshotOf(pool, objects, options.policy), { ...options, afterEndsAt });
-    if (result.rollout.isComplete) ends.set(nameOf(pool), Date.parse(result.rollout.endsAt ?? result.rollout.now));
+    const afterEndsAt =
+      Number.isFinite(end) && end > new Date(options.now).getTime() ? new Date(end) : undefined;
+    const result = forecastPool(snapshotOf(pool, objects, options.policy), {
+      ...options,
+      afterEndsAt,
+    });
+    if (result.rollout.isComplete)
+      ends.set(nameOf(pool), Date.parse(result.rollout.endsAt ?? result.rollout.now));
     return result;
   }
   return forecast(last, given);
@@ -181,7 +272,19 @@ function forecastInOrder(last: InPlacePool, objects: ClusterObjects, given: Fore
 /** The controller stores the record before any other write. For a control plane node, that is all that the first plan does. */
 function recording(pool: InPlacePool, status: InPlacePoolStatus): readonly Decision[] {
   if (status.record === pool.status?.record) return [];
-  const address = { store: 'target', resource: resources.inPlacePools, object: { name: nameOf(pool) }, subresource: 'status' } as const;
+  const address = {
+    store: 'target',
+    resource: resources.inPlacePools,
+    object: { name: nameOf(pool) },
+    subresource: 'status',
+  } as const;
   const writes: readonly Write[] = [{ ...address, verb: 'patch', type: 'merge', body: { status } }];
-  return [{ kind: 'record', subject: `InPlacePool/${nameOf(pool)}`, why: 'the state of the rollout changed', writes }];
+  return [
+    {
+      kind: 'record',
+      subject: `InPlacePool/${nameOf(pool)}`,
+      why: 'the state of the rollout changed',
+      writes,
+    },
+  ];
 }

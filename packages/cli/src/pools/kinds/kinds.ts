@@ -19,11 +19,16 @@ export interface PoolsByKind {
   readonly unreadable: readonly string[];
 }
 
-export const isLeaseOfPool = ({ metadata }: NonNullable<ClusterObjects['leases']>[number]): boolean =>
+export const isLeaseOfPool = ({
+  metadata,
+}: NonNullable<ClusterObjects['leases']>[number]): boolean =>
   metadata?.labels?.[marks.nodesPool] !== undefined;
 
 /** @param hasMachines whether machines are visible, even if there are none */
-export function poolsByKind(objects: ClusterObjects, hasMachines = objects.deployments.length > 0): PoolsByKind {
+export function poolsByKind(
+  objects: ClusterObjects,
+  hasMachines = objects.deployments.length > 0,
+): PoolsByKind {
   const leases = (objects.leases ?? [])
     .filter(isLeaseOfPool)
     .map((lease) => ({
@@ -37,7 +42,9 @@ export function poolsByKind(objects: ClusterObjects, hasMachines = objects.deplo
     withMachines: hasMachines ? poolSnapshots(objects) : [],
     nodesAlone: hasMachines ? [] : nodePools(objects),
     inPlace: [...(objects.inPlacePools ?? [])].sort((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1)),
-    leased: leases.flatMap(({ read, ...address }) => (read.ok ? { ...address, ...read.value } : [])),
+    leased: leases.flatMap(({ read, ...address }) =>
+      read.ok ? { ...address, ...read.value } : [],
+    ),
     unreadable: leases.flatMap(({ namespace, name, read }) =>
       read.ok ? [] : `Lease ${namespace}/${name} is skipped: ${read.error.detail}`,
     ),

@@ -32,16 +32,34 @@ export function leasedPool(source: LeasedSource, objects: ClusterObjects): Pool 
   const nodes = source.nodes as readonly Node[];
   const isAuto = options.updateStrategy !== 'ManualInPlaceUpdate';
   const stored = { target, record, setAside, steering };
-  const snapshot = { nodes, otherNodes: objects.nodes, pods, budgets, volumes, replicas, shootInfo, resourceSlices, ...stored };
-  const planWith = (policy: PoolPolicy, now: string) => planNodes(snapshot, ifGiven(policy) ?? source.policy, now, options);
+  const snapshot = {
+    nodes,
+    otherNodes: objects.nodes,
+    pods,
+    budgets,
+    volumes,
+    replicas,
+    shootInfo,
+    resourceSlices,
+    ...stored,
+  };
+  const planWith = (policy: PoolPolicy, now: string) =>
+    planNodes(snapshot, ifGiven(policy) ?? source.policy, now, options);
   // What the nodes alone show is read as in a pool of Gardener's.
   const labelled = nodes.map((node) => ({
     ...node,
     metadata: { ...node.metadata, labels: { ...node.metadata?.labels, [marks.pool]: name } },
   }));
   const [alone = emptyPool(name)] = nodePools({ nodes: labelled });
-  const refuse = (what = 'reads no decisions from its Lease', help = 'upgrade its libraries, or hold its nodes'): never => {
-    throw new Problem('NOT_SUPPORTED', { where: `pool ${name}`, detail: `the pool's program ${what}`, help });
+  const refuse = (
+    what = 'reads no decisions from its Lease',
+    help = 'upgrade its libraries, or hold its nodes',
+  ): never => {
+    throw new Problem('NOT_SUPPORTED', {
+      where: `pool ${name}`,
+      detail: `the pool's program ${what}`,
+      help,
+    });
   };
 
   function report(policy: PoolPolicy, now: string): PoolFigures {
@@ -54,7 +72,13 @@ export function leasedPool(source: LeasedSource, objects: ClusterObjects): Pool 
       ...{ report: { ...own, isComplete: own.isComplete && doubt === undefined }, doubt, target },
       ...{ absence, unseenProgram: 'its program' },
       moreData: () => ({ nodeRollout: { target, labels: source.labels } }),
-      ...{ total: own.nodes.length, away, limit, limitLines: [`limit: ${isAuto ? limit : 'none'}; unavailable: ${away}`], cells: {} },
+      ...{
+        total: own.nodes.length,
+        away,
+        limit,
+        limitLines: [`limit: ${isAuto ? limit : 'none'}; unavailable: ${away}`],
+        cells: {},
+      },
     };
   }
 
@@ -65,7 +89,15 @@ export function leasedPool(source: LeasedSource, objects: ClusterObjects): Pool 
     members: () =>
       nodes.map((node) => {
         const state = decodeNode(node);
-        return { ...state, name: nameOf(node), pool, node, isAuto, target: state.marks.claim?.target, drainPolicy };
+        return {
+          ...state,
+          name: nameOf(node),
+          pool,
+          node,
+          isAuto,
+          target: state.marks.claim?.target,
+          drainPolicy,
+        };
       }),
     unknowns: (call) => uncheckedPods(call, objects),
     history(policy, now) {
@@ -77,10 +109,14 @@ export function leasedPool(source: LeasedSource, objects: ClusterObjects): Pool 
     },
     forecast: (_, given) => forecastPool({ ...snapshot, policy: source.policy, options }, given),
     plan: (_, policy, now) => planWith(policy, now),
-    pause: () => (steering === undefined ? refuse() : { store: 'target', resource: resources.leases, objects: [lease] }),
+    pause: () =>
+      steering === undefined
+        ? refuse()
+        : { store: 'target', resource: resources.leases, objects: [lease] },
     setAside(node, decision, { now }) {
       const result = setAsideWrite(source, node, decision, { lease, now });
-      if (setAside !== undefined && Object.hasOwn(setAside, node)) refuse(`sets ${node} aside itself`, 'change its option setAside');
+      if (setAside !== undefined && Object.hasOwn(setAside, node))
+        refuse(`sets ${node} aside itself`, 'change its option setAside');
       return steering === undefined && result.ok ? refuse() : result;
     },
   };
@@ -101,14 +137,23 @@ function withHelpForLabels(plan: NodesPlan, { labels }: LeasedPool): NodesPlan {
     .map((label) => label.join('='))
     .join()}`;
   const blocker = { ...poolStatus.blocker, help, detail: `${poolStatus.blocker.cause}; ${help}` };
-  return { ...plan, poolStatus: { ...poolStatus, blocker, needsPerson: poolStatus.needsPerson && blocker } };
+  return {
+    ...plan,
+    poolStatus: { ...poolStatus, blocker, needsPerson: poolStatus.needsPerson && blocker },
+  };
 }
 
 function doubtAbout({ doubt, labels }: LeasedPool, nodes: readonly Node[]): Doubt | undefined {
-  if (doubt !== undefined) return { detail: doubt, help: 'check that its program is running, and upgrade it and kubectl inplace' };
+  if (doubt !== undefined)
+    return {
+      detail: doubt,
+      help: 'check that its program is running, and upgrade it and kubectl inplace',
+    };
   const isGardeners = ({ metadata: { labels: has = {} } = {} }: Node): boolean =>
     marks.pool in has && Object.entries(labels).every(([key, value]) => has[key] === value);
   const left = nodes.filter(isGardeners).map(nameOf);
   const help = 'choose labels that match only nodes without a Machine';
-  return left.length === 0 ? undefined : { detail: `Gardener updates ${listed(left)}, so the pool is never complete`, help };
+  return left.length === 0
+    ? undefined
+    : { detail: `Gardener updates ${listed(left)}, so the pool is never complete`, help };
 }

@@ -31,15 +31,28 @@ const web =
   ({ client }) =>
     client.create(resources.deployments, {
       metadata: { namespace, name: 'web' },
-      spec: { replicas, selector: { matchLabels: labels }, template: { metadata: { labels, ...metadata }, spec: { containers, ...spec } } },
+      spec: {
+        replicas,
+        selector: { matchLabels: labels },
+        template: { metadata: { labels, ...metadata }, spec: { containers, ...spec } },
+      },
     });
 
 const budget =
   (spec: PodDisruptionBudget['spec'], name = 'web'): Step =>
   ({ client }) =>
-    client.create(resources.podDisruptionBudgets, { metadata: { namespace, name }, spec: { selector: { matchLabels: labels }, ...spec } });
+    client.create(resources.podDisruptionBudgets, {
+      metadata: { namespace, name },
+      spec: { selector: { matchLabels: labels }, ...spec },
+    });
 
-const database = { apiVersion: 'example.com/v1', kind: 'Database', name: 'db', uid: 'db', controller: true };
+const database = {
+  apiVersion: 'example.com/v1',
+  kind: 'Database',
+  name: 'db',
+  uid: 'db',
+  controller: true,
+};
 
 /** One pod on each node. */
 const podsOf =
@@ -60,29 +73,47 @@ const smallSpare: Step = (world) => {
 
 const replicaWithoutRoom: Step = ({ client, full }) => {
   full.add(drained);
-  return client.patch(resources.deployments, { namespace, name: 'web' }, { type: 'merge', body: { spec: { replicas: 2 } } });
+  return client.patch(
+    resources.deployments,
+    { namespace, name: 'web' },
+    { type: 'merge', body: { spec: { replicas: 2 } } },
+  );
 };
 
 const unreadyOn =
   (node: string): Step =>
   (world) =>
-    world.setUnready(world.pods().flatMap((pod) => (pod.spec?.nodeName === node ? nameOf(pod) : [])));
+    world.setUnready(
+      world.pods().flatMap((pod) => (pod.spec?.nodeName === node ? nameOf(pod) : [])),
+    );
 
 const evictionsFail =
   (code: number, message: string, more: object = {}): Step =>
   ({ cluster }) =>
-    cluster.faults.add({ match: { subresource: 'eviction' }, effect: { type: 'error', code, message, ...more } });
+    cluster.faults.add({
+      match: { subresource: 'eviction' },
+      effect: { type: 'error', code, message, ...more },
+    });
 
-const denial = evictionsFail(400, 'admission webhook "guard.example.com" denied the request: not now');
+const denial = evictionsFail(
+  400,
+  'admission webhook "guard.example.com" denied the request: not now',
+);
 
 const localVolume: Step = ({ cluster }) => {
   const matchExpressions = [{ key: 'kubernetes.io/hostname', operator: 'In', values: [drained] }];
-  const spec = { claimRef: { namespace, name: 'data' }, nodeAffinity: { required: { nodeSelectorTerms: [{ matchExpressions }] } } };
+  const spec = {
+    claimRef: { namespace, name: 'data' },
+    nodeAffinity: { required: { nodeSelectorTerms: [{ matchExpressions }] } },
+  };
   cluster.store.put(resources.persistentVolumes, { metadata: { name: 'data' }, spec });
 };
 
 const volumeInUse: Step = ({ cluster, node }) =>
-  cluster.store.put(resources.nodes, { ...node(), status: { ...node().status, volumesInUse: ['kubernetes.io/csi/disk^1'] } });
+  cluster.store.put(resources.nodes, {
+    ...node(),
+    status: { ...node().status, volumesInUse: ['kubernetes.io/csi/disk^1'] },
+  });
 
 const losesContact: Step = ({ cluster, node, stopKubelet }) => {
   stopKubelet();
@@ -91,11 +122,15 @@ const losesContact: Step = ({ cluster, node, stopKubelet }) => {
 };
 
 const onFastDisk = { nodeSelector: { disk: 'fast' } };
-const withData = { ...onFastDisk, volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] };
+const withData = {
+  ...onFastDisk,
+  volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }],
+};
 
 const canceled = {
   policy: { drainTimeout: '1m', onDrainTimeout: 'give-back' },
-  during: ({ until, node }: World) => until(() => node().metadata?.annotations?.[marks.drainRefused] !== undefined, 30),
+  during: ({ until, node }: World) =>
+    until(() => node().metadata?.annotations?.[marks.drainRefused] !== undefined, 30),
 } as const;
 
 const impossible = { code: 'IMPOSSIBLE_BUDGET', finding: 'IMPOSSIBLE_BUDGET' } as const;
@@ -103,7 +138,11 @@ const usedUp = { code: 'BUDGET_USED_UP', finding: 'BUDGET_USED_UP' } as const;
 const usedUpForGood = { code: 'BUDGET_USED_UP', finding: 'IMPOSSIBLE_BUDGET' } as const;
 const neverStarts = { code: 'DRAIN_IMPOSSIBLE', finding: 'IMPOSSIBLE_BUDGET' } as const;
 
-const closed = (replicas: number, spec: PodDisruptionBudget['spec'], ...ways: Obstacle['ways']): Obstacle => ({
+const closed = (
+  replicas: number,
+  spec: PodDisruptionBudget['spec'],
+  ...ways: Obstacle['ways']
+): Obstacle => ({
   title: `${JSON.stringify(spec)} with ${replicas} replicas`,
   ...impossible,
   before: [spare, web(replicas), budget(spec)],
@@ -223,11 +262,20 @@ export const obstacles: readonly Obstacle[] = [
     before: [spare, web(1, { nodeName: drained })],
     ways: [['removeNodeName'], ['tolerateCordon']],
   },
-  { title: 'a webhook that denies evictions', code: 'EVICTION_BLOCKED', before: [web(1), spare, denial], ways: [['repairWebhook']] },
+  {
+    title: 'a webhook that denies evictions',
+    code: 'EVICTION_BLOCKED',
+    before: [web(1), spare, denial],
+    ways: [['repairWebhook']],
+  },
   {
     title: 'a webhook that is down',
     code: 'EVICTION_ERROR',
-    before: [web(1), spare, evictionsFail(500, 'failed calling webhook "guard.example.com": connection refused')],
+    before: [
+      web(1),
+      spare,
+      evictionsFail(500, 'failed calling webhook "guard.example.com": connection refused'),
+    ],
     ways: [['repairWebhook']],
   },
   {
@@ -252,10 +300,18 @@ export const obstacles: readonly Obstacle[] = [
   {
     title: 'a pod that asks not to be disturbed',
     code: 'HELD_BY_POD',
-    before: [web(1, {}, { annotations: { 'inplace.gardener.cloud/do-not-disturb': 'true' } }), spare],
+    before: [
+      web(1, {}, { annotations: { 'inplace.gardener.cloud/do-not-disturb': 'true' } }),
+      spare,
+    ],
     ways: [['removeMark']],
   },
-  { title: 'a volume that stays in use', code: 'VOLUMES', before: [spare, volumeInUse], ways: [['repairDriver']] },
+  {
+    title: 'a volume that stays in use',
+    code: 'VOLUMES',
+    before: [spare, volumeInUse],
+    ways: [['repairDriver']],
+  },
   {
     title: 'a node that stops responding',
     code: 'NODE_UNREACHABLE',

@@ -4,7 +4,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type InPlacePool, marks, type Node, type Pod, resources } from '@gardener-inplace/api';
 import { runInPlacePools } from '@gardener-inplace/controller';
-import { createKubeClient, type KubeClient, KubeError, silentLogger, sleep } from '@gardener-inplace/kube-runtime';
+import {
+  createKubeClient,
+  type KubeClient,
+  KubeError,
+  silentLogger,
+  sleep,
+} from '@gardener-inplace/kube-runtime';
 import { assignmentOf } from '@gardener-inplace/node-state/agent';
 import type { PoolPolicy } from '@gardener-inplace/rollout';
 import * as simulation from '@gardener-inplace/simulation';
@@ -19,7 +25,11 @@ export const namespace = 'shop';
 export type World = Awaited<ReturnType<typeof startWorld>>;
 
 export async function startWorld() {
-  const time = simulation.createVirtualTime({ now: Date.parse('2026-12-01T08:00:00Z'), quietMilliseconds: 1, stepMilliseconds: 5000 });
+  const time = simulation.createVirtualTime({
+    now: Date.parse('2026-12-01T08:00:00Z'),
+    quietMilliseconds: 1,
+    stepMilliseconds: 5000,
+  });
   const { clock } = time;
   const now = () => new Date(clock.now());
   const cluster = await startTestCluster({ now });
@@ -37,21 +47,34 @@ export async function startWorld() {
   const full = new Set<string>();
   // The simulated scheduler reads no requests.
   const bind: KubeClient['bind'] = (...call) =>
-    full.has(call[1]) ? Promise.reject(new KubeError({ code: 409, reason: 'Conflict', message: 'no room' })) : client.bind(...call);
+    full.has(call[1])
+      ? Promise.reject(new KubeError({ code: 409, reason: 'Conflict', message: 'no room' }))
+      : client.bind(...call);
   // If pods came back in no time, their evictions would never let the clock advance. They are back before the old ones have stopped.
-  const create: KubeClient['create'] = (...call) => sleep(clock, 10_000, signal).then(() => client.create(...call));
-  const kubelets = simulation.startKubelets({ ...options, leases: 'none', podStopMilliseconds: 20_000 }, signal);
+  const create: KubeClient['create'] = (...call) =>
+    sleep(clock, 10_000, signal).then(() => client.create(...call));
+  const kubelets = simulation.startKubelets(
+    { ...options, leases: 'none', podStopMilliseconds: 20_000 },
+    signal,
+  );
   const running: Promise<unknown>[] = [
     kubelets.stopped,
-    simulation.startAgents({ ...options, hosts: (name) => hosts.get(name), update: () => ({ osImage: newImage }) }, signal).stopped,
-    simulation.startScheduler({ ...options, client: { ...client, bind }, features: { version: '1.36.2' } }, signal).stopped,
+    simulation.startAgents(
+      { ...options, hosts: (name) => hosts.get(name), update: () => ({ osImage: newImage }) },
+      signal,
+    ).stopped,
+    simulation.startScheduler(
+      { ...options, client: { ...client, bind }, features: { version: '1.36.2' } },
+      signal,
+    ).stopped,
     simulation.startWorkloads({ ...options, client: { ...client, create } }, signal).stopped,
     runInPlacePools({ ...options, namespace: 'inplace' }, signal, signal),
   ];
 
   const node = (name = drained) => cluster.store.get(resources.nodes, { name }) as Node;
   const pods = () => cluster.store.list(resources.pods) as unknown as readonly Pod[];
-  const until = (condition: () => boolean, minutes: number) => time.runUntil(condition, { limitMilliseconds: minutes * minute });
+  const until = (condition: () => boolean, minutes: number) =>
+    time.runUntil(condition, { limitMilliseconds: minutes * minute });
 
   async function pass(minutes: number): Promise<void> {
     let isOver = false;
@@ -67,13 +90,21 @@ export async function startWorld() {
       podBehavior: ({ metadata }) => (unready.has(metadata?.name ?? '') ? 'unready' : 'healthy'),
     });
     hosts.set(name, host);
-    kubelets.join({ metadata: { name, labels: { 'kubernetes.io/hostname': name, ...labels } } }, host);
+    kubelets.join(
+      { metadata: { name, labels: { 'kubernetes.io/hostname': name, ...labels } } },
+      host,
+    );
   }
 
   /** The simulated agents know no InPlacePool, so this answers for them. */
   async function report(): Promise<void> {
     const pools = cluster.store.list(resources.inPlacePools) as unknown as readonly InPlacePool[];
-    const answer = { revision: assignmentOf(node(), pools).revision, state: 'outdated', agentLevel: 5, at: now() };
+    const answer = {
+      revision: assignmentOf(node(), pools).revision,
+      state: 'outdated',
+      agentLevel: 5,
+      at: now(),
+    };
     const body = { metadata: { annotations: { [marks.hostReport]: JSON.stringify(answer) } } };
     await client.patch(resources.nodes, { name: drained }, { type: 'merge', body });
   }
@@ -103,7 +134,10 @@ export async function startWorld() {
     },
     isUpdated: (): boolean => node().status?.nodeInfo?.osImage === newImage,
     async inplace(line: string): Promise<string> {
-      const { stdout, stderr } = await runCommand(line.split(' '), { now, env: { KUBECONFIG: kubeconfig } });
+      const { stdout, stderr } = await runCommand(line.split(' '), {
+        now,
+        env: { KUBECONFIG: kubeconfig },
+      });
       return stdout + stderr;
     },
     async stop(): Promise<void> {

@@ -11,7 +11,10 @@ const text: Kind = { is: isText, name: 'a string' };
 const truth: Kind = { is: (value) => typeof value === 'boolean', name: 'true or false' };
 const isTexts = (value: unknown): boolean => Array.isArray(value) && value.every(isText);
 const texts: Kind = { is: isTexts, name: 'a list of strings' };
-const listsByName: Kind = { is: (value) => isRecord(value) && Object.values(value).every(isTexts), name: 'a map of string lists' };
+const listsByName: Kind = {
+  is: (value) => isRecord(value) && Object.values(value).every(isTexts),
+  name: 'a map of string lists',
+};
 const object: Kind = { is: isRecord, name: 'an object' };
 
 const clusterFields: Readonly<Record<string, Kind>> = {
@@ -22,7 +25,10 @@ const clusterFields: Readonly<Record<string, Kind>> = {
   'tls-server-name': text,
   'proxy-url': text,
   'disable-compression': truth,
-  extensions: { is: (value) => Array.isArray(value) && value.every(isRecord), name: 'a list of objects' },
+  extensions: {
+    is: (value) => Array.isArray(value) && value.every(isRecord),
+    name: 'a list of objects',
+  },
 };
 
 const userFields: Readonly<Record<string, Kind>> = {
@@ -49,7 +55,10 @@ const pluginFields: Readonly<Record<string, Kind>> = {
   apiVersion: text,
   command: text,
   args: texts,
-  env: { is: (value) => Array.isArray(value) && value.every(isVariable), name: 'a list of names and values' },
+  env: {
+    is: (value) => Array.isArray(value) && value.every(isVariable),
+    name: 'a list of names and values',
+  },
   provideClusterInfo: truth,
   interactiveMode: {
     is: (value) => value === 'Never' || value === 'IfAvailable' || value === 'Always',
@@ -63,18 +72,34 @@ const check = (what: string, entry: object, fields: Readonly<Record<string, Kind
   for (const [field, value] of Object.entries(entry)) {
     const kind = Object.hasOwn(fields, field) ? fields[field] : undefined;
     if (kind === undefined || value === undefined || value === null || kind.is(value)) continue;
-    throw new KubeError({ code: 0, reason: 'ClientConfiguration', message: `${field} of the kubeconfig's ${what} is not ${kind.name}` });
+    throw new KubeError({
+      code: 0,
+      reason: 'ClientConfiguration',
+      message: `${field} of the kubeconfig's ${what} is not ${kind.name}`,
+    });
   }
 };
 
 /** Rejects a context, cluster or user with a field of the wrong type, which would otherwise fail every request or silently drop a credential. */
-export const checkTarget = ({ context, cluster, user }: Readonly<Record<'context' | 'cluster' | 'user', object>>): void => {
+export const checkTarget = ({
+  context,
+  cluster,
+  user,
+}: Readonly<Record<'context' | 'cluster' | 'user', object>>): void => {
   check('context', context, { namespace: text });
   check('cluster', cluster, clusterFields);
   check('user', user, userFields);
   const given = user as Readonly<Record<string, object | string | undefined>>;
-  const [stray] = given['as'] ? [] : ['as-uid', 'as-groups', 'as-user-extra'].filter((field) => Object.keys(given[field] ?? {}).length > 0);
+  const [stray] = given['as']
+    ? []
+    : ['as-uid', 'as-groups', 'as-user-extra'].filter(
+        (field) => Object.keys(given[field] ?? {}).length > 0,
+      );
   if (stray !== undefined)
-    throw new KubeError({ code: 0, reason: 'ClientConfiguration', message: `${stray} of the kubeconfig's user needs the field "as"` });
+    throw new KubeError({
+      code: 0,
+      reason: 'ClientConfiguration',
+      message: `${stray} of the kubeconfig's user needs the field "as"`,
+    });
   check('exec', (user as { readonly exec?: object | null }).exec ?? {}, pluginFields);
 };

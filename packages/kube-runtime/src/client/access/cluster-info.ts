@@ -18,14 +18,18 @@ export interface ClusterInfo {
 }
 
 /** A cluster as a kubeconfig describes it. */
-export type DescribedCluster = { readonly [Field in keyof KubeconfigCluster]: KubeconfigCluster[Field] | undefined };
+export type DescribedCluster = {
+  readonly [Field in keyof KubeconfigCluster]: KubeconfigCluster[Field] | undefined;
+};
 
 /** Read again for every run of a plugin, since the authority's file may have been renewed. */
 export const clusterInfoOf = async (cluster: DescribedCluster): Promise<ClusterInfo> => ({
   server: cluster.server,
   'tls-server-name': cluster['tls-server-name'],
   'insecure-skip-tls-verify': cluster['insecure-skip-tls-verify'],
-  'certificate-authority-data': ifItFits(cluster['certificate-authority-data'] ?? (await base64Of(cluster['certificate-authority']))),
+  'certificate-authority-data': ifItFits(
+    cluster['certificate-authority-data'] ?? (await base64Of(cluster['certificate-authority'])),
+  ),
   'proxy-url': cluster['proxy-url'],
   'disable-compression': cluster['disable-compression'],
   config: cluster.extensions?.find(({ name }) => name === extensionName)?.extension,
@@ -33,7 +37,8 @@ export const clusterInfoOf = async (cluster: DescribedCluster): Promise<ClusterI
 
 /** Linux starts no program with an environment variable over 128 KiB, and the CA bundle of a whole system is larger. */
 const maxAuthorityLength = 120 * 1024;
-const ifItFits = (data: string | undefined): string | undefined => ((data?.length ?? 0) > maxAuthorityLength ? undefined : data);
+const ifItFits = (data: string | undefined): string | undefined =>
+  (data?.length ?? 0) > maxAuthorityLength ? undefined : data;
 
 // A file that can't be read fails the request itself, with a message that names it.
 const base64Of = async (path: string | undefined): Promise<string | undefined> =>

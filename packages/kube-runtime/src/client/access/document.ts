@@ -3,7 +3,9 @@ import { kubeconfigYaml } from '../../yaml/values.js';
 
 /** Windows PowerShell writes redirected output as UTF-16 with a byte order mark. */
 export const decodeText = (bytes: Uint8Array): string =>
-  new TextDecoder(bytes[0] === 0xff ? 'utf-16le' : bytes[0] === 0xfe ? 'utf-16be' : 'utf-8').decode(bytes);
+  new TextDecoder(bytes[0] === 0xff ? 'utf-16le' : bytes[0] === 0xfe ? 'utf-16be' : 'utf-8').decode(
+    bytes,
+  );
 
 /**
  * A kubeconfig or a login plugin's answer, YAML or JSON. kubectl stops reading after the first document, so what follows may be anything.

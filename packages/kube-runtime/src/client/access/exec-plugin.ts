@@ -41,15 +41,24 @@ const longestOutput = 1024 * 1024;
 
 /** Whether a user may be logging in, for example in a browser. If so, there is no time limit. */
 export const isAttended = ({ interactiveMode }: ExecPlugin): boolean =>
-  interactiveMode !== 'Never' && [process.stdin, process.stdout, process.stderr].some(({ isTTY }) => isTTY === true);
+  interactiveMode !== 'Never' &&
+  [process.stdin, process.stdout, process.stderr].some(({ isTTY }) => isTTY === true);
 
 /** Adds what a plugin returned to the credentials of a request. */
-export const withExecCredential = ({ headers, tls }: Credentials, { token, certificate, key }: ExecCredential = {}): Credentials => ({
+export const withExecCredential = (
+  { headers, tls }: Credentials,
+  { token, certificate, key }: ExecCredential = {},
+): Credentials => ({
   headers: { ...headers, ...(token !== undefined && { Authorization: `Bearer ${token}` }) },
-  tls: { ...tls, ...(certificate !== undefined && { cert: certificate }), ...(key !== undefined && { key }) },
+  tls: {
+    ...tls,
+    ...(certificate !== undefined && { cert: certificate }),
+    ...(key !== undefined && { key }),
+  },
 });
 
-const failed = (message: string): KubeError => new KubeError({ code: 0, reason: 'ClientCredentials', message });
+const failed = (message: string): KubeError =>
+  new KubeError({ code: 0, reason: 'ClientCredentials', message });
 
 /**
  * Runs a credential plugin when its last answer is about to expire or was rejected, and never twice at once. Its output stays out of
@@ -67,7 +76,13 @@ export const createExecCredentialSource = (
   let running: Promise<ExecCredential> | undefined;
   let stopping = new AbortController();
   const start = async (signal: AbortSignal): Promise<string> =>
-    run(plugin, plugin.provideClusterInfo === true ? await cluster() : undefined, environment, clock, signal);
+    run(
+      plugin,
+      plugin.provideClusterInfo === true ? await cluster() : undefined,
+      environment,
+      clock,
+      signal,
+    );
   const renew = async (): Promise<ExecCredential> => {
     const { signal } = stopping;
     const attempt = async () => read(await start(signal), plugin.command ?? '');
@@ -82,7 +97,11 @@ export const createExecCredentialSource = (
   return {
     credential: ({ rejected }) => {
       if (running !== undefined) return running;
-      if (current !== undefined && !rejected && clock.now() < current.expires - expiryMarginMilliseconds)
+      if (
+        current !== undefined &&
+        !rejected &&
+        clock.now() < current.expires - expiryMarginMilliseconds
+      )
         return Promise.resolve(current.credential);
       const mine = renew().finally(() => {
         if (running === mine) running = undefined;
@@ -98,15 +117,29 @@ export const createExecCredentialSource = (
   };
 };
 
-const read = (output: string, command: string): { readonly credential: ExecCredential; readonly expires: number } => {
-  let status: { token?: unknown; clientCertificateData?: unknown; clientKeyData?: unknown; expirationTimestamp?: unknown } | undefined;
+const read = (
+  output: string,
+  command: string,
+): { readonly credential: ExecCredential; readonly expires: number } => {
+  let status:
+    | {
+        token?: unknown;
+        clientCertificateData?: unknown;
+        clientKeyData?: unknown;
+        expirationTimestamp?: unknown;
+      }
+    | undefined;
   try {
     status = (firstDocument(output) as { status?: typeof status } | null | undefined)?.status;
   } catch {
     throw failed(`the credential plugin ${command} returned neither JSON nor YAML`);
   }
   const text = (value: unknown) => (typeof value === 'string' && value !== '' ? value : undefined);
-  const [token, certificate, key] = [text(status?.token), text(status?.clientCertificateData), text(status?.clientKeyData)];
+  const [token, certificate, key] = [
+    text(status?.token),
+    text(status?.clientCertificateData),
+    text(status?.clientKeyData),
+  ];
   if (token === undefined && (certificate === undefined || key === undefined))
     throw failed(`the credential plugin ${command} returned no credential`);
   const expires = Date.parse(text(status?.expirationTimestamp) ?? '');
@@ -128,12 +161,24 @@ const run = (
   signal: AbortSignal,
 ): Promise<string> =>
   new Promise((resolve, reject) => {
-    const { command, args, env, apiVersion = 'client.authentication.k8s.io/v1', interactiveMode, installHint } = plugin;
-    if (command === undefined || command === '') return reject(failed('the kubeconfig has no command for its credential plugin'));
+    const {
+      command,
+      args,
+      env,
+      apiVersion = 'client.authentication.k8s.io/v1',
+      interactiveMode,
+      installHint,
+    } = plugin;
+    if (command === undefined || command === '')
+      return reject(failed('the kubeconfig has no command for its credential plugin'));
     if (signal.aborted) return reject(failed(`the credential plugin ${command} was stopped`));
     const interactive = interactiveMode !== 'Never' && process.stdin.isTTY === true;
     if (interactiveMode === 'Always' && !interactive)
-      return reject(failed(`the credential plugin ${command} is interactive: run the command in a terminal without redirecting its input`));
+      return reject(
+        failed(
+          `the credential plugin ${command} is interactive: run the command in a terminal without redirecting its input`,
+        ),
+      );
     const spec = { interactive, ...(cluster !== undefined && { cluster }) };
     const child = spawn(command, [...(args ?? [])], {
       env: {
@@ -145,7 +190,9 @@ const run = (
       stdio: [interactive ? 'inherit' : 'ignore', 'pipe', 'inherit'],
     });
     // Not spawn's own timeout: its timer outlives a child that never started.
-    const limit = isAttended(plugin) ? undefined : clock.startTimer(runLimitMilliseconds, () => end('did not answer in time'));
+    const limit = isAttended(plugin)
+      ? undefined
+      : clock.startTimer(runLimitMilliseconds, () => end('did not answer in time'));
     const stopListening = onAbort(signal, () => end('was stopped'));
     const release = () => {
       limit?.cancel();
@@ -169,7 +216,11 @@ const run = (
     child.on('error', (failure) => {
       release();
       const hint = installHint === undefined || installHint === '' ? '' : `. ${installHint}`;
-      reject(failed(`the credential plugin ${command} did not start: ${(failure as { code?: string }).code ?? 'unknown'}${hint}`));
+      reject(
+        failed(
+          `the credential plugin ${command} did not start: ${(failure as { code?: string }).code ?? 'unknown'}${hint}`,
+        ),
+      );
     });
     child.on('close', (code, signal) => {
       release();

@@ -15,7 +15,13 @@ export const inClusterServer = async (
     () => true,
     () => false,
   );
-  return exists ? { url: `https://${host.includes(':') ? `[${host}]` : host}:${port}`, tokenFile, caFile: `${folder}/ca.crt` } : undefined;
+  return exists
+    ? {
+        url: `https://${host.includes(':') ? `[${host}]` : host}:${port}`,
+        tokenFile,
+        caFile: `${folder}/ca.crt`,
+      }
+    : undefined;
 };
 
 /** The namespace the pod runs in. Undefined outside a pod. */

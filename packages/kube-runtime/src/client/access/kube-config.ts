@@ -2,7 +2,12 @@ import { KubeError } from '../error.js';
 import type { Environment } from '../proxy/choose-proxy.js';
 import type { Access, Credentials, TlsFacts } from './access.js';
 import { clusterInfoOf, type DescribedCluster } from './cluster-info.js';
-import { createExecCredentialSource, type ExecPlugin, isAttended, withExecCredential } from './exec-plugin.js';
+import {
+  createExecCredentialSource,
+  type ExecPlugin,
+  isAttended,
+  withExecCredential,
+} from './exec-plugin.js';
 import { serverUrl } from './server.js';
 
 /** The part of a `KubeConfig` of `@kubernetes/client-node` that this package uses. It is the same in 1.x and 2.x. */
@@ -36,7 +41,10 @@ const basic = (auth: string | undefined): Credentials['headers'] =>
 
 /** Is this an object that applies a kubeconfig's credentials? */
 export const isKubeConfigShape = (value: unknown): value is KubeConfigShape =>
-  typeof value === 'object' && value !== null && 'applyToHTTPSOptions' in value && 'getCurrentCluster' in value;
+  typeof value === 'object' &&
+  value !== null &&
+  'applyToHTTPSOptions' in value &&
+  'getCurrentCluster' in value;
 
 /**
  * Access through a `KubeConfig`. It is asked before every request, calls at the same time sharing one answer. Its agents are thrown
@@ -45,16 +53,28 @@ export const isKubeConfigShape = (value: unknown): value is KubeConfigShape =>
  */
 export const accessThroughKubeConfig = (config: KubeConfigShape, env: Environment): Access => {
   const cluster = config.getCurrentCluster();
-  if (cluster === null) throw new KubeError({ code: 0, reason: 'ClientConfiguration', message: 'the KubeConfig has no current cluster' });
+  if (cluster === null)
+    throw new KubeError({
+      code: 0,
+      reason: 'ClientConfiguration',
+      message: 'the KubeConfig has no current cluster',
+    });
   const plugin = (config.getCurrentUser()?.exec ?? undefined) as ExecPlugin | undefined;
-  const exec = plugin && createExecCredentialSource(plugin, () => clusterInfoOf(keptOf(cluster)), env);
+  const exec =
+    plugin && createExecCredentialSource(plugin, () => clusterInfoOf(keptOf(cluster)), env);
   const source = exec === undefined ? config : withoutExec(config);
   let running: Promise<Credentials> | undefined;
 
   const apply = async (rejected: boolean): Promise<Credentials> => {
     const applied: Applied = { headers: {} };
-    const [credential] = await Promise.all([exec?.credential({ rejected }), source.applyToHTTPSOptions(applied)]);
-    return withExecCredential({ headers: { ...applied.headers, ...basic(applied.auth) }, tls: tlsOf(applied) }, credential);
+    const [credential] = await Promise.all([
+      exec?.credential({ rejected }),
+      source.applyToHTTPSOptions(applied),
+    ]);
+    return withExecCredential(
+      { headers: { ...applied.headers, ...basic(applied.auth) }, tls: tlsOf(applied) },
+      credential,
+    );
   };
 
   return {
@@ -80,7 +100,10 @@ export const accessThroughKubeConfig = (config: KubeConfigShape, env: Environmen
  * Access that only adds the token or certificate of an auth provider. This is the one place that loads `@kubernetes/client-node`: importing it takes
  * longer than most programs' first request.
  */
-export const accessThroughProvider = async (provider: unknown, env: Environment): Promise<Access> => {
+export const accessThroughProvider = async (
+  provider: unknown,
+  env: Environment,
+): Promise<Access> => {
   const { KubeConfig } = await import('@kubernetes/client-node');
   const config = new KubeConfig();
   config.loadFromClusterAndUser(
@@ -92,11 +115,15 @@ export const accessThroughProvider = async (provider: unknown, env: Environment)
 
 /** The same config, except that the user has no plugin. */
 const withoutExec = (config: KubeConfigShape): KubeConfigShape =>
-  Object.create(config, { getCurrentUser: { value: () => ({ ...config.getCurrentUser(), exec: undefined }) } }) as KubeConfigShape;
+  Object.create(config, {
+    getCurrentUser: { value: () => ({ ...config.getCurrentUser(), exec: undefined }) },
+  }) as KubeConfigShape;
 
 /** What the library keeps of a kubeconfig's cluster, under the kubeconfig's own names. */
 const keptOf = (cluster: object): DescribedCluster => {
-  const { server, caData, caFile, skipTLSVerify, tlsServerName, proxyUrl } = cluster as Readonly<Record<string, never>>;
+  const { server, caData, caFile, skipTLSVerify, tlsServerName, proxyUrl } = cluster as Readonly<
+    Record<string, never>
+  >;
   return {
     server,
     'certificate-authority-data': caData,

@@ -10,7 +10,8 @@ import { type KubeconfigTarget, loadKubeconfigs, targetOf } from './kubeconfig.j
 export const kubeconfigPaths = (named: string | undefined, env: Environment): readonly string[] => {
   // A file that is named after a context of EKS has colons in its name.
   if (named !== undefined) return existsSync(named) ? [named] : named.split(delimiter);
-  const { KUBECONFIG: paths, HOME: home } = (env['KUBECONFIG'] ?? env['HOME']) === undefined ? process.env : env;
+  const { KUBECONFIG: paths, HOME: home } =
+    (env['KUBECONFIG'] ?? env['HOME']) === undefined ? process.env : env;
   // Set and empty counts as not set, as for kubectl.
   return paths ? paths.split(delimiter) : [join(home || homedir(), '.kube', 'config')];
 };
@@ -53,7 +54,12 @@ export const accessThroughFiles = async (
     const config = await loadKubeconfigs(paths);
     const next = config && targetOf(config, context);
     // An unchanged user keeps the credential that its plugin returned.
-    if (next === undefined || next.cluster.server !== target.cluster.server || JSON.stringify(next) === JSON.stringify(target)) return;
+    if (
+      next === undefined ||
+      next.cluster.server !== target.cluster.server ||
+      JSON.stringify(next) === JSON.stringify(target)
+    )
+      return;
     [current, target] = [await open(next), next];
   };
   let renewing: Promise<void> = Promise.resolve();
@@ -85,6 +91,12 @@ export const readKubeconfigContexts = async ({
   readonly env?: Readonly<Record<string, string | undefined>> | undefined;
 } = {}): Promise<{ readonly current: string | undefined; readonly names: readonly string[] }> => {
   const paths = kubeconfigPaths(kubeconfig, env);
-  const config = (await fingerprintOf(paths)) === undefined ? undefined : await loadKubeconfigs(paths).catch(() => undefined);
-  return { current: config?.['current-context'], names: [...(config?.contexts.keys() ?? [])].filter((name) => name !== '').toSorted() };
+  const config =
+    (await fingerprintOf(paths)) === undefined
+      ? undefined
+      : await loadKubeconfigs(paths).catch(() => undefined);
+  return {
+    current: config?.['current-context'],
+    names: [...(config?.contexts.keys() ?? [])].filter((name) => name !== '').toSorted(),
+  };
 };

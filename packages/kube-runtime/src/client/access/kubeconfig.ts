@@ -55,11 +55,13 @@ export interface KubeconfigTarget {
   readonly user: KubeconfigUser;
 }
 
-const unusable = (message: string): KubeError => new KubeError({ code: 0, reason: 'ClientConfiguration', message });
+const unusable = (message: string): KubeError =>
+  new KubeError({ code: 0, reason: 'ClientConfiguration', message });
 
 type Fields = Readonly<Record<string, unknown>>;
 
-const isByte = (value: unknown): value is number => typeof value === 'number' && value === (value & 255);
+const isByte = (value: unknown): value is number =>
+  typeof value === 'number' && value === (value & 255);
 
 /** Go reads null as an empty value: a field is then absent, and an argument is the empty string. Data may be a list of bytes. */
 const asInGo = (value: unknown, field: string): unknown => {
@@ -73,7 +75,9 @@ const asInGo = (value: unknown, field: string): unknown => {
 /** Empty fields count as absent, as in kubectl. */
 const withoutEmpty = (fields: Fields): Fields =>
   Object.fromEntries(
-    Object.entries(fields).flatMap(([field, value]) => (value === null || value === '' ? [] : [[field, asInGo(value, field)]])),
+    Object.entries(fields).flatMap(([field, value]) =>
+      value === null || value === '' ? [] : [[field, asInGo(value, field)]],
+    ),
   );
 
 /** `[{name, cluster: {…}}]` as a map; of two entries with one name the first counts. A missing name is the empty one. */
@@ -81,7 +85,8 @@ const named = <T>(list: unknown, key: string): ReadonlyMap<string, T> => {
   const entries = new Map<string, T>();
   for (const entry of Array.isArray(list) ? list.filter(isRecord) : []) {
     const name = entry['name'] ?? '';
-    if (typeof name === 'string' && !entries.has(name)) entries.set(name, withoutEmpty(isRecord(entry[key]) ? entry[key] : {}) as T);
+    if (typeof name === 'string' && !entries.has(name))
+      entries.set(name, withoutEmpty(isRecord(entry[key]) ? entry[key] : {}) as T);
   }
   return entries;
 };
@@ -89,18 +94,32 @@ const named = <T>(list: unknown, key: string): ReadonlyMap<string, T> => {
 const withAbsolutePaths = <T extends object>(entry: T, directory: string | undefined): T => {
   if (directory === undefined) return entry;
   const absolute = (name: string, value: unknown) =>
-    pathFields.has(name) && typeof value === 'string' && value !== '' && !isAbsolute(value) ? join(directory, value) : value;
-  return Object.fromEntries(Object.entries(entry).map(([name, value]) => [name, absolute(name, value)])) as T;
+    pathFields.has(name) && typeof value === 'string' && value !== '' && !isAbsolute(value)
+      ? join(directory, value)
+      : value;
+  return Object.fromEntries(
+    Object.entries(entry).map(([name, value]) => [name, absolute(name, value)]),
+  ) as T;
 };
-const pathFields = new Set(['certificate-authority', 'client-certificate', 'client-key', 'tokenFile']);
+const pathFields = new Set([
+  'certificate-authority',
+  'client-certificate',
+  'client-key',
+  'tokenFile',
+]);
 
-const mapValues = <T, R>(map: ReadonlyMap<string, T>, change: (value: T) => R): ReadonlyMap<string, R> =>
-  new Map([...map].map(([name, value]) => [name, change(value)]));
+const mapValues = <T, R>(
+  map: ReadonlyMap<string, T>,
+  change: (value: T) => R,
+): ReadonlyMap<string, R> => new Map([...map].map(([name, value]) => [name, change(value)]));
 
 /** A plugin written with a relative path lies beside the kubeconfig; a bare name is searched for in PATH. */
 const withPluginPath = (user: KubeconfigUser, directory: string | undefined): KubeconfigUser => {
   const command = user.exec?.command;
-  return directory === undefined || typeof command !== 'string' || !command.includes('/') || isAbsolute(command)
+  return directory === undefined ||
+    typeof command !== 'string' ||
+    !command.includes('/') ||
+    isAbsolute(command)
     ? user
     : { ...user, exec: { ...user.exec, command: join(directory, command) } };
 };
@@ -111,7 +130,9 @@ export const parseKubeconfig = (text: string, directory?: string): Kubeconfig =>
   const current = document['current-context'];
   return {
     ...(typeof current === 'string' && current !== '' && { 'current-context': current }),
-    clusters: mapValues(named<KubeconfigCluster>(document['clusters'], 'cluster'), (cluster) => withAbsolutePaths(cluster, directory)),
+    clusters: mapValues(named<KubeconfigCluster>(document['clusters'], 'cluster'), (cluster) =>
+      withAbsolutePaths(cluster, directory),
+    ),
     users: mapValues(named<KubeconfigUser>(document['users'], 'user'), (user) =>
       withPluginPath(withAbsolutePaths(user, directory), directory),
     ),
@@ -136,7 +157,9 @@ const parseYaml = (text: string): Fields => {
 const mergeKubeconfigs = (configs: readonly Kubeconfig[]): Kubeconfig => {
   const firstWins = <T>(maps: readonly ReadonlyMap<string, T>[]): ReadonlyMap<string, T> =>
     new Map(maps.toReversed().flatMap((map) => [...map]));
-  const current = configs.map((config) => config['current-context']).find((context) => context !== undefined);
+  const current = configs
+    .map((config) => config['current-context'])
+    .find((context) => context !== undefined);
   return {
     ...(current !== undefined && { 'current-context': current }),
     clusters: firstWins(configs.map(({ clusters }) => clusters)),
@@ -146,7 +169,9 @@ const mergeKubeconfigs = (configs: readonly Kubeconfig[]): Kubeconfig => {
 };
 
 /** Reads and joins files; a missing one is ignored, an unreadable one is an error. Undefined when none exists. */
-export const loadKubeconfigs = async (paths: readonly string[]): Promise<Kubeconfig | undefined> => {
+export const loadKubeconfigs = async (
+  paths: readonly string[],
+): Promise<Kubeconfig | undefined> => {
   const loaded = await Promise.all(paths.filter((path) => path !== '').map(loadKubeconfig));
   const found = loaded.filter((config) => config !== undefined);
   return found.length === 0 ? undefined : mergeKubeconfigs(found);
@@ -164,18 +189,27 @@ const loadKubeconfig = async (path: string): Promise<Kubeconfig | undefined> => 
 };
 
 /** The cluster and the user that a context (default: the current one) points at. */
-export const targetOf = (config: Kubeconfig, name = config['current-context']): KubeconfigTarget => {
+export const targetOf = (
+  config: Kubeconfig,
+  name = config['current-context'],
+): KubeconfigTarget => {
   // Without a context, kubectl takes the cluster and the user that have no name.
-  if (name === undefined && !config.clusters.has('')) throw unusable('the kubeconfig has no current context');
+  if (name === undefined && !config.clusters.has(''))
+    throw unusable('the kubeconfig has no current context');
   const context = name === undefined ? {} : config.contexts.get(name);
-  if (context === undefined) throw unusable(`the kubeconfig has no context ${JSON.stringify(name)}`);
+  if (context === undefined)
+    throw unusable(`the kubeconfig has no context ${JSON.stringify(name)}`);
   const cluster = config.clusters.get(context.cluster ?? '');
   if (cluster === undefined)
-    throw unusable(`context ${JSON.stringify(name)} refers to the unknown cluster ${JSON.stringify(context.cluster ?? '')}`);
+    throw unusable(
+      `context ${JSON.stringify(name)} refers to the unknown cluster ${JSON.stringify(context.cluster ?? '')}`,
+    );
   const needsNoUser = context.user === undefined || /^http:/i.test(String(cluster.server));
   const user = config.users.get(context.user ?? '') ?? (needsNoUser ? {} : undefined);
   if (user === undefined)
-    throw unusable(`context ${JSON.stringify(name)} refers to the unknown user ${JSON.stringify(context.user ?? '')}`);
+    throw unusable(
+      `context ${JSON.stringify(name)} refers to the unknown user ${JSON.stringify(context.user ?? '')}`,
+    );
   checkTarget({ context, cluster, user });
   return { context, cluster, user };
 };

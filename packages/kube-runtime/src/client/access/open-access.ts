@@ -6,9 +6,19 @@ import type { Access } from './access.js';
 import { clusterInfoOf } from './cluster-info.js';
 import { createExecCredentialSource, isAttended, withExecCredential } from './exec-plugin.js';
 import { inClusterServer } from './in-cluster.js';
-import { accessThroughKubeConfig, accessThroughProvider, isKubeConfigShape, type KubeConfigShape } from './kube-config.js';
+import {
+  accessThroughKubeConfig,
+  accessThroughProvider,
+  isKubeConfigShape,
+  type KubeConfigShape,
+} from './kube-config.js';
 import { accessThroughFiles, kubeconfigPaths } from './kubeconfig-files.js';
-import { type KubeconfigTarget, type KubeconfigUser, parseKubeconfig, targetOf } from './kubeconfig.js';
+import {
+  type KubeconfigTarget,
+  type KubeconfigUser,
+  parseKubeconfig,
+  targetOf,
+} from './kubeconfig.js';
 import { accessToServer, isLoopback, quotedAddress, type ServerOptions } from './server.js';
 
 /** Text of a kubeconfig, or one or more paths separated by the system's path delimiter. */
@@ -21,9 +31,11 @@ export interface AccessOptions {
   readonly env?: Environment;
 }
 
-const unusable = (message: string): KubeError => new KubeError({ code: 0, reason: 'ClientConfiguration', message });
+const unusable = (message: string): KubeError =>
+  new KubeError({ code: 0, reason: 'ClientConfiguration', message });
 
-const isText = (source: string): boolean => source.includes('\n') || source.trimStart().startsWith('{');
+const isText = (source: string): boolean =>
+  source.includes('\n') || source.trimStart().startsWith('{');
 
 /** Finds the way to the API server that the options, or else the surroundings, describe. */
 export const openAccess = async (
@@ -38,17 +50,30 @@ export const openAccess = async (
     return accessThroughKubeConfig(kubeconfig, env);
   }
   if (kubeconfig === undefined) return accessFromSurroundings(context, env, accountFolder);
-  if (typeof kubeconfig !== 'string') throw unusable('the kubeconfig must be YAML, a path or a KubeConfig');
-  if (isText(kubeconfig)) return accessToTarget(targetOf(parseKubeconfig(kubeconfig), context), env);
-  const access = await accessThroughFiles(kubeconfigPaths(kubeconfig, env), context, (target) => accessToTarget(target, env));
+  if (typeof kubeconfig !== 'string')
+    throw unusable('the kubeconfig must be YAML, a path or a KubeConfig');
+  if (isText(kubeconfig))
+    return accessToTarget(targetOf(parseKubeconfig(kubeconfig), context), env);
+  const access = await accessThroughFiles(kubeconfigPaths(kubeconfig, env), context, (target) =>
+    accessToTarget(target, env),
+  );
   if (access === undefined) throw unusable(`there is no kubeconfig at ${kubeconfig}`);
   return access;
 };
 
-const accessFromSurroundings = async (context: string | undefined, env: Environment, accountFolder?: string): Promise<Access> => {
+const accessFromSurroundings = async (
+  context: string | undefined,
+  env: Environment,
+  accountFolder?: string,
+): Promise<Access> => {
   const paths = kubeconfigPaths(undefined, env);
   const account = await inClusterServer({ ...process.env, ...env }, accountFolder);
-  const access = await accessThroughFiles(paths, context, (target) => accessToTarget(target, env), account !== undefined);
+  const access = await accessThroughFiles(
+    paths,
+    context,
+    (target) => accessToTarget(target, env),
+    account !== undefined,
+  );
   if (access !== undefined) return access;
   if (account !== undefined) return accessToServer(account);
   throw unusable(
@@ -61,9 +86,14 @@ const accessFromSurroundings = async (context: string | undefined, env: Environm
 const accessToTarget = async (found: KubeconfigTarget, env: Environment): Promise<Access> => {
   const cluster = { ...found.cluster, server: addressOf(found) };
   const isOpen = isOverheard(cluster.server) && !cluster['insecure-skip-tls-verify'];
-  const user = isOpen ? withoutCredentials(found.user) : withoutUnusedPlugin(withLoginOf(cluster.server, found.user));
+  const user = isOpen
+    ? withoutCredentials(found.user)
+    : withoutUnusedPlugin(withLoginOf(cluster.server, found.user));
   const plain: Access = {
-    ...accessToServer({ ...serverOf({ ...found, cluster, user }), ...(isOpen && { insecure: true }) }),
+    ...accessToServer({
+      ...serverOf({ ...found, cluster, user }),
+      ...(isOpen && { insecure: true }),
+    }),
     proxyUrl: cluster['proxy-url'],
     disableCompression: cluster['disable-compression'],
     namespace: found.context.namespace,
@@ -74,7 +104,10 @@ const accessToTarget = async (found: KubeconfigTarget, env: Environment): Promis
       ...plain,
       isAttended: isAttended(user.exec),
       credentials: async (request) => {
-        const [credentials, credential] = await Promise.all([plain.credentials(request), plugin.credential(request)]);
+        const [credentials, credential] = await Promise.all([
+          plain.credentials(request),
+          plugin.credential(request),
+        ]);
         return withExecCredential(credentials, credential);
       },
       abandon: () => plugin.abandon(),
@@ -85,9 +118,15 @@ const accessToTarget = async (found: KubeconfigTarget, env: Environment): Promis
   return {
     ...plain,
     credentials: async (request) => {
-      const [{ headers, tls }, provided] = await Promise.all([plain.credentials(request), provider.credentials(request).catch(notRenewed)]);
+      const [{ headers, tls }, provided] = await Promise.all([
+        plain.credentials(request),
+        provider.credentials(request).catch(notRenewed),
+      ]);
       const { cert, key } = provided.tls;
-      return { headers: { ...provided.headers, ...headers }, tls: { ...tls, ...(cert && key && { cert, key }) } };
+      return {
+        headers: { ...provided.headers, ...headers },
+        tls: { ...tls, ...(cert && key && { cert, key }) },
+      };
     },
     abandon: () => provider.abandon?.(),
   };
@@ -95,7 +134,8 @@ const accessToTarget = async (found: KubeconfigTarget, env: Environment): Promis
 
 /** kubectl writes a renewed token into the kubeconfig, where a running client finds it too. */
 const notRenewed = (): never => {
-  const message = 'the token of the auth provider could not be renewed; run any kubectl command to renew it';
+  const message =
+    'the token of the auth provider could not be renewed; run any kubectl command to renew it';
   throw new KubeError({ code: 0, reason: 'ClientCredentials', message });
 };
 
@@ -106,7 +146,8 @@ const withLoginOf = (server: string, user: KubeconfigUser): KubeconfigUser => {
   return { ...rest, username: unescape(username), password: unescape(password) };
 };
 
-const isOverheard = (server: string): boolean => /^http:/i.test(server) && URL.canParse(server) && !isLoopback(new URL(server).hostname);
+const isOverheard = (server: string): boolean =>
+  /^http:/i.test(server) && URL.canParse(server) && !isLoopback(new URL(server).hostname);
 
 /** Over plain HTTP, as to a `kubectl proxy` on another host, kubectl sends no credentials (clientcmd/client_config.go). */
 const withoutCredentials = (user: KubeconfigUser): KubeconfigUser =>
@@ -115,7 +156,9 @@ const withoutCredentials = (user: KubeconfigUser): KubeconfigUser =>
 /** A token, password or certificate wins over a plugin, which then doesn't run. client-go: `UpdateTransportConfig`, exec.go. */
 const withoutUnusedPlugin = (user: KubeconfigUser): KubeconfigUser => {
   const { exec: _, ...rest } = user;
-  const hasCertificate = (user['client-certificate'] ?? user['client-certificate-data']) && (user['client-key'] ?? user['client-key-data']);
+  const hasCertificate =
+    (user['client-certificate'] ?? user['client-certificate-data']) &&
+    (user['client-key'] ?? user['client-key-data']);
   return user.token || user.tokenFile || user.username || hasCertificate ? rest : user;
 };
 
@@ -129,9 +172,13 @@ const hasAuthority = ({ cluster }: Pick<KubeconfigTarget, 'cluster'>): boolean =
 const addressOf = ({ cluster, user }: KubeconfigTarget): string => {
   const { server = '' } = cluster;
   if (server === '' || /^[a-z][a-z0-9+.-]*:\/\//i.test(server)) return server;
-  if (/\/./.test(server)) throw unusable(`the server address ${quotedAddress(server)} is neither a URL nor host:port`);
-  const hasCertificate = hasAuthority({ cluster }) || Boolean(user['client-certificate'] ?? user['client-certificate-data']);
-  const isLocal = URL.canParse(`http://${server}`) && isLoopback(new URL(`http://${server}`).hostname);
+  if (/\/./.test(server))
+    throw unusable(`the server address ${quotedAddress(server)} is neither a URL nor host:port`);
+  const hasCertificate =
+    hasAuthority({ cluster }) ||
+    Boolean(user['client-certificate'] ?? user['client-certificate-data']);
+  const isLocal =
+    URL.canParse(`http://${server}`) && isLoopback(new URL(`http://${server}`).hostname);
   return `${hasCertificate || (cluster['insecure-skip-tls-verify'] && !isLocal) ? 'https' : 'http'}://${server}`;
 };
 
@@ -153,5 +200,12 @@ const serverOf = ({ cluster, user }: KubeconfigTarget): ServerOptions => ({
   key: decoded(user['client-key-data']),
   keyFile: user['client-key'],
   impersonate:
-    user.as === undefined ? undefined : { user: user.as, uid: user['as-uid'], groups: user['as-groups'], extra: user['as-user-extra'] },
+    user.as === undefined
+      ? undefined
+      : {
+          user: user.as,
+          uid: user['as-uid'],
+          groups: user['as-groups'],
+          extra: user['as-user-extra'],
+        },
 });

@@ -48,28 +48,37 @@ export interface Impersonation {
   readonly extra?: Readonly<Record<string, readonly string[]>> | undefined;
 }
 
-const unusable = (message: string): KubeError => new KubeError({ code: 0, reason: 'ClientConfiguration', message });
+const unusable = (message: string): KubeError =>
+  new KubeError({ code: 0, reason: 'ClientConfiguration', message });
 
 export const isLoopback = (hostname: string): boolean => {
   const host = hostname.replace(/^\[|\]$/g, '');
-  return host === 'localhost' || host.endsWith('.localhost') || host === '::1' || (isIP(host) === 4 && host.startsWith('127.'));
+  return (
+    host === 'localhost' ||
+    host.endsWith('.localhost') ||
+    host === '::1' ||
+    (isIP(host) === 4 && host.startsWith('127.'))
+  );
 };
 
 /** An address for a message, without the user and password that may precede its host. */
-export const quotedAddress = (text: string): string => JSON.stringify(text.replace(/^(\w+:\/\/)?[^]*@/, '$1…@'));
+export const quotedAddress = (text: string): string =>
+  JSON.stringify(text.replace(/^(\w+:\/\/)?[^]*@/, '$1…@'));
 
 /** Checks the address of an API server. */
 export const serverUrl = (text: string, insecure: boolean): URL => {
   if (!URL.canParse(text)) throw unusable(`the server address ${quotedAddress(text)} is not a URL`);
   const url = new URL(text);
-  if (url.protocol !== 'https:' && url.protocol !== 'http:') throw unusable(`the server address ${url.origin} is neither https nor http`);
+  if (url.protocol !== 'https:' && url.protocol !== 'http:')
+    throw unusable(`the server address ${url.origin} is neither https nor http`);
   if (url.protocol === 'http:' && !insecure && !isLoopback(url.hostname)) {
     throw unusable(`plain http to ${url.host} would send credentials unencrypted; use https`);
   }
   return url;
 };
 
-const headerNameOf = (key: string): string => encodeURIComponent(key).replaceAll('(', '%28').replaceAll(')', '%29');
+const headerNameOf = (key: string): string =>
+  encodeURIComponent(key).replaceAll('(', '%28').replaceAll(')', '%29');
 
 const impersonationHeaders = (who: Impersonation | undefined): Credentials['headers'] =>
   who === undefined
@@ -77,29 +86,46 @@ const impersonationHeaders = (who: Impersonation | undefined): Credentials['head
     : {
         'Impersonate-User': who.user,
         ...(who.uid !== undefined && { 'Impersonate-Uid': who.uid }),
-        ...(who.groups !== undefined && who.groups.length > 0 && { 'Impersonate-Group': who.groups }),
-        ...Object.fromEntries(Object.entries(who.extra ?? {}).map(([key, values]) => [`Impersonate-Extra-${headerNameOf(key)}`, values])),
+        ...(who.groups !== undefined &&
+          who.groups.length > 0 && { 'Impersonate-Group': who.groups }),
+        ...Object.fromEntries(
+          Object.entries(who.extra ?? {}).map(([key, values]) => [
+            `Impersonate-Extra-${headerNameOf(key)}`,
+            values,
+          ]),
+        ),
       };
 
-const authorization = async (server: ServerOptions, files: FileCache): Promise<Credentials['headers']> => {
+const authorization = async (
+  server: ServerOptions,
+  files: FileCache,
+): Promise<Credentials['headers']> => {
   // A file wins over an inline token, as in client-go: it is the one that gets renewed.
   const renewed = server.tokenFile === undefined ? undefined : files.read(server.tokenFile);
-  const token = (await (server.token ? renewed?.catch(() => undefined) : renewed))?.trim() || server.token;
+  const token =
+    (await (server.token ? renewed?.catch(() => undefined) : renewed))?.trim() || server.token;
   if (token !== undefined && token !== '') return { Authorization: `Bearer ${token}` };
   if (server.username === undefined) return {};
-  return { Authorization: `Basic ${Buffer.from(`${server.username}:${server.password ?? ''}`).toString('base64')}` };
+  return {
+    Authorization: `Basic ${Buffer.from(`${server.username}:${server.password ?? ''}`).toString('base64')}`,
+  };
 };
 
 /** TLS does not allow an address as the name that a client asks for. */
 const expecting = (name: string): TlsFacts =>
   isIP(name) === 0
     ? { servername: name }
-    : { servername: '', checkServerIdentity: (_, certificate) => checkServerIdentity(name, certificate) };
+    : {
+        servername: '',
+        checkServerIdentity: (_, certificate) => checkServerIdentity(name, certificate),
+      };
 
 const tls = async (server: ServerOptions, files: FileCache): Promise<TlsFacts> => {
   const either = async (data: string | undefined, file: string | undefined) =>
     data ?? (file === undefined ? undefined : await files.read(file));
-  const ca = (await either(server.caData, server.caFile)) ?? (server.insecure === true ? undefined : await systemRoots());
+  const ca =
+    (await either(server.caData, server.caFile)) ??
+    (server.insecure === true ? undefined : await systemRoots());
   const cert = await either(server.certificate, server.certificateFile);
   const key = cert === undefined ? undefined : await either(server.key, server.keyFile);
   return {
@@ -121,7 +147,10 @@ export const accessToServer = (server: ServerOptions): Access => {
     credentials: async ({ rejected }) => {
       if (rejected) files.forget();
       return {
-        headers: { ...(await authorization(server, files)), ...impersonationHeaders(server.impersonate) },
+        headers: {
+          ...(await authorization(server, files)),
+          ...impersonationHeaders(server.impersonate),
+        },
         tls: isSecure ? await tls(server, files) : {},
       };
     },

@@ -23,18 +23,27 @@ let known: Promise<string | undefined> | undefined;
  * Authorities for a server whose kubeconfig names none: those of Node, and those of the operating system, as kubectl has them. A
  * company's own authority is mostly among the latter alone. Undefined where the system has none: Node's own then count anyway.
  */
-export const systemRoots = (): Promise<string | undefined> => (known ??= readRoots(process.env, getCACertificates));
+export const systemRoots = (): Promise<string | undefined> =>
+  (known ??= readRoots(process.env, getCACertificates));
 
-export const readRoots = async (env: NodeJS.ProcessEnv, listed: ListRoots | undefined): Promise<string | undefined> => {
-  if (listed !== undefined) return [...new Set([...listed('default'), ...listed('system')])].join('\n');
-  const ofSystem = [...(await firstOf(env['SSL_CERT_FILE'] ? [env['SSL_CERT_FILE']] : bundles)), ...(await allIn(env['SSL_CERT_DIR']))];
+export const readRoots = async (
+  env: NodeJS.ProcessEnv,
+  listed: ListRoots | undefined,
+): Promise<string | undefined> => {
+  if (listed !== undefined)
+    return [...new Set([...listed('default'), ...listed('system')])].join('\n');
+  const ofSystem = [
+    ...(await firstOf(env['SSL_CERT_FILE'] ? [env['SSL_CERT_FILE']] : bundles)),
+    ...(await allIn(env['SSL_CERT_DIR'])),
+  ];
   if (ofSystem.length === 0) return undefined;
   // Node leaves its own authorities and those of this variable out as soon as it is given any.
   const extra = await firstOf(env['NODE_EXTRA_CA_CERTS'] ? [env['NODE_EXTRA_CA_CERTS']] : []);
   return [...tls.rootCertificates, ...extra, ...ofSystem].join('\n');
 };
 
-const textOf = (path: string): Promise<string | undefined> => readFile(path, 'utf8').catch(() => undefined);
+const textOf = (path: string): Promise<string | undefined> =>
+  readFile(path, 'utf8').catch(() => undefined);
 
 const firstOf = async (paths: readonly string[]): Promise<readonly string[]> => {
   for (const path of paths) {
@@ -55,5 +64,7 @@ const allIn = async (directories = ''): Promise<readonly string[]> => {
       .filter((directory) => directory !== '')
       .map(read),
   );
-  return texts.flat().filter((text) => text?.includes('-----BEGIN CERTIFICATE-----') === true) as readonly string[];
+  return texts
+    .flat()
+    .filter((text) => text?.includes('-----BEGIN CERTIFICATE-----') === true) as readonly string[];
 };

@@ -16,11 +16,19 @@ export class ProxyError extends Error {}
 type Pool = http.Agent & { addRequest(request: http.ClientRequest, options: object): void };
 
 /** Node's own pool of connections to one server. A proxy changes only where the sockets come from, so TLS and credentials work alike. */
-export const agentFor = (server: URL, proxy: Proxy | undefined, options: http.AgentOptions = {}): http.Agent => {
+export const agentFor = (
+  server: URL,
+  proxy: Proxy | undefined,
+  options: http.AgentOptions = {},
+): http.Agent => {
   const isSecure = server.protocol === 'https:';
   const agent = new (isSecure ? https : http).Agent(options) as Pool;
   if (proxy === undefined) return agent;
-  const [secure, add, destroy] = [agent.createConnection.bind(agent), agent.addRequest.bind(agent), agent.destroy.bind(agent)];
+  const [secure, add, destroy] = [
+    agent.createConnection.bind(agent),
+    agent.addRequest.bind(agent),
+    agent.destroy.bind(agent),
+  ];
   const connecting = new Set<AbortController>();
 
   const connect = async (target: http.ClientRequestArgs): Promise<Duplex> => {
@@ -31,7 +39,9 @@ export const agentFor = (server: URL, proxy: Proxy | undefined, options: http.Ag
       const { connectThrough } = await import('./tunnel.js');
       const socket = await connectThrough(proxy, server, target as TlsFacts, attempt.signal);
       socket.setNoDelay().setKeepAlive(true, keepAliveProbeMilliseconds);
-      return isSecure ? (secure({ ...target, socket } as http.ClientRequestArgs) as Duplex) : socket;
+      return isSecure
+        ? (secure({ ...target, socket } as http.ClientRequestArgs) as Duplex)
+        : socket;
     } catch (failure) {
       // Only words are passed on: the libraries' errors carry the password.
       const { code, message } = failure as { readonly code?: string; readonly message?: string };
@@ -55,7 +65,8 @@ export const agentFor = (server: URL, proxy: Proxy | undefined, options: http.Ag
   if (!isSecure && proxy.address.protocol.startsWith('http')) {
     agent.addRequest = (request, target) => {
       request.path = `${server.origin}${request.path}`;
-      for (const [name, value] of Object.entries(loginHeaders(proxy))) request.setHeader(name, value);
+      for (const [name, value] of Object.entries(loginHeaders(proxy)))
+        request.setHeader(name, value);
       add(request, target);
     };
   }

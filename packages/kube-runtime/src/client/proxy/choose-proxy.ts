@@ -12,10 +12,19 @@ export interface Proxy {
 }
 
 /** kubectl knows `http`, `https` and `socks5`. The others are usual in environment variables and in a `KubeConfig`. */
-const schemes = new Set(['http:', 'https:', 'socks5:', 'socks5h:', 'socks:', 'socks4:', 'socks4a:']);
+const schemes = new Set([
+  'http:',
+  'https:',
+  'socks5:',
+  'socks5h:',
+  'socks:',
+  'socks4:',
+  'socks4a:',
+]);
 
 export const hostOf = ({ hostname }: URL): string => hostname.replace(/^\[|\]$/g, '');
-export const portOf = ({ port, protocol }: URL): number => Number(port || ({ 'http:': 80, 'https:': 443 }[protocol] ?? 1080));
+export const portOf = ({ port, protocol }: URL): number =>
+  Number(port || ({ 'http:': 80, 'https:': 443 }[protocol] ?? 1080));
 
 /**
  * The proxy for a server: the kubeconfig's `proxy-url`, which has no exceptions, or else that of the environment. Go:
@@ -31,7 +40,11 @@ export const proxyFor = (server: URL, env: Environment, proxyUrl?: string): Prox
   // Unlike kubectl, we send credentials over plain HTTP to this host, also under a name such as `api.localhost`.
   if (name === 'HTTP_PROXY' && isLoopback(server.hostname)) return undefined;
   const exceptions = `127.0.0.0/8,::1,${variable('NO_PROXY')}`.toLowerCase().split(',');
-  if (server.hostname === 'localhost' || exceptions.some((exception) => matches(server, exception.trim()))) return undefined;
+  if (
+    server.hostname === 'localhost' ||
+    exceptions.some((exception) => matches(server, exception.trim()))
+  )
+    return undefined;
   return readProxy(text.includes('://') ? text : `http://${text}`, name);
 };
 
@@ -42,7 +55,10 @@ const readProxy = (text: string, source: string): Proxy => {
     // An `@` after the host means that a `/`, `?` or `#` has cut a password in two.
     if (schemes.has(protocol) && host !== '' && !`${pathname}${search}${hash}`.includes('@')) {
       const login = { user: decodeURIComponent(username), password: decodeURIComponent(password) };
-      return { address: new URL(`${protocol}//${host}`), ...(username + password !== '' && { login }) };
+      return {
+        address: new URL(`${protocol}//${host}`),
+        ...(username + password !== '' && { login }),
+      };
     }
   } catch {
     // Reported below.
@@ -60,12 +76,15 @@ const matches = (server: URL, exception: string): boolean => {
   const host = hostOf(server);
   const [, network, bits] = /^(.+)\/(\d{1,3})$/.exec(exception) ?? [];
   if (network !== undefined) return isInNetwork(host, network, Number(bits));
-  const [, name = exception, port] = /^\[(.+)\](?::(\d*))?$/.exec(exception) ?? /^([^:]*):(\d*)$/.exec(exception) ?? [];
+  const [, name = exception, port] =
+    /^\[(.+)\](?::(\d*))?$/.exec(exception) ?? /^([^:]*):(\d*)$/.exec(exception) ?? [];
   if (port && Number(port) !== portOf(server)) return false;
   if (isIP(name) !== 0 || isIP(host) !== 0) return isInNetwork(host, name);
   const domain = domainToASCII(name.replace(/^\*?\./, ''));
   // A leading dot leaves the domain itself out.
-  return domain !== '' && (host.endsWith(`.${domain}`) || (host === domain && !/^\*?\./.test(name)));
+  return (
+    domain !== '' && (host.endsWith(`.${domain}`) || (host === domain && !/^\*?\./.test(name)))
+  );
 };
 
 const isInNetwork = (address: string, network: string, bits?: number): boolean => {
@@ -81,4 +100,8 @@ const isInNetwork = (address: string, network: string, bits?: number): boolean =
 
 /** The header with which an HTTP proxy is asked. */
 export const loginHeaders = ({ login }: Proxy): Record<string, string> =>
-  login === undefined ? {} : { 'Proxy-Authorization': `Basic ${Buffer.from(`${login.user}:${login.password}`).toString('base64')}` };
+  login === undefined
+    ? {}
+    : {
+        'Proxy-Authorization': `Basic ${Buffer.from(`${login.user}:${login.password}`).toString('base64')}`,
+      };

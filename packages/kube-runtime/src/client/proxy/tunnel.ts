@@ -9,7 +9,12 @@ import { systemRoots } from '../access/system-roots.js';
 import { hostOf, loginHeaders, portOf, type Proxy } from './choose-proxy.js';
 
 /** A socket that carries requests to the server, without the server's TLS. This file and its libraries are loaded only for a proxy. */
-export const connectThrough = async (proxy: Proxy, server: URL, facts: TlsFacts, signal: AbortSignal): Promise<net.Socket> => {
+export const connectThrough = async (
+  proxy: Proxy,
+  server: URL,
+  facts: TlsFacts,
+  signal: AbortSignal,
+): Promise<net.Socket> => {
   const { address, login } = proxy;
   const destination = { host: hostOf(server), port: portOf(server) };
   const isSecure = address.protocol === 'https:';
@@ -37,10 +42,20 @@ export const connectThrough = async (proxy: Proxy, server: URL, facts: TlsFacts,
 
   // The library would replay a refusal as the server's answer, and a proxy's 403 says nothing about our credentials.
   let status = 0;
-  const listener = new EventEmitter().once('proxyConnect', ({ statusCode }: { readonly statusCode: number }) => (status = statusCode));
+  const listener = new EventEmitter().once(
+    'proxyConnect',
+    ({ statusCode }: { readonly statusCode: number }) => (status = statusCode),
+  );
   // The password is not in the URL, which the library's debug output prints.
-  const agent = new HttpsProxyAgent(address, { ...options, keepAlive: true, headers: loginHeaders(proxy) });
-  const socket = await agent.connect(listener as ClientRequest, { ...destination, secureEndpoint: false });
+  const agent = new HttpsProxyAgent(address, {
+    ...options,
+    keepAlive: true,
+    headers: loginHeaders(proxy),
+  });
+  const socket = await agent.connect(listener as ClientRequest, {
+    ...destination,
+    secureEndpoint: false,
+  });
   if (status === 200) return socket;
   socket.destroy();
   if (Number.isNaN(status)) throw new Error('its answer is not HTTP');
@@ -48,7 +63,10 @@ export const connectThrough = async (proxy: Proxy, server: URL, facts: TlsFacts,
 };
 
 /** kubectl meets a proxy with the cluster's TLS settings. The system's authorities and the proxy's own name count as well. */
-const tlsOfProxy = async (host: string, { ca, cert, key, servername, rejectUnauthorized }: TlsFacts): Promise<tls.ConnectionOptions> => ({
+const tlsOfProxy = async (
+  host: string,
+  { ca, cert, key, servername, rejectUnauthorized }: TlsFacts,
+): Promise<tls.ConnectionOptions> => ({
   ca: [(await systemRoots()) ?? tls.rootCertificates, ca ?? []].flat(),
   cert,
   key,
@@ -56,6 +74,8 @@ const tlsOfProxy = async (host: string, { ca, cert, key, servername, rejectUnaut
   ...(net.isIP(host) === 0 && { servername: host }),
   checkServerIdentity: (_, certificate) => {
     const mismatch = tls.checkServerIdentity(host, certificate);
-    return servername && tls.checkServerIdentity(servername, certificate) === undefined ? undefined : mismatch;
+    return servername && tls.checkServerIdentity(servername, certificate) === undefined
+      ? undefined
+      : mismatch;
   },
 });

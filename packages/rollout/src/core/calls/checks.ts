@@ -21,19 +21,39 @@ export interface Probe {
 export const answerLifetime = 20_000;
 
 /** An answer is stored, so it is kept short and on one line. */
-export const detailOf = ({ detail }: CallAnswer): string => detail.replace(/\s+/g, ' ').slice(0, 100);
+export const detailOf = ({ detail }: CallAnswer): string =>
+  detail.replace(/\s+/g, ' ').slice(0, 100);
 
 /** @param occasion part of the id, so that an answer from before a change of it does not count */
-export function probesOf({ policy, answers, progress, time }: StartContext, when: Moment, node: string, occasion = ''): readonly Probe[] {
+export function probesOf(
+  { policy, answers, progress, time }: StartContext,
+  when: Moment,
+  node: string,
+  occasion = '',
+): readonly Probe[] {
   return actionsAt(policy.checks, when).map((action): Probe => {
     const probe = { id: `check/${action.name}/${when}/${node}/${occasion}`, action, when, node };
     const answer = own(answers, probe.id);
     const age = time - Date.parse(answer?.at ?? '');
     // A caller may take the time first, and its answers a little later.
-    if (answer !== undefined && age > -answerLifetime && age <= answerLifetime + timeoutOfAction(action))
-      return { ...probe, isFresh: true, ...(answer.isOk === true ? { state: 'passed' } : { state: 'failed', detail: detailOf(answer) }) };
-    const stored = progress?.checks?.find((each) => each.name === action.name && each.when === when && each.node === node);
-    return stored?.isOk === false ? { ...probe, state: 'failed', detail: stored.detail } : { ...probe, state: 'unknown' };
+    if (
+      answer !== undefined &&
+      age > -answerLifetime &&
+      age <= answerLifetime + timeoutOfAction(action)
+    )
+      return {
+        ...probe,
+        isFresh: true,
+        ...(answer.isOk === true
+          ? { state: 'passed' }
+          : { state: 'failed', detail: detailOf(answer) }),
+      };
+    const stored = progress?.checks?.find(
+      (each) => each.name === action.name && each.when === when && each.node === node,
+    );
+    return stored?.isOk === false
+      ? { ...probe, state: 'failed', detail: stored.detail }
+      : { ...probe, state: 'unknown' };
   });
 }
 
@@ -41,7 +61,8 @@ export function probesOf({ policy, answers, progress, time }: StartContext, when
 export const firstUnpassed = (probes: readonly Probe[]): Probe | undefined =>
   probes.find(({ state }) => state === 'failed') ?? probes.find(({ state }) => state === 'unknown');
 
-export const failureText = ({ action, detail }: Probe): string => `check ${action.name} (${detail ?? 'no answer yet'})`;
+export const failureText = ({ action, detail }: Probe): string =>
+  `check ${action.name} (${detail ?? 'no answer yet'})`;
 
 export function checkBlocker(probe: Probe): Blocker<'CHECK_FAILED' | 'CHECK_PENDING'> {
   const { action, when, node, state, detail } = probe;
@@ -51,11 +72,19 @@ export function checkBlocker(probe: Probe): Blocker<'CHECK_FAILED' | 'CHECK_PEND
 }
 
 /** What the record keeps of each check. It changes only with the result, so a check that keeps passing causes no write. */
-export function resultsOf({ policy, progress, now }: StartContext, probes: readonly Probe[]): readonly CheckResult[] | undefined {
+export function resultsOf(
+  { policy, progress, now }: StartContext,
+  probes: readonly Probe[],
+): readonly CheckResult[] | undefined {
   const results = (['before', 'after'] as const).flatMap((when) =>
     actionsAt(policy.checks, when).map(({ name }): CheckResult => {
-      const stored = progress?.checks?.find((each) => each.name === name && each.when === when) ?? { name, when };
-      const known = probes.filter((each) => each.action.name === name && each.when === when && each.state !== 'unknown');
+      const stored = progress?.checks?.find((each) => each.name === name && each.when === when) ?? {
+        name,
+        when,
+      };
+      const known = probes.filter(
+        (each) => each.action.name === name && each.when === when && each.state !== 'unknown',
+      );
       if (known.length === 0) return stored;
       const failed = known.filter(({ state }) => state === 'failed');
       const { node, detail } = failed.find((each) => each.node === stored.node) ?? failed[0] ?? {};

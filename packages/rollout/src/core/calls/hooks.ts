@@ -16,7 +16,8 @@ export interface HookFacts {
 type HookEvent = HookedNode['event'];
 
 const momentOf = (event: HookEvent): Moment => (event === 'before' ? 'before' : 'after');
-const idOf = ({ node, event, since, due }: HookedNode): string => `hook/${due[0]}/${event}/${node}/${since}`;
+const idOf = ({ node, event, since, due }: HookedNode): string =>
+  `hook/${due[0]}/${event}/${node}/${since}`;
 const isFinal = (event: HookEvent): boolean => event === 'updated' || event === 'cancelled';
 
 /** The hook that has to run before the checks after a node, since it may undo what they would object to. */
@@ -44,59 +45,107 @@ export function followHooks(facts: HookFacts, starting: readonly string[]): read
   const { policy, progress, nodeNamed, now } = facts.given;
   if (!policy.hooks?.length) return [];
   const stored = new Map(progress?.hooks?.map((entry) => [entry.node, entry]));
-  const away = facts.context.nodes.filter(({ state }) => state === 'updating' || state === 'failed').map(({ node }) => nameOf(node));
+  const away = facts.context.nodes
+    .filter(({ state }) => state === 'updating' || state === 'failed')
+    .map(({ node }) => nameOf(node));
   return [...new Set([...stored.keys(), ...away.sort(), ...starting])].flatMap((node) => {
     const entry = stored.get(node);
     const event = starting.includes(node) ? 'before' : eventOf(facts, node, entry?.event);
     if (event === undefined) return [];
     const names = actionsAt(policy.hooks, momentOf(event)).map(({ name }) => name);
     const target = (event === 'before' ? undefined : entry?.target) ?? nodeNamed(node)?.target;
-    const next = entry?.event === event ? answered(facts.given, entry, names) : { node, target, event, since: now, due: names };
+    const next =
+      entry?.event === event
+        ? answered(facts.given, entry, names)
+        : { node, target, event, since: now, due: names };
     return isFinal(event) && next.due.length === 0 ? [] : [next];
   });
 }
 
-function eventOf({ given, context, keptSlots }: HookFacts, node: string, told: HookEvent | undefined): HookEvent | undefined {
+function eventOf(
+  { given, context, keptSlots }: HookFacts,
+  node: string,
+  told: HookEvent | undefined,
+): HookEvent | undefined {
   const [found, keptSlot] = [context.nodeNamed(node), keptSlots.get(node)];
   if (found?.state === 'failed') return 'failed';
   // It has not ended: it may recover or fail.
   if (keptSlot !== undefined && keptSlot.isCheck !== true) return told;
-  if (keptSlot === undefined && (found?.state === 'updating' || (found?.isPending === true && !found.isWorking))) return 'before';
+  if (
+    keptSlot === undefined &&
+    (found?.state === 'updating' || (found?.isPending === true && !found.isWorking))
+  )
+    return 'before';
   if (told === undefined || isFinal(told)) return told;
-  return found?.state !== 'waiting' && given.nodeNamed(node)?.isOfThisRollout === true ? 'updated' : 'cancelled';
+  return found?.state !== 'waiting' && given.nodeNamed(node)?.isOfThisRollout === true
+    ? 'updated'
+    : 'cancelled';
 }
 
 /** @param names the policy's hooks for the entry's event. One that was taken out of the policy is no longer due. */
-function answered({ answers, policy }: StartContext, entry: HookedNode, names: readonly string[]): HookedNode {
+function answered(
+  { answers, policy }: StartContext,
+  entry: HookedNode,
+  names: readonly string[],
+): HookedNode {
   const answer = own(answers, idOf(entry));
-  const isNotification = policy.hooks?.some(({ name, notification }) => name === entry.due[0] && notification === true);
-  const due = entry.due.slice(answer?.isOk === true || (answer && isNotification) ? 1 : 0).filter((name) => names.includes(name));
-  return { ...entry, due, failure: due[0] === entry.due[0] ? (answer ? detailOf(answer) : entry.failure) : undefined };
+  const isNotification = policy.hooks?.some(
+    ({ name, notification }) => name === entry.due[0] && notification === true,
+  );
+  const due = entry.due
+    .slice(answer?.isOk === true || (answer && isNotification) ? 1 : 0)
+    .filter((name) => names.includes(name));
+  return {
+    ...entry,
+    due,
+    failure: due[0] === entry.due[0] ? (answer ? detailOf(answer) : entry.failure) : undefined,
+  };
 }
 
 /** One hook runs at a time, and those after a node come first: what they undo must not be undone after the next node has asked for it. */
 export const nextHooked = (entries: readonly HookedNode[]): HookedNode | undefined =>
-  entries.find(({ due, event }) => due.length > 0 && event !== 'before') ?? entries.find(({ due }) => due.length > 0);
+  entries.find(({ due, event }) => due.length > 0 && event !== 'before') ??
+  entries.find(({ due }) => due.length > 0);
 
-export function hookBlocker({ node, event, due: [name], failure }: HookedNode): Blocker<'HOOK_DUE'> {
+export function hookBlocker({
+  node,
+  event,
+  due: [name],
+  failure,
+}: HookedNode): Blocker<'HOOK_DUE'> {
   const which = `hook ${name} ${momentOf(event)} ${node}`;
   if (failure === undefined) return blocked('HOOK_DUE', `waiting for ${which}`);
-  return blocked('HOOK_DUE', `${which} failed: ${failure}`, { help: 'it is repeated until it succeeds or is taken out of the policy' });
+  return blocked('HOOK_DUE', `${which} failed: ${failure}`, {
+    help: 'it is repeated until it succeeds or is taken out of the policy',
+  });
 }
 
 /** Undefined until the record says that the call is due: after a crash, the next run has to know that it may have been made. */
-export function hookCall({ given, context, keptSlots }: HookFacts, entries: readonly HookedNode[]): Call | undefined {
+export function hookCall(
+  { given, context, keptSlots }: HookFacts,
+  entries: readonly HookedNode[],
+): Call | undefined {
   const entry = nextHooked(entries);
-  if (entry === undefined || !given.progress?.hooks?.some((stored) => idOf(stored) === idOf(entry))) return undefined;
+  if (entry === undefined || !given.progress?.hooks?.some((stored) => idOf(stored) === idOf(entry)))
+    return undefined;
   const { node, target, event, due } = entry;
   const action = given.policy.hooks!.find(({ name }) => name === due[0])!;
   // A node that only its checks hold back is not away. They may be waiting for this very hook.
   const isAway = (other: HookedNode): boolean =>
     other.event === 'failed'
       ? keptSlots.get(other.node)?.isCheck !== true
-      : other.event === 'before' && (!other.due.includes(action.name) || context.nodeNamed(other.node)?.state !== 'waiting');
+      : other.event === 'before' &&
+        (!other.due.includes(action.name) || context.nodeNamed(other.node)?.state !== 'waiting');
   return {
-    ...{ id: idOf(entry), kind: 'hook', name: action.name, when: momentOf(event), node, target, action },
+    ...{
+      id: idOf(entry),
+      kind: 'hook',
+      name: action.name,
+      when: momentOf(event),
+      node,
+      target,
+      action,
+    },
     othersAway: entries.filter((other) => other !== entry && isAway(other)).length,
     ...(event !== 'before' && { outcome: event }),
     timeoutMilliseconds: timeoutOfAction(action),

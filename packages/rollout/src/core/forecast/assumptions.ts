@@ -1,4 +1,11 @@
-import { type Input, marks, type Node, type Pod, type PodDisruptionBudget, requireTime } from '@gardener-inplace/api';
+import {
+  type Input,
+  marks,
+  type Node,
+  type Pod,
+  type PodDisruptionBudget,
+  requireTime,
+} from '@gardener-inplace/api';
 import { day, minute } from '../../objects/time.js';
 import type { Rules } from '../../policy/rules.js';
 
@@ -35,28 +42,49 @@ export function assume(
     throw new TypeError(`${caller}: minutesPerNode must be a number of minutes, such as 10.`);
   const { expected, loadBalancerDelay } = known.rules;
   const median = known.durations.toSorted((a, b) => a - b)[Math.floor(known.durations.length / 2)];
-  const perNode = Math.round(minutesPerNode === undefined ? (median ?? expected) : minutesPerNode * minute + loadBalancerDelay);
+  const perNode = Math.round(
+    minutesPerNode === undefined
+      ? (median ?? expected)
+      : minutesPerNode * minute + loadBalancerDelay,
+  );
   return { begun, perNode, maximumRounds, horizon: begun + 36_500 * day };
 }
 
 /** When a node that started at `since` is back. One that is overdue is given a tenth of the usual time. */
-export const endOf = ({ begun, perNode }: Assumed, since: number): number => Math.max(since + perNode, begun + Math.round(perNode / 10));
+export const endOf = ({ begun, perNode }: Assumed, since: number): number =>
+  Math.max(since + perNode, begun + Math.round(perNode / 10));
 
 /** Workloads are assumed to recover: a simulation cannot know when they will. */
 export const healthyPod = (pod: Pod): Pod => ({
   ...pod,
-  status: { ...pod.status, conditions: [{ type: 'Ready', status: 'True' }], containerStatuses: [], initContainerStatuses: [] },
+  status: {
+    ...pod.status,
+    conditions: [{ type: 'Ready', status: 'True' }],
+    containerStatuses: [],
+    initContainerStatuses: [],
+  },
 });
 
 /** A node that is back from its update, and no longer selected. */
 export function healthyNode({ metadata }: Node): Node {
   const { [marks.selected]: _, ...labels } = metadata?.labels ?? {};
-  return { metadata: { ...metadata, labels }, spec: {}, status: { conditions: [{ type: 'Ready', status: 'True' }] } };
+  return {
+    metadata: { ...metadata, labels },
+    spec: {},
+    status: { conditions: [{ type: 'Ready', status: 'True' }] },
+  };
 }
 
 /** The budget once the pods that a rollout has evicted are ready again. */
 export function recovered(budget: PodDisruptionBudget): PodDisruptionBudget {
   const { expectedPods = 0, desiredHealthy = 0 } = budget.status ?? {};
   if (expectedPods <= desiredHealthy) return budget;
-  return { ...budget, status: { ...budget.status, currentHealthy: expectedPods, disruptionsAllowed: expectedPods - desiredHealthy } };
+  return {
+    ...budget,
+    status: {
+      ...budget.status,
+      currentHealthy: expectedPods,
+      disruptionsAllowed: expectedPods - desiredHealthy,
+    },
+  };
 }

@@ -17,16 +17,24 @@ export interface BudgetModel {
 }
 
 /** `drainDespiteImpossibleBudgets` does not override a budget that is used up and does not recover. */
-export function modelBudgets({ nodes, pods = [], budgets = [], drains }: Omit<ForecastInput, 'ask'>): BudgetModel {
+export function modelBudgets({
+  nodes,
+  pods = [],
+  budgets = [],
+  drains,
+}: Omit<ForecastInput, 'ask'>): BudgetModel {
   const evictions = indexEvictions({ nodes: [], ...drains, podsOn: indexPods(pods), budgets });
   const byName = new Map(nodes.map((each) => [nameOf(each.node), each]));
   return {
-    of: (node) => new Set(evictions.on(node).flatMap((eviction) => eviction.budgets.map(budgetName))),
+    of: (node) =>
+      new Set(evictions.on(node).flatMap((eviction) => eviction.budgets.map(budgetName))),
     impossible(node) {
       const { settings } = byName.get(node)!;
       for (const eviction of settings.isDrainForced === true ? [] : evictions.on(node)) {
         const isStuck = eviction.blocker?.code === 'BUDGET_USED_UP';
-        const blocker = isStuck ? eviction.blocker : bindingBlocker(eviction, { budgets: drains?.override.budgets });
+        const blocker = isStuck
+          ? eviction.blocker
+          : bindingBlocker(eviction, { budgets: drains?.override.budgets });
         if (blocker !== undefined) return blocked('DRAIN_IMPOSSIBLE', causeOf(blocker), blocker);
       }
       return undefined;

@@ -35,7 +35,10 @@ class Tally {
 
   /** The nodes beyond those that the group wants now. */
   get leaving(): number {
-    return Math.max(0, this.updated + this.outdated.size - this.group.size - (this.isRolling ? this.group.surge : 0));
+    return Math.max(
+      0,
+      this.updated + this.outdated.size - this.group.size - (this.isRolling ? this.group.surge : 0),
+    );
   }
 }
 
@@ -62,7 +65,8 @@ export class Capacity {
     const put = (set: Set<SimulatedNode>) => (change > 0 ? set.add(each) : set.delete(each));
     const hasSlot = each.state === 'updating' || each.state === 'failed';
     const isDown = each.isDown === true || (each.state === 'waiting' && !each.isWorking);
-    if (isLeftOut(this.setAside, nameOf(each.node)) || (!hasSlot && !isDown)) tally.available += change;
+    if (isLeftOut(this.setAside, nameOf(each.node)) || (!hasSlot && !isDown))
+      tally.available += change;
     else put(hasSlot ? tally.selected : tally.down);
     if (each.hasTarget) tally.updated += change;
     else put(tally.outdated);
@@ -70,7 +74,8 @@ export class Capacity {
 
   /** The new nodes arrive. */
   join(): void {
-    for (const tally of this.tallies.values()) [tally.available, tally.joining] = [tally.available + tally.joining, 0];
+    for (const tally of this.tallies.values())
+      [tally.available, tally.joining] = [tally.available + tally.joining, 0];
   }
 
   get isJoining(): boolean {
@@ -88,8 +93,14 @@ export class Capacity {
 
   /** The free slots of the pool. A lost node counts only once: as missing, or by the slot that it keeps. */
   get free(): number {
-    const missing = sum(this.all, ({ group, updated, joining, outdated }) => group.size - (updated - joining + outdated.size));
-    return useOf(this.all, this.maxUnavailable).free - Math.max(0, this.lost.length - Math.max(0, missing));
+    const missing = sum(
+      this.all,
+      ({ group, updated, joining, outdated }) => group.size - (updated - joining + outdated.size),
+    );
+    return (
+      useOf(this.all, this.maxUnavailable).free -
+      Math.max(0, this.lost.length - Math.max(0, missing))
+    );
   }
 
   /** @param waiting updated nodes that count as away although they take pods */
@@ -100,28 +111,45 @@ export class Capacity {
     return {
       free: own?.free ?? Infinity,
       coversUnavailable:
-        tally.down.size > 0 && coversUnavailable(useOf(this.all, this.maxUnavailable)) && (own === undefined || coversUnavailable(own)),
-      remaining: group.size - tally.updated - [...tally.selected].filter(({ hasTarget }) => !hasTarget).length,
+        tally.down.size > 0 &&
+        coversUnavailable(useOf(this.all, this.maxUnavailable)) &&
+        (own === undefined || coversUnavailable(own)),
+      remaining:
+        group.size -
+        tally.updated -
+        [...tally.selected].filter(({ hasTarget }) => !hasTarget).length,
     };
   }
 
   /** The outdated nodes of the groups that have enough updated ones. */
   get surplus(): readonly SimulatedNode[] {
-    return this.all.flatMap(({ isRolling, outdated }) => (isRolling ? [] : [...outdated].filter(({ state }) => state !== 'updating')));
+    return this.all.flatMap(({ isRolling, outdated }) =>
+      isRolling ? [] : [...outdated].filter(({ state }) => state !== 'updating'),
+    );
   }
 
   /** Whether the limit lets one more working node go. */
   get hasSpare(): boolean {
-    return sum(this.all, ({ available, group }) => available - group.size) + this.maxUnavailable > 0;
+    return (
+      sum(this.all, ({ available, group }) => available - group.size) + this.maxUnavailable > 0
+    );
   }
 
   surgeBlocker(): Blocker | undefined {
     const lacking = ({ down }: Tally) => [...down].filter(({ hasTarget }) => hasTarget);
-    if (!this.all.some((tally) => tally.group.surge > 0 && tally.isRolling && tally.joining + lacking(tally).length > 0)) return undefined;
+    if (
+      !this.all.some(
+        (tally) =>
+          tally.group.surge > 0 && tally.isRolling && tally.joining + lacking(tally).length > 0,
+      )
+    )
+      return undefined;
     const down = this.all.flatMap(lacking).map(withOutage);
     return down.length === 0
       ? blocked('WAITING_FOR_SURGE', 'surge nodes come first and have not joined yet')
-      : blocked('WAITING_FOR_SURGE', `surge nodes come first; not available: ${listed(down)}`, { help: 'if this lasts, repair them' });
+      : blocked('WAITING_FOR_SURGE', `surge nodes come first; not available: ${listed(down)}`, {
+          help: 'if this lasts, repair them',
+        });
   }
 
   /** The limit that keeps the nodes of a group from starting. Its own comes first. */
@@ -134,8 +162,13 @@ export class Capacity {
     const holders = this.all.flatMap(({ selected }) => [...selected]);
     return limitUsedUp(
       useOf(this.all, this.maxUnavailable),
-      holders.map(({ node, state }) => ({ name: nameOf(node), needsRetry: state === 'failed' })).sort(byName),
-      [...this.all.flatMap(({ down }) => [...down].map(withOutage)), ...this.lost.map((name) => `${name} (lost)`)].sort(),
+      holders
+        .map(({ node, state }) => ({ name: nameOf(node), needsRetry: state === 'failed' }))
+        .sort(byName),
+      [
+        ...this.all.flatMap(({ down }) => [...down].map(withOutage)),
+        ...this.lost.map((name) => `${name} (lost)`),
+      ].sort(),
     );
   }
 
@@ -144,7 +177,8 @@ export class Capacity {
   }
 }
 
-const sum = (tallies: readonly Tally[], count: (tally: Tally) => number): number => tallies.reduce((total, each) => total + count(each), 0);
+const sum = (tallies: readonly Tally[], count: (tally: Tally) => number): number =>
+  tallies.reduce((total, each) => total + count(each), 0);
 
 const useOf = (tallies: readonly Tally[], maxUnavailable: number, notBack = 0): Budget =>
   useOfLimit({

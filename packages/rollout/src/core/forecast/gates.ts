@@ -51,14 +51,18 @@ function firstOpening(
   for (let extensions = 0; extensions < mostExtensions; extensions += 1) {
     const found = ask(now);
     if (found === undefined) return { opensAt: now };
-    if (found.until === undefined || endOfWait(found, Date.parse(now)) === Infinity) return { lasting: found };
+    if (found.until === undefined || endOfWait(found, Date.parse(now)) === Infinity)
+      return { lasting: found };
     now = found.until;
   }
   return { lasting: ask(from) };
 }
 
 /** @param isRetried whether a failed node is tried again at once, so that it does not count as failed */
-export function forecastGates(rollout: RolloutContext, isRetried: (each: RolloutNode) => boolean = () => false): ForecastGates {
+export function forecastGates(
+  rollout: RolloutContext,
+  isRetried: (each: RolloutNode) => boolean = () => false,
+): ForecastGates {
   const { driver } = rollout;
   const nodes = rollout.nodes.filter((each) => !isRetried(each));
   const byName = new Map(nodes.map((each) => [each.name, each]));
@@ -66,12 +70,19 @@ export function forecastGates(rollout: RolloutContext, isRetried: (each: Rollout
   // It may look at every node, and does not depend on the time.
   const prerequisite = lazy(() => driver.prerequisite?.());
   const pool = { ...rollout, nodes, driver: { ...driver, prerequisite } };
-  function poolStop(now: string, candidates: readonly RolloutNode[] | undefined): Blocker | undefined {
+  function poolStop(
+    now: string,
+    candidates: readonly RolloutNode[] | undefined,
+  ): Blocker | undefined {
     const then = { ...pool, now };
-    return poolGates.map((gate) => gate(then, candidates)).find((found) => found !== undefined && !modelled.has(found.code));
+    return poolGates
+      .map((gate) => gate(then, candidates))
+      .find((found) => found !== undefined && !modelled.has(found.code));
   }
   return {
-    ofPool: memoized((now) => poolStop(now, waiting) ?? unlessOver(rollout.targets().changing?.blocker, now)),
+    ofPool: memoized(
+      (now) => poolStop(now, waiting) ?? unlessOver(rollout.targets().changing?.blocker, now),
+    ),
     ofPeople: memoized((now) => poolStop(now, undefined)),
     ofNode(name, now, away) {
       const each = byName.get(name);
@@ -81,8 +92,14 @@ export function forecastGates(rollout: RolloutContext, isRetried: (each: Rollout
 }
 
 /** A drain that was given up is assumed to succeed once its backoff is over. */
-const nodeWait = (rollout: RolloutContext, each: RolloutNode, now: string, away: Away): Blocker | undefined =>
-  gateBlocker({ ...rollout, now, away: () => away }, each) ?? unlessOver(setbackOf(rollout, each), now);
+const nodeWait = (
+  rollout: RolloutContext,
+  each: RolloutNode,
+  now: string,
+  away: Away,
+): Blocker | undefined =>
+  gateBlocker({ ...rollout, now, away: () => away }, each) ??
+  unlessOver(setbackOf(rollout, each), now);
 
 const setbackOf = (rollout: RolloutContext, each: RolloutNode): Blocker | undefined =>
   each.settings.isDrainForced === true ? undefined : setbackBlocker(rollout, each);
@@ -113,7 +130,11 @@ export class NodeWaits {
 
   constructor(private readonly gates: ForecastGates) {}
 
-  of(name: string, { now, time }: { readonly now: string; readonly time: number }, away: Away): Blocker | undefined {
+  of(
+    name: string,
+    { now, time }: { readonly now: string; readonly time: number },
+    away: Away,
+  ): Blocker | undefined {
     const known = this.timed.get(name);
     if (known?.isCertain === true && time < known.end) return known.blocker;
     const blocker = this.gates.ofNode(name, now, away);
@@ -122,7 +143,8 @@ export class NodeWaits {
       this.timed.delete(name);
       return blocker;
     }
-    const isCertain = away.size === 0 || this.gates.ofNode(name, now, noneAway)?.until === blocker.until;
+    const isCertain =
+      away.size === 0 || this.gates.ofNode(name, now, noneAway)?.until === blocker.until;
     const extensions = known === undefined ? 0 : known.extensions + Number(time >= known.end);
     this.timed.set(name, { blocker, end, isCertain, extensions });
     return blocker;
@@ -132,9 +154,11 @@ export class NodeWaits {
   nextEnd(time: number, withHolds: boolean): number {
     let next = Infinity;
     for (const { blocker, end, extensions } of this.timed.values())
-      if (end > time && extensions < mostExtensions && isWaitedFor(blocker, withHolds)) next = Math.min(next, end);
+      if (end > time && extensions < mostExtensions && isWaitedFor(blocker, withHolds))
+        next = Math.min(next, end);
     return next;
   }
 }
 
-export const isWaitedFor = ({ code }: Blocker, withHolds: boolean): boolean => code !== 'HELD' || withHolds;
+export const isWaitedFor = ({ code }: Blocker, withHolds: boolean): boolean =>
+  code !== 'HELD' || withHolds;

@@ -25,7 +25,12 @@ export interface ForecastGroup {
   /** New nodes that are on their way. They need no update, and arrive after the time for one node. */
   readonly joining: number;
   /** Its own maxUnavailable, if it keeps one beside the pool's, and the blocker for when these nodes use it up. */
-  readonly limit?: { readonly maxUnavailable: number; readonly usedUp: (limit: Limit, away: readonly string[]) => Blocker } | undefined;
+  readonly limit?:
+    | {
+        readonly maxUnavailable: number;
+        readonly usedUp: (limit: Limit, away: readonly string[]) => Blocker;
+      }
+    | undefined;
 }
 
 /** A node at the start of a forecast. */
@@ -55,7 +60,10 @@ export interface ForecastNode extends RolloutNode {
 }
 
 /** What a driver tells the forecast about its pool. */
-export interface ForecastInput extends Omit<StartInput, 'nodes' | 'freeSlots' | 'admit' | 'isBlocked' | 'now'> {
+export interface ForecastInput extends Omit<
+  StartInput,
+  'nodes' | 'freeSlots' | 'admit' | 'isBlocked' | 'now'
+> {
   readonly nodes: readonly ForecastNode[];
   readonly maxUnavailable: number;
   /** Needed only if the nodes have groups. */
@@ -82,7 +90,11 @@ export function forecastInput<N extends RolloutNode>(
   const { isNewRollout, changing } = rollout.targets();
   return {
     ...startInput(rollout),
-    nodes: nodes.flatMap((each) => (each.state === 'leaving' ? [] : { ...each, ...forecastFacts(rollout, each), ...factsOf(each) })),
+    nodes: nodes.flatMap((each) =>
+      each.state === 'leaving'
+        ? []
+        : { ...each, ...forecastFacts(rollout, each), ...factsOf(each) },
+    ),
     maxUnavailable: driver.limit.maxUnavailable,
     ask: forecastGates(rollout, isRetried),
     gates: driver.gates,
@@ -96,7 +108,8 @@ export function forecastInput<N extends RolloutNode>(
 
 /** A budget that was used up before the rollout began is not expected to recover. */
 export const hasBegun = ({ nodes, cluster }: RolloutContext): boolean =>
-  nodes.some((each) => isUnderWay(each) || (each.isUpdated && each.isReady)) || (cluster.awayElsewhere?.length ?? 0) > 0;
+  nodes.some((each) => isUnderWay(each) || (each.isUpdated && each.isReady)) ||
+  (cluster.awayElsewhere?.length ?? 0) > 0;
 
 const isUnderWay = ({ phase }: RolloutNode): boolean => holdsSlot(phase) && phase !== 'Failed';
 
@@ -110,30 +123,46 @@ function forecastFacts(rollout: UpdateContext, each: RolloutNode): Partial<Forec
     !isCordonOfMachineController(found);
   const facts = {
     isApplied: phase !== 'Updating' && rollout.driver.appliedConfiguration?.(each) === 'wanted',
-    isDown: state === 'waiting' ? !each.isAvailable : isCordoned || (!each.isReady && !holdsSlot(phase)),
+    isDown:
+      state === 'waiting' ? !each.isAvailable : isCordoned || (!each.isReady && !holdsSlot(phase)),
     minReadySeconds: policy.waitMinReadySeconds ? settings.minReadySeconds : undefined,
     awayUntil: minReadyWait(rollout, each)?.until,
   };
   if (state === 'waiting') return { ...facts, obstacle: lastingObstacle(rollout, each) };
   if (isRetried(each)) return { ...facts, state: 'updating', stage: 'granted' };
-  return { ...facts, ...(state === 'failed' ? { obstacle: failureReason(each.name, found.failureMessage) } : updateFacts(rollout, each)) };
+  return {
+    ...facts,
+    ...(state === 'failed'
+      ? { obstacle: failureReason(each.name, found.failureMessage) }
+      : updateFacts(rollout, each)),
+  };
 }
 
 /** A failed node is tried again for a new target. */
-const isRetried = (each: RolloutNode): boolean => each.phase === 'Failed' && !isByPerson(each) && !each.isPaused && isOutdatedClaim(each);
+const isRetried = (each: RolloutNode): boolean =>
+  each.phase === 'Failed' && !isByPerson(each) && !each.isPaused && isOutdatedClaim(each);
 
 function updateFacts(rollout: UpdateContext, each: RolloutNode): Partial<ForecastNode> {
   const { marks: found, phase, isUpdated } = each;
   const since = found.claim?.since ?? found.reasonSince;
   if (!holdsSlot(phase))
-    return isUpdated ? { stage: 'over' } : { stage: 'granted', obstacle: rollout.isPaused ? reasons.paused : undefined };
+    return isUpdated
+      ? { stage: 'over' }
+      : { stage: 'granted', obstacle: rollout.isPaused ? reasons.paused : undefined };
   // A drain is called off if the pool has returned to the node's version.
-  if (phase === 'Draining') return isUpdated && found.claim?.target !== each.target ? { stage: 'over' } : { stage: 'draining', since };
+  if (phase === 'Draining')
+    return isUpdated && found.claim?.target !== each.target
+      ? { stage: 'over' }
+      : { stage: 'draining', since };
   const success = phase === 'Succeeded' ? rollout.driver.judgeSuccess(each) : undefined;
   if (success?.is === 'unconfirmed') return { obstacle: rollout.driver.whyUnconfirmed(each) };
   if (success !== undefined && success.is !== 'confirmed') return { stage: 'granted' };
   const obstacle = isByPerson(each) ? reasons.manual : lastingObstacle(rollout, each);
-  return { since, stage: success && 'over', again: isOutdatedClaim(each) ? { obstacle } : undefined };
+  return {
+    since,
+    stage: success && 'over',
+    again: isOutdatedClaim(each) ? { obstacle } : undefined,
+  };
 }
 
 /** Why a waiting node never starts. */
@@ -150,8 +179,11 @@ export function lastingObstacle(rollout: RolloutContext, each: RolloutNode): Blo
 function measuredDurations({ record, nodes, rules }: RolloutContext): readonly number[] {
   if (record?.progress?.expected !== undefined) return record.progress.durations;
   return nodes.flatMap(({ node, isUpdated, phase, marks: found }) => {
-    const { begun = 0, ended = 0 } = (isUpdated && phase === 'Idle' ? lastUpdateTimes(found) : undefined) ?? {};
+    const { begun = 0, ended = 0 } =
+      (isUpdated && phase === 'Idle' ? lastUpdateTimes(found) : undefined) ?? {};
     const duration = ended - begun;
-    return duration > 0 && duration < day ? duration + skippedDelay(node, rules().loadBalancerDelay) : [];
+    return duration > 0 && duration < day
+      ? duration + skippedDelay(node, rules().loadBalancerDelay)
+      : [];
   });
 }

@@ -56,23 +56,35 @@ export class SimulatedPool {
     );
     for (const each of input.nodes) {
       const name = nameOf(each.node);
-      const isGivenBack = each.stage === 'draining' && each.state === 'updating' && this.budgets.impossible(name) !== undefined;
+      const isGivenBack =
+        each.stage === 'draining' &&
+        each.state === 'updating' &&
+        this.budgets.impossible(name) !== undefined;
       this.nodes.set(name, each.state === 'waiting' || isGivenBack ? this.asWaiting(each) : each);
       if (each.awayUntil !== undefined) this.notBack.set(name, Date.parse(each.awayUntil));
     }
     for (const each of this.nodes.values()) this.capacity.count(each, 1);
     const waiting = [...this.nodes.values()].filter(({ state }) => state === 'waiting');
-    for (const each of waiting) if (isByPerson(each) && each.isBlocked !== true) this.chosen.add(each);
-    const behind = new Set(context.progress?.tracked?.filter(({ state }) => state === 'waiting').map(({ name }) => name));
+    for (const each of waiting)
+      if (isByPerson(each) && each.isBlocked !== true) this.chosen.add(each);
+    const behind = new Set(
+      context.progress?.tracked?.filter(({ state }) => state === 'waiting').map(({ name }) => name),
+    );
     this.leftBehind = [...behind];
     this.queues = new Queues(
       waiting.filter((each) => isAutomatic(each) && !behind.has(nameOf(each.node))),
       context,
       this.budgets,
     );
-    const isEmptied = (name: string): boolean => this.nodes.get(name)?.state === 'done' && context.nodeNamed(name)?.state !== 'done';
+    const isEmptied = (name: string): boolean =>
+      this.nodes.get(name)?.state === 'done' && context.nodeNamed(name)?.state !== 'done';
     const podsOn: StartContext['podsOn'] = (name) => (isEmptied(name) ? [] : context.podsOn(name));
-    this.context = { ...context, pods: [], podsOn, nodeNamed: (name) => this.nodes.get(name) ?? context.nodeNamed(name) };
+    this.context = {
+      ...context,
+      pods: [],
+      podsOn,
+      nodeNamed: (name) => this.nodes.get(name) ?? context.nodeNamed(name),
+    };
   }
 
   /** The next time at which something happens that the policy does not decide. */
@@ -102,17 +114,26 @@ export class SimulatedPool {
     const waited = [...this.notBack].filter(([, end]) => end <= time);
     for (const [name] of waited) this.notBack.delete(name);
     // Releasing a node takes several plans, so whatever else happens at the same time comes first.
-    const due = hasJoined || waited.length > 0 ? [] : [...this.ends].filter(([, end]) => end <= time);
+    const due =
+      hasJoined || waited.length > 0 ? [] : [...this.ends].filter(([, end]) => end <= time);
     for (const [name, end] of due) this.finish(name, end);
-    const surplus = this.stop?.code === 'UNREADABLE' ? [] : this.capacity.surplus.filter(isAutomatic);
+    const surplus =
+      this.stop?.code === 'UNREADABLE' ? [] : this.capacity.surplus.filter(isAutomatic);
     // For its group's limit, a node is back only once the record says so. That is one step later.
     const unproven = due
       .map(([name]) => name)
-      .filter((name) => this.nodes.get(name)!.hasTarget && this.nodes.get(name)!.group.limit !== undefined);
+      .filter(
+        (name) =>
+          this.nodes.get(name)!.hasTarget && this.nodes.get(name)!.group.limit !== undefined,
+      );
     const decided = this.decide(surplus, unproven);
     this.context = { ...this.context, progress: decided.progress };
     const start = [...this.startChosen(), ...decided.start];
-    return { ...decided, start, hasChanged: start.length + unproven.length > 0 || this.remove(surplus, decided) };
+    return {
+      ...decided,
+      start,
+      hasChanged: start.length + unproven.length > 0 || this.remove(surplus, decided),
+    };
   }
 
   /** Why each node is left at the end. `judged` replaces a policy blocker that knows a node only as failed, and would advise a retry. */
@@ -125,21 +146,34 @@ export class SimulatedPool {
       freeSlots: 0,
       away: this.away,
     });
-    const isAboutFailure = blocker?.code === 'CANARY_FAILED' || blocker?.code === 'TOO_MANY_FAILURES';
+    const isAboutFailure =
+      blocker?.code === 'CANARY_FAILED' || blocker?.code === 'TOO_MANY_FAILURES';
     const ofPool = this.capacity.surgeBlocker() ?? (isAboutFailure ? judged : undefined) ?? blocker;
     const { away, stop, stopForPeople } = this;
-    const limits = new Map(this.input.groups.map((group) => [group, ofPool ?? this.capacity.limitBlocker(group)]));
+    const limits = new Map(
+      this.input.groups.map((group) => [group, ofPool ?? this.capacity.limitBlocker(group)]),
+    );
     const quorum = controlPlaneGate(this.context, this.context.progress?.tracked ?? []);
     return (name) => {
       const each = this.nodes.get(name);
       if (each === undefined) return setAsideBlocker(this.input.setAside, name);
       const own =
-        each.state === 'waiting' ? (requestGate(each.node, this.context) ?? each.obstacle ?? this.waitOf(each, away)) : each.obstacle;
+        each.state === 'waiting'
+          ? (requestGate(each.node, this.context) ?? each.obstacle ?? this.waitOf(each, away))
+          : each.obstacle;
       const turn =
         skipped.get(name) ??
-        (each.state === 'waiting' ? (quorum(each.node) ?? labelLimitBlocker(this.context.policy, each.node, away)) : undefined);
+        (each.state === 'waiting'
+          ? (quorum(each.node) ?? labelLimitBlocker(this.context.policy, each.node, away))
+          : undefined);
       const halt = isByPerson(each) ? stopForPeople : stop;
-      return own ?? (turn?.code === 'HELD_BY_POD' ? turn : undefined) ?? halt ?? limits.get(each.group) ?? turn;
+      return (
+        own ??
+        (turn?.code === 'HELD_BY_POD' ? turn : undefined) ??
+        halt ??
+        limits.get(each.group) ??
+        turn
+      );
     };
   }
 
@@ -153,7 +187,9 @@ export class SimulatedPool {
 
   /** What the node's own gates say now, unless they never open. */
   private waitOf({ name, state, obstacle }: SimulatedNode, away: Away): Blocker | undefined {
-    return state === 'waiting' && obstacle === undefined ? this.waits.of(name, this.context, away) : undefined;
+    return state === 'waiting' && obstacle === undefined
+      ? this.waits.of(name, this.context, away)
+      : undefined;
   }
 
   /** The lost nodes that keep their slots. */
@@ -162,7 +198,10 @@ export class SimulatedPool {
   }
 
   private get away(): Map<string, Node | undefined> {
-    const present = [...this.capacity.away, ...[...this.notBack.keys()].flatMap((name) => this.nodes.get(name) ?? [])];
+    const present = [
+      ...this.capacity.away,
+      ...[...this.notBack.keys()].flatMap((name) => this.nodes.get(name) ?? []),
+    ];
     return new Map([
       ...present.map(({ name, node }) => [name, node] as const),
       ...this.missing.map(({ name }) => [name, undefined] as const),
@@ -207,13 +246,18 @@ export class SimulatedPool {
 
   private decide(surplus: readonly SimulatedNode[], unproven: readonly string[]): Starts {
     const { capacity, budgets } = this;
-    const freeSlots = (this.stop ?? capacity.surgeBlocker()) === undefined ? capacity.free - this.notBack.size : -1;
+    const freeSlots =
+      (this.stop ?? capacity.surgeBlocker()) === undefined ? capacity.free - this.notBack.size : -1;
     const notBack = [...new Set([...this.notBack.keys(), ...unproven])]
       .flatMap((name) => this.nodes.get(name) ?? [])
       .filter(({ isDown }) => isDown !== true);
-    const rooms = new Map(this.input.groups.map((group) => [group, capacity.roomIn(group, notBack)]));
+    const rooms = new Map(
+      this.input.groups.map((group) => [group, capacity.roomIn(group, notBack)]),
+    );
     const away = [...this.ends.keys()];
-    const open = new Map([...rooms].map(([group, { free, remaining }]) => [group, Math.min(free, remaining)]));
+    const open = new Map(
+      [...rooms].map(([group, { free, remaining }]) => [group, Math.min(free, remaining)]),
+    );
     const absent = this.away;
     const isOpen = (each: SimulatedNode): boolean => {
       const wait = this.waitOf(each, absent);
@@ -222,14 +266,23 @@ export class SimulatedPool {
     };
     // A group that needs no more updates still offers a node: the wait for a marked pod begins only when its node could start.
     const heads = this.queues.heads(
-      (group) => (freeSlots > 0 && rooms.get(group)!.free > 0 ? Math.max(1, Math.min(freeSlots, open.get(group)!)) : 0),
+      (group) =>
+        freeSlots > 0 && rooms.get(group)!.free > 0
+          ? Math.max(1, Math.min(freeSlots, open.get(group)!))
+          : 0,
       away,
       isOpen,
     );
-    const behind = this.leftBehind.flatMap((name) => this.nodes.get(name) ?? []).filter(({ state }) => state === 'waiting');
-    const closed = (this.context.progress?.closed ?? []).flatMap(({ name }) => this.nodes.get(name) ?? []);
+    const behind = this.leftBehind
+      .flatMap((name) => this.nodes.get(name) ?? [])
+      .filter(({ state }) => state === 'waiting');
+    const closed = (this.context.progress?.closed ?? []).flatMap(
+      ({ name }) => this.nodes.get(name) ?? [],
+    );
     const seen = new Map(
-      [...surplus, ...behind, ...heads, ...capacity.away, ...closed].filter(isAutomatic).map((each) => [each.node, each]),
+      [...surplus, ...behind, ...heads, ...capacity.away, ...closed]
+        .filter(isAutomatic)
+        .map((each) => [each.node, each]),
     );
     const isCounted = (node: Node): boolean => {
       const each = seen.get(node);
@@ -242,13 +295,20 @@ export class SimulatedPool {
         const each = seen.get(node)!;
         const room = left.get(each.group)!;
         const cost = isCounted(node) || (!each.isWorking && behind.includes(each)) ? 0 : 1;
-        if (room.remaining <= 0 || room.free < cost || reserved.shortage(nameOf(node)) !== undefined || !mayGo(node)) continue;
+        if (
+          room.remaining <= 0 ||
+          room.free < cost ||
+          reserved.shortage(nameOf(node)) !== undefined ||
+          !mayGo(node)
+        )
+          continue;
         left.set(each.group, { ...room, free: room.free - cost, remaining: room.remaining - 1 });
         reserved.reserve(nameOf(node));
         yield node;
       }
     }
-    const isSurplus = (node: Node): boolean => surplus.some((each) => each.node === node && each.obstacle === undefined);
+    const isSurplus = (node: Node): boolean =>
+      surplus.some((each) => each.node === node && each.obstacle === undefined);
     const isBlocked = (node: Node): boolean => seen.has(node) && !isOpen(seen.get(node)!);
     return decideStarts({
       ...this.context,
@@ -270,14 +330,19 @@ export class SimulatedPool {
     const room = (this.context.policy.manualMaximumParallel ?? Infinity) - taken;
     const quorum = controlPlaneGate(this.context, this.context.progress?.tracked ?? []);
     const { away } = this;
-    const safe = [...this.chosen].filter((each) => quorum(each.node) === undefined && this.waitOf(each, away) === undefined);
+    const safe = [...this.chosen].filter(
+      (each) => quorum(each.node) === undefined && this.waitOf(each, away) === undefined,
+    );
     const asked = { ...this.context, gates: this.input.gates };
-    const fits = (node: Node): boolean => neighbourBlocker(asked, node, away) === undefined && Boolean(away.set(nameOf(node), node));
+    const fits = (node: Node): boolean =>
+      neighbourBlocker(asked, node, away) === undefined && Boolean(away.set(nameOf(node), node));
     const nodes = oneControlPlaneNode(
       safe.map(({ node }) => node),
       (node) => node,
     ).filter(fits);
-    return [...this.budgets.reservedBy(this.ends.keys()).admit(nodes)].slice(0, Math.max(0, room)).map(nameOf);
+    return [...this.budgets.reservedBy(this.ends.keys()).admit(nodes)]
+      .slice(0, Math.max(0, room))
+      .map(nameOf);
   }
 
   /** Removing a node evicts its pods too, so holds and windows apply to one that works. Returns whether any was removed. */
@@ -286,8 +351,13 @@ export class SimulatedPool {
     for (const { node, state, isDown, group, obstacle } of surplus) {
       // Whatever removes that node does so in its own time.
       if (obstacle?.code === 'SCALED_DOWN') continue;
-      const isKept = state === 'waiting' && isReady(node) && group.surge > 0 && (blocker !== undefined || skipped.has(nameOf(node)));
-      if (!isKept && (state === 'failed' || isDown === true || this.capacity.hasSpare)) this.put(nameOf(node), undefined);
+      const isKept =
+        state === 'waiting' &&
+        isReady(node) &&
+        group.surge > 0 &&
+        (blocker !== undefined || skipped.has(nameOf(node)));
+      if (!isKept && (state === 'failed' || isDown === true || this.capacity.hasSpare))
+        this.put(nameOf(node), undefined);
     }
     return this.nodes.size < size;
   }

@@ -39,23 +39,44 @@ class Queue {
   head(room: number, away: readonly string[], isOpen: IsOpen): readonly SimulatedNode[] {
     const together = this.fitting(room, this.budgets.reservedBy(away), true, isOpen);
     if (this.users.size === 0) return together;
-    return [...new Set([...this.fitting(together.length + substitutes, this.budgets.reservedBy(away), false, isOpen), ...together])];
+    return [
+      ...new Set([
+        ...this.fitting(
+          together.length + substitutes,
+          this.budgets.reservedBy(away),
+          false,
+          isOpen,
+        ),
+        ...together,
+      ]),
+    ];
   }
 
-  private fitting(count: number, reservations: Reservations, areTogether: boolean, isOpen: IsOpen): readonly SimulatedNode[] {
+  private fitting(
+    count: number,
+    reservations: Reservations,
+    areTogether: boolean,
+    isOpen: IsOpen,
+  ): readonly SimulatedNode[] {
     const found: SimulatedNode[] = [];
     for (const each of this.nodes) {
       if (!isOpen(each)) continue;
       const short = reservations.shortage(nameOf(each.node));
       if (short === undefined && areTogether) reservations.reserve(nameOf(each.node));
       // If all nodes need the budget that is in use, there is no point in looking further.
-      if (short === undefined ? found.push(each) >= count : this.users.get(short.budget) === this.nodes.size) break;
+      if (
+        short === undefined
+          ? found.push(each) >= count
+          : this.users.get(short.budget) === this.nodes.size
+      )
+        break;
     }
     return found;
   }
 
   private countUser({ node }: SimulatedNode, change: number): void {
-    for (const budget of this.budgets.of(nameOf(node))) this.users.set(budget, (this.users.get(budget) ?? 0) + change);
+    for (const budget of this.budgets.of(nameOf(node)))
+      this.users.set(budget, (this.users.get(budget) ?? 0) + change);
   }
 }
 
@@ -84,7 +105,9 @@ export class Queues {
         isBlocked,
         isControlPlaneNode(node),
         context.controlPlane?.get(nameOf(node))?.onlyEtcdPeer,
-        ...Object.keys(context.policy.maxUnavailablePer ?? {}).map((label) => JSON.stringify(node.metadata?.labels?.[label])),
+        ...Object.keys(context.policy.maxUnavailablePer ?? {}).map((label) =>
+          JSON.stringify(node.metadata?.labels?.[label]),
+        ),
       ].join();
     };
     const ordered = orderCandidates([...byNode.keys()], context).map((node) => byNode.get(node)!);
@@ -100,7 +123,11 @@ export class Queues {
   }
 
   /** Enough nodes of each queue to fill the room in its group. If none of a queue can start, its first stands in, marked as blocked. */
-  heads(roomIn: (group: ForecastGroup) => number, away: readonly string[], isOpen: IsOpen): readonly SimulatedNode[] {
+  heads(
+    roomIn: (group: ForecastGroup) => number,
+    away: readonly string[],
+    isOpen: IsOpen,
+  ): readonly SimulatedNode[] {
     return this.queues.flatMap((queue) => {
       const [first] = queue.nodes;
       if (first === undefined) return [];

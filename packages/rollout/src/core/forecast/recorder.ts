@@ -53,7 +53,12 @@ export class ForecastRecorder {
 
   note({ blocker, progress }: Pick<Starts, 'blocker' | 'progress'>): void {
     for (const name of progress?.canaries ?? []) this.canaries.add(name);
-    const kind = blocker?.code === 'SOAKING' ? 'soak' : blocker?.code === 'PAUSE_BETWEEN_WAVES' ? 'pause' : undefined;
+    const kind =
+      blocker?.code === 'SOAKING'
+        ? 'soak'
+        : blocker?.code === 'PAUSE_BETWEEN_WAVES'
+          ? 'pause'
+          : undefined;
     const until = Date.parse(blocker?.until ?? '');
     if (kind !== undefined) this.waits[kind].push([until - this.rules[kind], until]);
   }
@@ -61,9 +66,14 @@ export class ForecastRecorder {
   forecast(outcome: Outcome): RolloutForecast {
     const { begun, perNode } = this.assumed;
     const nodes = outcome.nodes.map((node) => this.nodeForecast(node, outcome));
-    const left = nodes.filter((node) => node.outcome === 'left' || node.outcome === 'failed').map(({ name }) => name);
+    const left = nodes
+      .filter((node) => node.outcome === 'left' || node.outcome === 'failed')
+      .map(({ name }) => name);
     for (const name of left) this.updates.delete(name);
-    const end = [...this.updates.values()].reduce((latest, { span }) => Math.max(latest, span[1]), begun);
+    const end = [...this.updates.values()].reduce(
+      (latest, { span }) => Math.max(latest, span[1]),
+      begun,
+    );
     return {
       waves: this.waves(),
       isComplete: left.length === 0,
@@ -77,7 +87,10 @@ export class ForecastRecorder {
     };
   }
 
-  private nodeForecast({ node, state }: Pick<RolloutNode, 'node' | 'state'>, { whyLeft, failures }: Outcome): NodeForecast {
+  private nodeForecast(
+    { node, state }: Pick<RolloutNode, 'node' | 'state'>,
+    { whyLeft, failures }: Outcome,
+  ): NodeForecast {
     const name = nameOf(node);
     const facts = { name, zone: zoneOf(node), isCanary: this.canaries.has(name), phases: [] };
     const stays = (outcome: 'failed' | 'left', blocker: Blocker): NodeForecast => ({
@@ -86,13 +99,21 @@ export class ForecastRecorder {
       reason: sentenceOf(blocker),
       blocker,
     });
-    if (failures.has(name) || state === 'failed') return stays('failed', failures.get(name) ?? failureReason(name, 'its update failed'));
-    if (state !== 'done') return stays('left', whyLeft(name) ?? blocked('SLOT', 'the simulation ended before its turn'));
+    if (failures.has(name) || state === 'failed')
+      return stays('failed', failures.get(name) ?? failureReason(name, 'its update failed'));
+    if (state !== 'done')
+      return stays(
+        'left',
+        whyLeft(name) ?? blocked('SLOT', 'the simulation ended before its turn'),
+      );
     const update = this.updates.get(name);
     if (update === undefined) return { ...facts, outcome: 'done' };
     const [from, to] = update.span;
     const { loadBalancerDelay } = this.rules;
-    const drained = from + loadBalancerDelay + Math.round((this.assumed.perNode - loadBalancerDelay) * drainShare);
+    const drained =
+      from +
+      loadBalancerDelay +
+      Math.round((this.assumed.perNode - loadBalancerDelay) * drainShare);
     const phases = [
       { phase: 'Draining', ...interval([from, drained]) },
       { phase: 'Updating', ...interval([drained, to]) },
@@ -101,20 +122,33 @@ export class ForecastRecorder {
   }
 
   private waves(): readonly Wave[] {
-    const byStart = groupBy([...this.updates], ([, { span, isNew }]) => (isNew ? String(span[0]) : undefined));
+    const byStart = groupBy([...this.updates], ([, { span, isNew }]) =>
+      isNew ? String(span[0]) : undefined,
+    );
     return [...byStart]
-      .map(([time, updates]) => ({ afterMinutes: (Number(time) - this.assumed.begun) / minute, nodes: updates.map(([name]) => name) }))
+      .map(([time, updates]) => ({
+        afterMinutes: (Number(time) - this.assumed.begun) / minute,
+        nodes: updates.map(([name]) => name),
+      }))
       .sort((a, b) => a.afterMinutes - b.afterMinutes);
   }
 
   private bands(end: number, { shootInfo }: Outcome): RolloutForecast['bands'] {
-    const canary = [...this.canaries].map((name) => this.updates.get(name)?.span).filter((span) => span !== undefined);
+    const canary = [...this.canaries]
+      .map((name) => this.updates.get(name)?.span)
+      .filter((span) => span !== undefined);
     const spans = { canary, ...this.waits };
-    const start = [...this.updates.values()].reduce((earliest, { span }) => Math.min(earliest, span[0]), this.assumed.begun);
+    const start = [...this.updates.values()].reduce(
+      (earliest, { span }) => Math.min(earliest, span[0]),
+      this.assumed.begun,
+    );
     const open = openIntervals(this.rules, interval([start, end]), shootInfo);
     return [
       ...(['canary', 'soak', 'pause'] as const).flatMap((kind) =>
-        joinSpans(spans[kind].filter(([from]) => from < end)).map((span) => ({ kind, ...interval(span) })),
+        joinSpans(spans[kind].filter(([from]) => from < end)).map((span) => ({
+          kind,
+          ...interval(span),
+        })),
       ),
       ...open.map((each) => ({ kind: 'window' as const, ...each })),
     ];
@@ -122,9 +156,15 @@ export class ForecastRecorder {
 }
 
 /** The next time at which the policy lets something start. */
-export function nextChance({ blocker, skipped }: Pick<Starts, 'blocker' | 'skipped'>, withHolds: boolean): number {
+export function nextChance(
+  { blocker, skipped }: Pick<Starts, 'blocker' | 'skipped'>,
+  withHolds: boolean,
+): number {
   return [blocker, ...skipped.values()].reduce(
-    (next, each) => (each?.until === undefined || !isWaitedFor(each, withHolds) ? next : Math.min(next, Date.parse(each.until))),
+    (next, each) =>
+      each?.until === undefined || !isWaitedFor(each, withHolds)
+        ? next
+        : Math.min(next, Date.parse(each.until)),
     Infinity,
   );
 }

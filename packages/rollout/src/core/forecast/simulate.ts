@@ -30,7 +30,11 @@ export function simulate(
   const { context, keptSlots, restarts, actual } = startingPoint(input, assumptions.now);
   const { progress } = observe(context);
   const { rules } = context;
-  const assumed = assume(caller, assumptions, { rules, durations: input.durations ?? progress.durations, size: input.nodes.length });
+  const assumed = assume(caller, assumptions, {
+    rules,
+    durations: input.durations ?? progress.durations,
+    size: input.nodes.length,
+  });
   const recorder = new ForecastRecorder(assumed, rules);
   const { groups = [{ size: input.nodes.length, surge: 0, joining: 0 }] } = input;
   const nodes = simulatedNodes(input, context, groups[0]!).map((each) =>
@@ -38,7 +42,12 @@ export function simulate(
   );
   const known = new Set(nodes.map(({ node }) => nameOf(node)));
   const lost = context.nodes.filter(({ node }) => !known.has(nameOf(node)));
-  const pool = new SimulatedPool({ ...input, nodes, groups }, lost, { ...context, progress }, assumed.begun + assumed.perNode);
+  const pool = new SimulatedPool(
+    { ...input, nodes, groups },
+    lost,
+    { ...context, progress },
+    assumed.begun + assumed.perNode,
+  );
 
   const started = new Map(progress.running.map(({ name, since }) => [name, since]));
   for (const { node, state, stage, since, obstacle, isApplied } of [...pool.nodes.values()]) {
@@ -46,20 +55,35 @@ export function simulate(
     if (state !== 'updating' || obstacle !== undefined) continue;
     const begins = restarts.get(name) ?? assumed.begun;
     if (stage === 'over' || isApplied === true) pool.start(name, begins);
-    else pool.start(name, stage === 'granted' ? recorder.start(name, begins) : recorder.resume(name, since ?? started.get(name)));
+    else
+      pool.start(
+        name,
+        stage === 'granted'
+          ? recorder.start(name, begins)
+          : recorder.resume(name, since ?? started.get(name)),
+      );
   }
 
-  for (let round = 0, time = assumed.begun; round < assumed.maximumRounds && time < assumed.horizon;) {
+  for (
+    let round = 0, time = assumed.begun;
+    round < assumed.maximumRounds && time < assumed.horizon;
+  ) {
     const decided = pool.advance(time);
     recorder.note(decided);
-    for (const name of decided.start) pool.start(name, pool.nodes.get(name)!.isApplied === true ? time : recorder.start(name, time));
+    for (const name of decided.start)
+      pool.start(
+        name,
+        pool.nodes.get(name)!.isApplied === true ? time : recorder.start(name, time),
+      );
     // After a change the gates are asked again at once, as they are in a cluster.
     if (decided.hasChanged) continue;
     time = nextTime(pool, decided);
     round += 1;
   }
 
-  const failed = nodes.flatMap(({ node, state, obstacle }) => (state === 'failed' && obstacle ? [[nameOf(node), obstacle] as const] : []));
+  const failed = nodes.flatMap(({ node, state, obstacle }) =>
+    state === 'failed' && obstacle ? [[nameOf(node), obstacle] as const] : [],
+  );
   const [judged] = keptSlots.values();
   const ended = [...pool.nodes.values()];
   const forecast = recorder.forecast({
@@ -75,7 +99,8 @@ export function simulate(
 
 /** A node that is still held when all others are done is reported as left, so that one long hold does not hide how long the rest takes. */
 function nextTime(pool: SimulatedPool, decided: Starts): number {
-  const next = (withHolds: boolean): number => Math.min(nextChance(decided, withHolds), pool.nextEvent(withHolds));
+  const next = (withHolds: boolean): number =>
+    Math.min(nextChance(decided, withHolds), pool.nextEvent(withHolds));
   return next(false) === Infinity ? Infinity : next(true);
 }
 
@@ -84,14 +109,23 @@ function nextTime(pool: SimulatedPool, decided: Starts): number {
  * has registered again starts in its slot once its gates are open. `restarts` has that time.
  */
 function startingPoint(input: ForecastInput, now: string) {
-  const hindered = new Set(input.nodes.filter(({ obstacle }) => obstacle !== undefined).map(({ node }) => node));
-  const actual = startContext({ ...input, isBlocked: (node) => hindered.has(node), freeSlots: 0, now });
+  const hindered = new Set(
+    input.nodes.filter(({ obstacle }) => obstacle !== undefined).map(({ node }) => node),
+  );
+  const actual = startContext({
+    ...input,
+    isBlocked: (node) => hindered.has(node),
+    freeSlots: 0,
+    now,
+  });
   const seen = observe(actual);
   const passing = { ...input.rules.policy, checks: [], hooks: [] };
   const again =
     seen.keptSlots.size === 0
       ? []
-      : decideStarts(startContext({ ...actual, rules: rulesOf(passing), freeSlots: seen.keptSlots.size })).start;
+      : decideStarts(
+          startContext({ ...actual, rules: rulesOf(passing), freeSlots: seen.keptSlots.size }),
+        ).start;
   const restarts = new Map(
     again.flatMap((name) => {
       const opensAt = seen.keptSlots.has(name) ? openingFor(input.ask, name, now) : undefined;
@@ -99,39 +133,73 @@ function startingPoint(input: ForecastInput, now: string) {
     }),
   );
   const lasting = [...seen.keptSlots].filter(
-    ([name, { isFailed }]) => (isFailed || actual.nodeNamed(name) === undefined) && !restarts.has(name),
+    ([name, { isFailed }]) =>
+      (isFailed || actual.nodeNamed(name) === undefined) && !restarts.has(name),
   );
-  const keptSlots = new Map(lasting.map(([name, keptSlot]) => [name, keptSlotBlocker(name, keptSlot)]));
+  const keptSlots = new Map(
+    lasting.map(([name, keptSlot]) => [name, keptSlotBlocker(name, keptSlot)]),
+  );
   const nodes = seen.context.nodes.map((each): RolloutNode =>
-    seen.keptSlots.has(nameOf(each.node)) ? { ...each, state: keptSlots.has(nameOf(each.node)) ? 'failed' : 'updating' } : each,
+    seen.keptSlots.has(nameOf(each.node))
+      ? { ...each, state: keptSlots.has(nameOf(each.node)) ? 'failed' : 'updating' }
+      : each,
   );
   const { tracked, canaries } = seen.progress;
   const followed = tracked?.flatMap((track) =>
-    track.state === 'waiting' ? { ...track, baseline: undefined } : canaries.includes(track.name) ? track : [],
+    track.state === 'waiting'
+      ? { ...track, baseline: undefined }
+      : canaries.includes(track.name)
+        ? track
+        : [],
   );
   const proof = proofInForecast(seen.progress, input.isNewRollout ? undefined : input.progress);
   // A verdict outlasts its pods, so only a fix is assumed to end it.
-  const mayBeFixed = (name: string): boolean => (actual.nodeNamed(name)?.state ?? 'done') !== 'done';
-  const failedWorkloads = seen.verdicts.filter((each) => !each.hasNewTarget && !each.wellSince && !each.nodes.some(mayBeFixed));
+  const mayBeFixed = (name: string): boolean =>
+    (actual.nodeNamed(name)?.state ?? 'done') !== 'done';
+  const failedWorkloads = seen.verdicts.filter(
+    (each) => !each.hasNewTarget && !each.wellSince && !each.nodes.some(mayBeFixed),
+  );
   const recovered = { workloads: [], ill: undefined, failedWorkloads };
-  const progress = { ...seen.progress, ...proof, ...recovered, hooks: undefined, tracked: followed };
+  const progress = {
+    ...seen.progress,
+    ...proof,
+    ...recovered,
+    hooks: undefined,
+    tracked: followed,
+  };
   // Later steps see only a few nodes, so a percentage is resolved now.
   const failureBudget = resolveLimit(passing.failureBudget ?? '100%', automatic(nodes).length);
   const rules = rulesOf({ ...passing, failureBudget, compareWithBaseline: false });
   const { shootInfo, setAside, isTargetKnown } = input;
   const pods = input.pods?.map(healthyPod);
   const recovers = (name: string): boolean =>
-    restarts.has(name) || nodes.some((each) => nameOf(each.node) === name && each.state === 'updating');
+    restarts.has(name) ||
+    nodes.some((each) => nameOf(each.node) === name && each.state === 'updating');
   const controlPlane =
     input.controlPlane &&
     new Map(
       [...input.controlPlane].map(([name, { trouble, onlyEtcdPeer, goesLast }]) => [
         name,
-        { trouble: trouble?.isLasting === true && !recovers(name) ? trouble : undefined, onlyEtcdPeer, goesLast },
+        {
+          trouble: trouble?.isLasting === true && !recovers(name) ? trouble : undefined,
+          onlyEtcdPeer,
+          goesLast,
+        },
       ]),
     );
   return {
-    context: startContext({ nodes, pods, rules, progress, shootInfo, setAside, isTargetKnown, controlPlane, freeSlots: 0, now }),
+    context: startContext({
+      nodes,
+      pods,
+      rules,
+      progress,
+      shootInfo,
+      setAside,
+      isTargetKnown,
+      controlPlane,
+      freeSlots: 0,
+      now,
+    }),
     keptSlots,
     restarts,
     actual,
@@ -139,12 +207,27 @@ function startingPoint(input: ForecastInput, now: string) {
 }
 
 /** With no node left to start, the rollout holds it against an updated node that it is down. Nothing shows that such a node recovers. */
-function stillDown(actual: StartContext, ended: readonly SimulatedNode[]): readonly (readonly [string, Blocker])[] {
-  const down = ended.filter((each) => each.state === 'done' && each.isDown === true && !isReady(each.node)).map(({ node }) => nameOf(node));
+function stillDown(
+  actual: StartContext,
+  ended: readonly SimulatedNode[],
+): readonly (readonly [string, Blocker])[] {
+  const down = ended
+    .filter((each) => each.state === 'done' && each.isDown === true && !isReady(each.node))
+    .map(({ node }) => nameOf(node));
   if (down.length === 0 || automatic(ended).some(({ state }) => state === 'waiting')) return [];
-  const { keptSlots } = observe({ ...actual, nodes: actual.nodes.filter(({ state }) => state !== 'waiting') });
+  const { keptSlots } = observe({
+    ...actual,
+    nodes: actual.nodes.filter(({ state }) => state !== 'waiting'),
+  });
   return [...keptSlots].flatMap(([name, keptSlot]) =>
-    down.includes(name) ? [[name, keptSlotBlocker(name, { code: keptSlot.code, cause: keptSlot.cause, isFailed: true })] as const] : [],
+    down.includes(name)
+      ? [
+          [
+            name,
+            keptSlotBlocker(name, { code: keptSlot.code, cause: keptSlot.cause, isFailed: true }),
+          ] as const,
+        ]
+      : [],
   );
 }
 
@@ -157,7 +240,10 @@ const simulatedNodes = (
   nodes.map((each) => {
     const name = nameOf(each.node);
     const { state } = nodeNamed(name) ?? each;
-    const obstacle = state === 'waiting' && isLeftOut(setAside, name) ? setAsideBlocker(setAside, name) : each.obstacle;
+    const obstacle =
+      state === 'waiting' && isLeftOut(setAside, name)
+        ? setAsideBlocker(setAside, name)
+        : each.obstacle;
     const isRecovering = each.state === 'done' && state === 'updating' && each.stage === undefined;
     return {
       ...each,

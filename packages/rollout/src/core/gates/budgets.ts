@@ -17,13 +17,20 @@ import { setbackBlocker, unplacedClause } from './setbacks.js';
 
 export function budgetBlocker(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
   if (each.settings.isDrainForced === true) return undefined;
-  const waiting = futile(rollout, each) ?? setbackBlocker(rollout, each) ?? usedByUpdates(rollout, each) ?? awaitsRoom(rollout, each);
+  const waiting =
+    futile(rollout, each) ??
+    setbackBlocker(rollout, each) ??
+    usedByUpdates(rollout, each) ??
+    awaitsRoom(rollout, each);
   if (waiting !== undefined) return waiting;
   const last = goesLast(rollout, each);
   if (last !== undefined) return rollout.mayTry() ? undefined : last;
   const short = rollout.disruptions.short(each.name);
   const why = 'does not allow all the pods that are tied to the node to leave now';
-  return short && blocked('BUDGET_IN_USE', `pod ${short.pod}: its disruption budget ${short.budget} ${why}`);
+  return (
+    short &&
+    blocked('BUDGET_IN_USE', `pod ${short.pod}: its disruption budget ${short.budget} ${why}`)
+  );
 }
 
 /**
@@ -32,10 +39,12 @@ export function budgetBlocker(rollout: RolloutContext, each: RolloutNode): Block
  */
 function futile({ disruptions, policy }: RolloutContext, each: RolloutNode): Blocker | undefined {
   const { canGiveBack } = disruptions.facts;
-  const needsRoom = !canGiveBack || (each.selection === 'handed-over' && hasDrainLimit(policy, each.settings));
+  const needsRoom =
+    !canGiveBack || (each.selection === 'handed-over' && hasDrainLimit(policy, each.settings));
   for (const eviction of disruptions.on(each.name)) {
     const { blocker, deadlock } = eviction;
-    const binding = canGiveBack && deadlock === undefined ? undefined : disruptions.binding(eviction);
+    const binding =
+      canGiveBack && deadlock === undefined ? undefined : disruptions.binding(eviction);
     if (binding !== undefined) return blocked('DRAIN_IMPOSSIBLE', causeOf(binding), binding);
     if (needsRoom && blocker?.code === 'BUDGET_USED_UP')
       return blocked('BUDGET_IN_USE', causeOf(blocker), outlastsUpdates(eviction) ? blocker : {});
@@ -54,7 +63,10 @@ const recoveryMilliseconds = 30 * minute;
  * A node whose budgets our own updates use up waits uncordoned. If two pools each start a drain at the same instant, both drains can still
  * compete for one budget.
  */
-function usedByUpdates({ disruptions, updatesAround, now }: RolloutContext, { name }: RolloutNode): Blocker | undefined {
+function usedByUpdates(
+  { disruptions, updatesAround, now }: RolloutContext,
+  { name }: RolloutNode,
+): Blocker | undefined {
   const short = disruptions.short(name);
   if (short === undefined) return undefined;
   const { running, endedAfter } = updatesAround();
@@ -74,58 +86,90 @@ function usedByUpdates({ disruptions, updatesAround, now }: RolloutContext, { na
     if (update === undefined || Date.parse(now) >= update.ended + recoveryMilliseconds) continue;
     const until = isoTime(update.ended + recoveryMilliseconds);
     const cause = `pod ${blocker.pod}: its disruption budget ${blocker.budgets[0]} has not recovered from the update of ${update.name}`;
-    return blocked('BUDGET_IN_USE', cause, { help: `the node waits at most until ${shownTime(until)}`, until });
+    return blocked('BUDGET_IN_USE', cause, {
+      help: `the node waits at most until ${shownTime(until)}`,
+      until,
+    });
   }
   return undefined;
 }
 
 /** A drain makes no room, so it could only wait too. Only replicas count: other pods may end by themselves behind the cordon. */
 function awaitsRoom(rollout: RolloutContext, { name }: RolloutNode): Blocker | undefined {
-  if (rollout.policy.onDrainTimeout === 'force' || rollout.disruptions.facts.hasLimit?.(name)) return undefined;
+  if (rollout.policy.onDrainTimeout === 'force' || rollout.disruptions.facts.hasLimit?.(name))
+    return undefined;
   const found = rollout.disruptions
     .on(name)
-    .find((eviction) => controllerOf(eviction.pod)?.apiVersion === 'apps/v1' && unplacedClause(rollout, eviction));
-  return found && blocked('BUDGET_IN_USE', `${causeOf(found.blocker!)}${unplacedClause(rollout, found)}`, { help: makeRoomHelp });
+    .find(
+      (eviction) =>
+        controllerOf(eviction.pod)?.apiVersion === 'apps/v1' && unplacedClause(rollout, eviction),
+    );
+  return (
+    found &&
+    blocked('BUDGET_IN_USE', `${causeOf(found.blocker!)}${unplacedClause(rollout, found)}`, {
+      help: makeRoomHelp,
+    })
+  );
 }
 
 export function updatesAround({ nodes, slots, cluster }: Pool): UpdatesAround {
   // A failed node keeps its slot until a person acts, so it is not waited for.
   const idle = new Set(
     nodes
-      .filter(({ state, phase }) => state === 'failed' || phase === 'Failed' || (state === 'waiting' && phase === 'Candidate'))
+      .filter(
+        ({ state, phase }) =>
+          state === 'failed' ||
+          phase === 'Failed' ||
+          (state === 'waiting' && phase === 'Candidate'),
+      )
       .map(({ name }) => name),
   );
   const finished = nodes
     .flatMap(({ name, phase, marks: found, startedAt }) => {
-      const times = phase === 'Idle' ? (updateTimes(found, startedAt) ?? lastUpdateTimes(found)) : undefined;
+      const times =
+        phase === 'Idle' ? (updateTimes(found, startedAt) ?? lastUpdateTimes(found)) : undefined;
       return times === undefined ? [] : [{ name, ...times }];
     })
     .sort((a, b) => b.ended - a.ended);
-  const covering = (time: number) => finished.find(({ begun, ended }) => time >= begun - clocksDifferByMilliseconds && time <= ended);
+  const covering = (time: number) =>
+    finished.find(
+      ({ begun, ended }) => time >= begun - clocksDifferByMilliseconds && time <= ended,
+    );
   return {
-    running: [...[...slots.keys()].filter((name) => !idle.has(name)), ...(cluster.awayElsewhere ?? [])].sort(),
+    running: [
+      ...[...slots.keys()].filter((name) => !idle.has(name)),
+      ...(cluster.awayElsewhere ?? []),
+    ].sort(),
     endedAfter: memoized((time) => covering(Date.parse(time))),
   };
 }
 
 /** Set if a budget refuses a pod of the node now and is not simply overridden, or if an earlier drain of the node may well be repeated. */
-export function goesLast({ disruptions, policy, setbacks }: RolloutContext, { name, node, settings }: RolloutNode): Blocker | undefined {
+export function goesLast(
+  { disruptions, policy, setbacks }: RolloutContext,
+  { name, node, settings }: RolloutNode,
+): Blocker | undefined {
   if (settings.isDrainForced === true) return undefined;
   const last = 'the drain is tried when no other node can be updated';
   for (const eviction of disruptions.on(name)) {
-    const isTried = eviction.blocker?.code === 'BUDGET_USED_UP' || policy.onDrainTimeout !== undefined;
+    const isTried =
+      eviction.blocker?.code === 'BUDGET_USED_UP' || policy.onDrainTimeout !== undefined;
     const found = isTried ? eviction.blocker : eviction.blocker && disruptions.binding(eviction);
     if (found !== undefined) return blocked('BUDGET_IN_USE', `${causeOf(found)}; ${last}`, found);
   }
   const { count = 0, reason } = refusalOf(node) ?? {};
   const isLikely = count > 1 || (count === 1 && setbacks().some((each) => each.name === name));
-  return isLikely ? blocked('BUDGET_IN_USE', `an earlier drain was canceled (${reason})`, { help: last }) : undefined;
+  return isLikely
+    ? blocked('BUDGET_IN_USE', `an earlier drain was canceled (${reason})`, { help: last })
+    : undefined;
 }
 
 /** Such nodes go last and alone: two drains may each need the other's node, and a node that can go soon should not wait for hours. */
 export function mayTry(rollout: RolloutContext): boolean {
   const isAboutToGo = (each: RolloutNode): boolean =>
-    rollout.disruptions.on(each.name).every((eviction) => rollout.disruptions.binding(eviction) === undefined) &&
+    rollout.disruptions
+      .on(each.name)
+      .every((eviction) => rollout.disruptions.binding(eviction) === undefined) &&
     usedByUpdates(rollout, each)?.until !== undefined;
   const isBusy = rollout.updatesAround().running.some((name) => rollout.slots.has(name));
   return !isBusy && !rollout.nodes.some((each) => each.state === 'waiting' && isAboutToGo(each));
@@ -143,18 +187,27 @@ export function awaitsOtherHosts(rollout: RolloutContext, each: RolloutNode): Bl
   const end = (waitingSince(each.node) ?? 0) + longest;
   // A time in the future is from a wrong clock.
   const last = time < end && end <= time + longest ? goesLast(rollout, each) : undefined;
-  const mayAsk = ({ phase, isOfThisRollout }: RolloutNode): boolean => phase === 'Idle' && isOfThisRollout !== true;
+  const mayAsk = ({ phase, isOfThisRollout }: RolloutNode): boolean =>
+    phase === 'Idle' && isOfThisRollout !== true;
   if (last === undefined || !nodes.some(mayAsk)) return undefined;
   const until = isoTime(end);
-  return blocked('BUDGET_IN_USE', `${last.cause}, and the other hosts have until ${shownTime(until)} to ask`, {
-    ...last,
-    until,
-    shownAs: 'ASKING',
-  });
+  return blocked(
+    'BUDGET_IN_USE',
+    `${last.cause}, and the other hosts have until ${shownTime(until)} to ask`,
+    {
+      ...last,
+      until,
+      shownAs: 'ASKING',
+    },
+  );
 }
 
 /** Those nodes, in order, whose pods find room in their budgets beside each other. Only nodes that `take` accepts use up room. */
-export function* fitting(rollout: RolloutContext, nodes: readonly RolloutNode[], take: (each: RolloutNode) => boolean): Iterable<Node> {
+export function* fitting(
+  rollout: RolloutContext,
+  nodes: readonly RolloutNode[],
+  take: (each: RolloutNode) => boolean,
+): Iterable<Node> {
   const reservations = rollout.disruptions.reservations();
   const ranked = nodes.map((each) => {
     const [resists, refusal] = [goesLast(rollout, each) !== undefined, refusalOf(each.node)];
@@ -165,7 +218,8 @@ export function* fitting(rollout: RolloutContext, nodes: readonly RolloutNode[],
   let isFirst = true;
   for (const { each, resists } of ranked.sort((a, b) => a.rank - b.rank)) {
     // The first has been checked already, and may be forced.
-    if ((!isFirst && (resists || reservations.shortage(each.name) !== undefined)) || !take(each)) continue;
+    if ((!isFirst && (resists || reservations.shortage(each.name) !== undefined)) || !take(each))
+      continue;
     reservations.reserve(each.name);
     isFirst = false;
     yield each.node;

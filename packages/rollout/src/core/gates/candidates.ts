@@ -21,18 +21,26 @@ import { decideStarts, startContext } from './starts.js';
 /** Whether the node waits for a slot. A person's node does so once it is selected. */
 const isInLine = (rollout: RolloutContext, each: RolloutNode): boolean =>
   rollout.driver.isInLine?.(each) ??
-  ((each.phase === 'Selected' || (each.phase === 'Candidate' && !isByPerson(each))) && needsSlot(rollout, each));
+  ((each.phase === 'Selected' || (each.phase === 'Candidate' && !isByPerson(each))) &&
+    needsSlot(rollout, each));
 
 /** What keeps a waiting node back, whatever the pool and the policy say. */
 export const nodeBlocker = (rollout: RolloutContext, each: RolloutNode): Blocker | undefined =>
   rollout.obstacleOf(each) ?? budgetBlocker(rollout, each);
 
 export const candidatesOf = <N extends RolloutNode>(rollout: RolloutContext<N>): readonly N[] =>
-  rollout.nodes.filter((each) => isInLine(rollout, each) && nodeBlocker(rollout, each) === undefined);
+  rollout.nodes.filter(
+    (each) => isInLine(rollout, each) && nodeBlocker(rollout, each) === undefined,
+  );
 
 /** For a node that has its slot already. Nodes that start now count as away. */
-export const controlPlaneBlocker = ({ controlPlane, starts }: RolloutContext, { node }: RolloutNode): Blocker | undefined =>
-  isControlPlaneNode(node) ? controlPlaneGate({ controlPlane: controlPlane() }, starts().progress?.tracked ?? [])(node) : undefined;
+export const controlPlaneBlocker = (
+  { controlPlane, starts }: RolloutContext,
+  { node }: RolloutNode,
+): Blocker | undefined =>
+  isControlPlaneNode(node)
+    ? controlPlaneGate({ controlPlane: controlPlane() }, starts().progress?.tracked ?? [])(node)
+    : undefined;
 
 /** What a rollout and its forecast have in common. */
 export function startInput(rollout: RolloutContext) {
@@ -60,15 +68,28 @@ export function startInput(rollout: RolloutContext) {
 /** Applies all gates to a rollout. Everything else reads the result from `rollout.starts()`. */
 export function startsOf(rollout: RolloutContext): Starts {
   const { driver, policy, now } = rollout;
-  const { pods = [], otherPods = [], replicas, answers, heartbeats, resourceSlices } = rollout.cluster;
+  const {
+    pods = [],
+    otherPods = [],
+    replicas,
+    answers,
+    heartbeats,
+    resourceSlices,
+  } = rollout.cluster;
   const { targets, changing } = rollout.targets();
   const [halt, candidates, waits] = [rollout.halt(), rollout.candidates(), minReadyWaits(rollout)];
-  const isHalted = (halt !== undefined && halt.code !== 'NO_FREE_SLOT') || changing !== undefined || isWorseNodeDue(rollout);
+  const isHalted =
+    (halt !== undefined && halt.code !== 'NO_FREE_SLOT') ||
+    changing !== undefined ||
+    isWorseNodeDue(rollout);
   const free = isHalted ? -1 : Math.min(driver.limit.free, halt === undefined ? Infinity : 0);
   const ours = automatic(candidates);
   const open = ours.filter((each) => groupOf(rollout, each).free > 0 || needsNoRoom(rollout, each));
   const counted = new Set(ours.filter((each) => isCounted(rollout, each)).map(({ node }) => node));
-  const chosen = ours.length === candidates.length || poolBlocker(rollout, undefined) !== undefined ? [] : candidates.filter(isByPerson);
+  const chosen =
+    ours.length === candidates.length || poolBlocker(rollout, undefined) !== undefined
+      ? []
+      : candidates.filter(isByPerson);
   const passed = new Set([...open, ...chosen].map(({ node }) => node));
   const surplus = lazy(() => surplusAmong(rollout, ours));
   const rules = rollout.rules();
@@ -76,7 +97,9 @@ export function startsOf(rollout: RolloutContext): Starts {
     pods: otherPods.length === 0 ? pods : [...pods, ...otherPods],
     freeSlots: free - waits.length,
     freeForPeople:
-      chosen.length === 0 ? undefined : (policy.manualMaximumParallel ?? Infinity) - slotHolders(rollout).length - waits.length,
+      chosen.length === 0
+        ? undefined
+        : (policy.manualMaximumParallel ?? Infinity) - slotHolders(rollout).length - waits.length,
     isBlocked: (node: Node) => !passed.has(node),
     isCounted: counted.size === 0 ? undefined : (node: Node) => counted.has(node),
     notYetCanary: (each: RolloutNode) => awaitsOtherHosts(rollout, each),
@@ -89,7 +112,8 @@ export function startsOf(rollout: RolloutContext): Starts {
     staging: driver.staging,
     missingCount: driver.missingCount,
     deadlineOf: driver.deadlineOf,
-    admit: (nodes: readonly Node[], mayGo?: (node: Node) => boolean) => admit(rollout, candidates, nodes, mayGo),
+    admit: (nodes: readonly Node[], mayGo?: (node: Node) => boolean) =>
+      admit(rollout, candidates, nodes, mayGo),
     away: rollout.away(),
     gates: driver.gates,
     isSurplus: (node: Node) => surplus().has(node),
@@ -98,8 +122,13 @@ export function startsOf(rollout: RolloutContext): Starts {
     now,
   });
   const result = decideStarts(startContext(input, rollout.podsOn));
-  const progress = result.progress && (driver.recordsAll || needsHistory(rules) ? result.progress : withoutHistory(result.progress, input));
-  const isMinReadyWait = (free > 0 && free <= waits.length) || (ours.length > 0 && open.length === 0);
+  const progress =
+    result.progress &&
+    (driver.recordsAll || needsHistory(rules)
+      ? result.progress
+      : withoutHistory(result.progress, input));
+  const isMinReadyWait =
+    (free > 0 && free <= waits.length) || (ours.length > 0 && open.length === 0);
   return {
     ...result,
     blocker: changing?.blocker ?? result.blocker ?? (isMinReadyWait ? waits[0] : undefined),
@@ -108,10 +137,17 @@ export function startsOf(rollout: RolloutContext): Starts {
   };
 }
 
-function surplusAmong(rollout: RolloutContext, candidates: readonly RolloutNode[]): ReadonlySet<Node> {
-  const busy = new Set(rollout.nodes.filter((each) => hasSlot(rollout, each)).map((each) => groupOf(rollout, each)));
+function surplusAmong(
+  rollout: RolloutContext,
+  candidates: readonly RolloutNode[],
+): ReadonlySet<Node> {
+  const busy = new Set(
+    rollout.nodes.filter((each) => hasSlot(rollout, each)).map((each) => groupOf(rollout, each)),
+  );
   const isFull = (group: NodeGroup): boolean => group.remaining <= 0 && !busy.has(group);
-  return new Set(candidates.filter((each) => isFull(groupOf(rollout, each))).map(({ node }) => node));
+  return new Set(
+    candidates.filter((each) => isFull(groupOf(rollout, each))).map(({ node }) => node),
+  );
 }
 
 /** Such a node counts against its group's limit already. If it is down since its update, only the next one can bring it back. */
@@ -133,15 +169,29 @@ const isWorseNodeDue = (pool: Pool): boolean =>
   );
 
 /** Under the default policy the record stays small: it holds the tracked nodes and their witnesses, and nothing while there are none. */
-function withoutHistory(progress: RolloutProgress, before: StartInput): RolloutProgress | undefined {
+function withoutHistory(
+  progress: RolloutProgress,
+  before: StartInput,
+): RolloutProgress | undefined {
   const { tracked, baselines, podHoldSince, closed, unplacedSince } = progress;
   const memory = memoryOf({ isStanding: false }, progress);
   // Until its first node starts, a standing pool has the witnesses in its memory.
   const isInMemory = before.isStanding === true && before.progress === undefined;
-  const isEmpty = (tracked ?? podHoldSince ?? closed) === undefined && (isInMemory || !Object.values(memory).some(Boolean));
+  const isEmpty =
+    (tracked ?? podHoldSince ?? closed) === undefined &&
+    (isInMemory || !Object.values(memory).some(Boolean));
   return isEmpty
     ? undefined
-    : { ...noProgress, ...memory, ...proofWithoutCanaries(progress), tracked, baselines, podHoldSince, closed, unplacedSince };
+    : {
+        ...noProgress,
+        ...memory,
+        ...proofWithoutCanaries(progress),
+        tracked,
+        baselines,
+        podHoldSince,
+        closed,
+        unplacedSince,
+      };
 }
 
 function* admit(
@@ -155,18 +205,28 @@ function* admit(
   if (nodes.some(isByPerson)) return yield* fitting(rollout, nodes, ({ node }) => mayGo(node));
   const closed = closedNames(rollout.record?.progress, rollout.now);
   // Nodes that already run the current configuration go last: the new one may not have been written yet.
-  const isLast = (each: RolloutNode): boolean => !closed.includes(each.name) && rollout.driver.appliedConfiguration?.(each) !== undefined;
+  const isLast = (each: RolloutNode): boolean =>
+    !closed.includes(each.name) && rollout.driver.appliedConfiguration?.(each) !== undefined;
   const rooms = new Map<NodeGroup, NodeGroup>();
   const takeRoom = (each: RolloutNode, isAllowed = mayGo): boolean => {
     const group = groupOf(rollout, each);
     const room = rooms.get(group) ?? group;
-    const left = { ...room, remaining: room.remaining - 1, free: room.free - (needsNoRoom(rollout, each) ? 0 : 1) };
+    const left = {
+      ...room,
+      remaining: room.remaining - 1,
+      free: room.free - (needsNoRoom(rollout, each) ? 0 : 1),
+    };
     const fits = left.remaining >= 0 && left.free >= 0 && isAllowed(each.node);
     if (fits) rooms.set(group, left);
     return fits;
   };
   // A closed node that cannot start now still uses the limit of its group.
   const idle = closed.filter((name) => !ordered.some((node) => nameOf(node) === name));
-  for (const each of idle.length > 0 ? rollout.nodes : []) if (idle.includes(each.name) && each.isWorking) takeRoom(each, () => true);
-  yield* fitting(rollout, [...nodes.filter((each) => !isLast(each)), ...nodes.filter(isLast)], takeRoom);
+  for (const each of idle.length > 0 ? rollout.nodes : [])
+    if (idle.includes(each.name) && each.isWorking) takeRoom(each, () => true);
+  yield* fitting(
+    rollout,
+    [...nodes.filter((each) => !isLast(each)), ...nodes.filter(isLast)],
+    takeRoom,
+  );
 }

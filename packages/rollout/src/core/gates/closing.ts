@@ -31,33 +31,53 @@ export function turnsOf(
 ): Turns {
   const { nodes, freeSlots, isStopped, restartsOpenNodes, rules, time, now } = context;
   const { closed = [] } = progress;
-  if (closed.length === 0 || isStopped === true || (blocker !== undefined && needsPerson(blocker))) return new Map();
+  if (closed.length === 0 || isStopped === true || (blocker !== undefined && needsPerson(blocker)))
+    return new Map();
   if (freeSlots <= 0 && nodes.some(({ state }) => state === 'failed')) return new Map();
   const byName = new Map(wanted.map((each) => [nameOf(each.node), each]));
   return new Map(
     closed.flatMap((turn): [string, ClosedNode][] => {
       const { name } = turn;
       const each = byName.get(name);
-      if (each === undefined || (context.isBlocked?.(each.node) && each.node.spec?.unschedulable === true)) return [];
+      if (
+        each === undefined ||
+        (context.isBlocked?.(each.node) && each.node.spec?.unschedulable === true)
+      )
+        return [];
       if (!isDueToClose(turn, time) && isScheduled(blocker)) return [[name, turn]];
       // A job that ends needs no grace period, so the node's own window counts only once its jobs have had their time.
-      const wait = isScheduled(blocker) || isRunning(context, turn) ? blocker : windowWait(context, progress, each);
+      const wait =
+        isScheduled(blocker) || isRunning(context, turn)
+          ? blocker
+          : windowWait(context, progress, each);
       // During a long wait the node takes pods. It is closed again early enough for them to finish: a window may be shorter than a job.
       const closesAt = isScheduled(wait) ? Date.parse(wait.until) - rules.podHold : -Infinity;
       if (closesAt > time) return [[name, { name, since: timestamp(closesAt) }]];
       if (!isDueToClose(turn, time)) return [[name, { name, since: now }]];
-      return [[name, restartsOpenNodes === true && closedBy(each.node) === undefined ? { ...turn, since: now } : turn]];
+      return [
+        [
+          name,
+          restartsOpenNodes === true && closedBy(each.node) === undefined
+            ? { ...turn, since: now }
+            : turn,
+        ],
+      ];
     }),
   );
 }
 
-const isScheduled = (blocker: BlockerOfPolicy | undefined): blocker is BlockerOfPolicy & { readonly until: string } =>
+const isScheduled = (
+  blocker: BlockerOfPolicy | undefined,
+): blocker is BlockerOfPolicy & { readonly until: string } =>
   blocker?.until !== undefined && hasTrait(blocker, 'scheduled');
 
 const isDueToClose = ({ since }: ClosedNode, time: number): boolean => Date.parse(since) <= time;
 
 const endOfTurn = (context: StartContext, { name, since }: ClosedNode): number =>
-  Math.min(Date.parse(since) + context.rules.podHold, markEnd(context, context.nodeNamed(name)!.node));
+  Math.min(
+    Date.parse(since) + context.rules.podHold,
+    markEnd(context, context.nodeNamed(name)!.node),
+  );
 
 const isRunning = (context: StartContext, turn: ClosedNode): boolean =>
   isDueToClose(turn, context.time) && context.time < endOfTurn(context, turn);
@@ -70,9 +90,16 @@ const isRunning = (context: StartContext, turn: ClosedNode): boolean =>
 export function yieldTurns(
   context: StartContext,
   turns: Turns,
-  { fitting, late, room }: { readonly fitting: readonly RolloutNode[] } & Pick<Choice, 'late' | 'room'>,
+  {
+    fitting,
+    late,
+    room,
+  }: { readonly fitting: readonly RolloutNode[] } & Pick<Choice, 'late' | 'room'>,
 ): Turns {
-  const others = turns.size === 0 ? 0 : countOf(fitting, ({ node }) => !context.isBlocked?.(node) && !turns.has(nameOf(node)));
+  const others =
+    turns.size === 0
+      ? 0
+      : countOf(fitting, ({ node }) => !context.isBlocked?.(node) && !turns.has(nameOf(node)));
   if (room <= 0 || others === 0 || others + turns.size <= room) return turns;
   return new Map([...turns].filter(([name, turn]) => !late.has(name) || isRunning(context, turn)));
 }
@@ -103,13 +130,20 @@ interface Closing {
 }
 
 /** Closes the chosen nodes that run marked jobs, and lets the others through. Each turn uses a slot, even while its node cannot start. */
-export function closeForJobs(context: StartContext, turns: Turns, { candidates, chosen, room, late, blocker }: Choice): Closing {
+export function closeForJobs(
+  context: StartContext,
+  turns: Turns,
+  { candidates, chosen, room, late, blocker }: Choice,
+): Closing {
   const { nodeNamed, time, now } = context;
   const withJobs = candidates.filter(({ node }) => waitsForJobs(context, turns, node));
-  if (turns.size + withJobs.length === 0) return { picked: chosen, closed: undefined, skipped: new Map(), blocker: undefined };
+  if (turns.size + withJobs.length === 0)
+    return { picked: chosen, closed: undefined, skipped: new Map(), blocker: undefined };
   // The jobs of a node that is removed instead of updated are waited for in the same way, but the pool can spare it without a slot.
   const mayGo = blocker === undefined && context.freeSlots >= 0;
-  const surplus = withJobs.filter(({ node }) => mayGo && context.isSurplus?.(node) === true).map(({ node }) => nameOf(node));
+  const surplus = withJobs
+    .filter(({ node }) => mayGo && context.isSurplus?.(node) === true)
+    .map(({ node }) => nameOf(node));
   const names = chosen.map(({ name }) => name);
   const offered = [...names, ...surplus];
   const endOf = (turn: ClosedNode): number => endOfTurn(context, turn);
@@ -117,35 +151,55 @@ export function closeForJobs(context: StartContext, turns: Turns, { candidates, 
   const isMoving = isScheduled(blocker) || context.nodes.some(({ state }) => state === 'updating');
   const kept = [...turns.values()].flatMap((turn): ClosedNode | [] => {
     const { name, since, stuckSince = now } = turn;
-    if (isMoving || isScheduled(late.get(name)) || (offered.includes(name) && time < endOf(turn))) return { name, since };
+    if (isMoving || isScheduled(late.get(name)) || (offered.includes(name) && time < endOf(turn)))
+      return { name, since };
     return time < Date.parse(stuckSince) + patience ? { name, since, stuckSince } : [];
   });
   const idle = kept.filter(({ name }) => !offered.includes(name) && nodeNamed(name)!.isWorking);
   const returning = names.filter((name) => turns.has(name));
-  const added = names.filter((name) => !turns.has(name)).slice(0, Math.max(0, room - returning.length - idle.length));
-  const closing = [...added, ...surplus].filter((name) => !turns.has(name) && hasOnlyJobs(context, nodeNamed(name)!.node));
-  const closed = [...kept, ...closing.map((name) => ({ name, since: now }))].sort((a, b) => (a.name < b.name ? -1 : 1));
+  const added = names
+    .filter((name) => !turns.has(name))
+    .slice(0, Math.max(0, room - returning.length - idle.length));
+  const closing = [...added, ...surplus].filter(
+    (name) => !turns.has(name) && hasOnlyJobs(context, nodeNamed(name)!.node),
+  );
+  const closed = [...kept, ...closing.map((name) => ({ name, since: now }))].sort((a, b) =>
+    a.name < b.name ? -1 : 1,
+  );
 
-  const waits = new Map(closed.filter((turn) => time < endOf(turn)).map((turn) => [turn.name, turn]));
-  const isNext = (name: string): boolean => (returning.includes(name) || added.includes(name)) && !waits.has(name);
+  const waits = new Map(
+    closed.filter((turn) => time < endOf(turn)).map((turn) => [turn.name, turn]),
+  );
+  const isNext = (name: string): boolean =>
+    (returning.includes(name) || added.includes(name)) && !waits.has(name);
   const picked = chosen.filter(({ name }) => isNext(name));
   const skipped = withJobs.flatMap(({ node }): [string, BlockerOfPolicy][] => {
     const [name, turn] = [nameOf(node), waits.get(nameOf(node))];
-    if (turn !== undefined) return [[name, jobBlocker(context, node, turn, timestamp(endOf(turn)))]];
+    if (turn !== undefined)
+      return [[name, jobBlocker(context, node, turn, timestamp(endOf(turn)))]];
     const help = 'when its turn comes, the node is tainted NoSchedule so that its jobs can finish';
     const isOver = turns.has(name) ? time >= endOf(turns.get(name)!) : isNext(name);
     return isOver ? [] : [[name, blocked('HELD_BY_POD', markCause(context, node), { help })]];
   });
-  const holders = [...idle.map(({ name }) => name), ...names.filter((name) => waits.has(name))].sort();
+  const holders = [
+    ...idle.map(({ name }) => name),
+    ...names.filter((name) => waits.has(name)),
+  ].sort();
   return {
     picked,
     closed: closed.length > 0 ? closed : undefined,
     skipped: new Map(skipped),
-    blocker: room > 0 && picked.length === 0 && holders.length > 0 ? turnBlocker(holders) : undefined,
+    blocker:
+      room > 0 && picked.length === 0 && holders.length > 0 ? turnBlocker(holders) : undefined,
   };
 }
 
-function jobBlocker(context: StartContext, node: Node, turn: ClosedNode, until: string): BlockerOfPolicy {
+function jobBlocker(
+  context: StartContext,
+  node: Node,
+  turn: ClosedNode,
+  until: string,
+): BlockerOfPolicy {
   const cause = markCause(context, node);
   if (!isDueToClose(turn, context.time))
     return blocked('HELD_BY_POD', cause, {
@@ -160,14 +214,27 @@ function jobBlocker(context: StartContext, node: Node, turn: ClosedNode, until: 
 }
 
 const turnBlocker = (names: readonly string[]): BlockerOfPolicy =>
-  blocked('HELD_BY_POD', `it is the turn of ${listed(names, 3)}, where do-not-disturb pods may finish first`, { help: 'no action needed' });
+  blocked(
+    'HELD_BY_POD',
+    `it is the turn of ${listed(names, 3)}, where do-not-disturb pods may finish first`,
+    { help: 'no action needed' },
+  );
 
 /** The nodes that are to have the taint. */
-export const closedNames = (progress: RolloutProgress | undefined, now: string): readonly string[] =>
-  progress?.closed?.filter((turn) => isDueToClose(turn, Date.parse(now))).map(({ name }) => name) ?? [];
+export const closedNames = (
+  progress: RolloutProgress | undefined,
+  now: string,
+): readonly string[] =>
+  progress?.closed?.filter((turn) => isDueToClose(turn, Date.parse(now))).map(({ name }) => name) ??
+  [];
 
 /** When nodes are closed or opened even if no object changes, in milliseconds. */
-export const closingTimes = (progress: RolloutProgress | undefined, time: number): readonly number[] =>
+export const closingTimes = (
+  progress: RolloutProgress | undefined,
+  time: number,
+): readonly number[] =>
   (progress?.closed ?? [])
-    .map(({ since, stuckSince }) => (stuckSince === undefined ? Date.parse(since) : Date.parse(stuckSince) + patience))
+    .map(({ since, stuckSince }) =>
+      stuckSince === undefined ? Date.parse(since) : Date.parse(stuckSince) + patience,
+    )
     .filter((each) => each > time);

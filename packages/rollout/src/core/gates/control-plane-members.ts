@@ -13,7 +13,8 @@ const components = ['etcd', 'kube-apiserver'] as const;
 const voter = 'EtcdIsVoter';
 const etcdRole = 'node-role.kubernetes.io/etcd';
 
-const rolesOf = ({ metadata }: Node): string => controlPlaneLabels.filter((key) => metadata?.labels?.[key] !== undefined).join(' and ');
+const rolesOf = ({ metadata }: Node): string =>
+  controlPlaneLabels.filter((key) => metadata?.labels?.[key] !== undefined).join(' and ');
 
 /** A member that etcd still lists counts towards its majority, whatever the labels say. */
 export const removalAdvice = (node: Node): string =>
@@ -21,9 +22,14 @@ export const removalAdvice = (node: Node): string =>
 
 /** A mirror pod is named after its manifest and its node: `etcd-NODE` with kubeadm, `etcd-main-NODE` with gardenadm. */
 export const componentOf = (pod: Pod): string | undefined =>
-  pod.metadata?.annotations?.[mirrorAnnotation] === undefined ? undefined : components.find((each) => nameOf(pod).startsWith(`${each}-`));
+  pod.metadata?.annotations?.[mirrorAnnotation] === undefined
+    ? undefined
+    : components.find((each) => nameOf(pod).startsWith(`${each}-`));
 
-const signsOf = (node: Node, podsOn: PodsOn): Signs => [...podsOn(nameOf(node)).map(componentOf), findCondition(node, voter)?.type];
+const signsOf = (node: Node, podsOn: PodsOn): Signs => [
+  ...podsOn(nameOf(node)).map(componentOf),
+  findCondition(node, voter)?.type,
+];
 
 /**
  * What one member shows is expected of all, so a missing pod does not pass for a cluster without such pods, as with k3s. Only the role
@@ -31,26 +37,53 @@ const signsOf = (node: Node, podsOn: PodsOn): Signs => [...podsOn(nameOf(node)).
  */
 export function expectations(members: readonly Node[], podsOn: PodsOn): (node: Node) => Signs {
   const shown = members.flatMap((node) => signsOf(node, podsOn));
-  const runsEtcd = (node: Node): boolean => rolesOf(node).includes(etcdRole) || !members.some((each) => rolesOf(each).includes(etcdRole));
-  return (node) => shown.filter((each) => (each === 'kube-apiserver' ? rolesOf(node) !== etcdRole : runsEtcd(node)));
+  const runsEtcd = (node: Node): boolean =>
+    rolesOf(node).includes(etcdRole) || !members.some((each) => rolesOf(each).includes(etcdRole));
+  return (node) =>
+    shown.filter((each) =>
+      each === 'kube-apiserver' ? rolesOf(node) !== etcdRole : runsEtcd(node),
+    );
 }
 
 const isEtcd = (sign: string | undefined): boolean => sign === 'etcd' || sign === voter;
 
 /** The names of the nodes that show etcd, if they are exactly two. A third that should counts too: its pod may be missing for a moment. */
-export function etcdPair(members: readonly Node[], podsOn: PodsOn, expectedOf: (node: Node) => Signs): readonly string[] {
-  const hasLeft = (node: Node): boolean => findCondition(node, voter)?.status === 'False' && !expectedOf(node).some(isEtcd);
-  const showing = members.filter((node) => rolesOf(node).includes(etcdRole) || (signsOf(node, podsOn).some(isEtcd) && !hasLeft(node)));
+export function etcdPair(
+  members: readonly Node[],
+  podsOn: PodsOn,
+  expectedOf: (node: Node) => Signs,
+): readonly string[] {
+  const hasLeft = (node: Node): boolean =>
+    findCondition(node, voter)?.status === 'False' && !expectedOf(node).some(isEtcd);
+  const showing = members.filter(
+    (node) =>
+      rolesOf(node).includes(etcdRole) || (signsOf(node, podsOn).some(isEtcd) && !hasLeft(node)),
+  );
   const hasThird = members.some((node) => !showing.includes(node) && expectedOf(node).some(isEtcd));
   return showing.length === 2 && !hasThird ? showing.map(nameOf) : [];
 }
 
-export function troubleOfMember(node: Node, pods: readonly Pod[], expected: Signs): ControlPlaneNode['trouble'] {
+export function troubleOfMember(
+  node: Node,
+  pods: readonly Pod[],
+  expected: Signs,
+): ControlPlaneNode['trouble'] {
   if (expected.includes(voter) && findCondition(node, voter)?.status !== 'True')
-    return { cause: `does not have the condition ${voter}=True`, help: 'if this lasts, check its etcd member' };
-  const [unready] = pods.flatMap((pod) => (isReady(pod) && !isTerminating(pod) ? [] : podName(pod))).sort();
-  if (unready !== undefined) return { cause: `has the pod ${unready}, which is not ready`, help: 'if this lasts, check that pod' };
-  const missing = components.find((each) => expected.includes(each) && !pods.some((pod) => componentOf(pod) === each));
+    return {
+      cause: `does not have the condition ${voter}=True`,
+      help: 'if this lasts, check its etcd member',
+    };
+  const [unready] = pods
+    .flatMap((pod) => (isReady(pod) && !isTerminating(pod) ? [] : podName(pod)))
+    .sort();
+  if (unready !== undefined)
+    return {
+      cause: `has the pod ${unready}, which is not ready`,
+      help: 'if this lasts, check that pod',
+    };
+  const missing = components.find(
+    (each) => expected.includes(each) && !pods.some((pod) => componentOf(pod) === each),
+  );
   if (missing === undefined) return undefined;
   const help = `if this lasts, check its kubelet, or ${removalAdvice(node)}`;
   return { cause: `has no ${missing} pod, unlike other control plane nodes`, help };

@@ -15,8 +15,20 @@ import { isByPerson, type RolloutNode } from '../node.js';
 import type { RolloutProgress } from '../record/progress.js';
 import { recordOf } from '../record/record.js';
 import type { BlockerOfPolicy, Starts } from '../outcome.js';
-import type { ClusterFacts, ControlPlane, ControlPlaneNode, RolloutContext, StartContext } from '../types.js';
-import { componentOf, etcdPair, expectations, removalAdvice, troubleOfMember } from './control-plane-members.js';
+import type {
+  ClusterFacts,
+  ControlPlane,
+  ControlPlaneNode,
+  RolloutContext,
+  StartContext,
+} from '../types.js';
+import {
+  componentOf,
+  etcdPair,
+  expectations,
+  removalAdvice,
+  troubleOfMember,
+} from './control-plane-members.js';
 
 type Trouble = NonNullable<ControlPlaneNode['trouble']>;
 type Tracks = Iterable<Omit<NonNullable<RolloutProgress['tracked']>[number], 'baseline'>>;
@@ -25,9 +37,15 @@ const lasting = (cause: string, help: string): Trouble => ({ cause, help, isLast
 
 const updating: Trouble = { cause: 'is being updated' };
 const unproven: Trouble = { cause: 'has not proved healthy since its update' };
-const silent: Trouble = { cause: 'has not renewed its Lease', help: 'if this lasts, check its kubelet' };
+const silent: Trouble = {
+  cause: 'has not renewed its Lease',
+  help: 'if this lasts, check its kubelet',
+};
 const failed = lasting('has failed its update', 'fix the cause, then retry its update');
-const lost = lasting('was lost in an update', 'bring it back, or replace its etcd member and set it aside as gone');
+const lost = lasting(
+  'was lost in an update',
+  'bring it back, or replace its etcd member and set it aside as gone',
+);
 
 /**
  * The control plane nodes that a driver sees, each with what keeps it from serving. Undefined if the pool has none.
@@ -37,36 +55,70 @@ const lost = lasting('was lost in an update', 'bring it back, or replace its etc
  */
 export function controlPlaneOf(
   members: readonly Pick<RolloutNode, 'node' | 'selection'>[],
-  { nodes, otherNodes = [], pods = [], otherPods = [], awayElsewhere = [], otherRecords = [], heartbeats }: ClusterFacts,
+  {
+    nodes,
+    otherNodes = [],
+    pods = [],
+    otherPods = [],
+    awayElsewhere = [],
+    otherRecords = [],
+    heartbeats,
+  }: ClusterFacts,
   slots: Iterable<string>,
   now: string,
   isOrderOpen: boolean,
 ): ControlPlane | undefined {
   if (!members.some(({ node }) => isControlPlaneNode(node))) return undefined;
-  const byName = new Map([...otherNodes, ...nodes].filter(isControlPlaneNode).map((node) => [nameOf(node), node]));
+  const byName = new Map(
+    [...otherNodes, ...nodes].filter(isControlPlaneNode).map((node) => [nameOf(node), node]),
+  );
   const records = otherRecords.flatMap((text) => recordOf(parseJson(text)) ?? []);
-  const taken = new Set([...slots, ...awayElsewhere, ...records.flatMap(({ selected }) => Object.keys(selected))]);
+  const taken = new Set([
+    ...slots,
+    ...awayElsewhere,
+    ...records.flatMap(({ selected }) => Object.keys(selected)),
+  ]);
   const tracks = records.flatMap(({ progress }) => progress?.tracked ?? []);
   const tracked = troubleOfTracks(tracks, (name) => byName.has(name));
-  const podsOn = indexPods([...pods, ...otherPods].filter((pod) => byName.has(pod.spec?.nodeName ?? '') && componentOf(pod) !== undefined));
+  const podsOn = indexPods(
+    [...pods, ...otherPods].filter(
+      (pod) => byName.has(pod.spec?.nodeName ?? '') && componentOf(pod) !== undefined,
+    ),
+  );
   const expectedOf = expectations([...byName.values()], podsOn);
   const pair = etcdPair([...byName.values()], podsOn, expectedOf);
   const manual = new Set(members.filter(isByPerson).map(({ node }) => nameOf(node)));
   const goesLast = isOrderOpen && byName.size === 1;
 
-  const found = new Map<string, ControlPlaneNode>([...tracked].map(([name, trouble]) => [name, { trouble }]));
+  const found = new Map<string, ControlPlaneNode>(
+    [...tracked].map(([name, trouble]) => [name, { trouble }]),
+  );
   for (const [name, node] of byName) {
     const phase = conductedSince(node) === undefined ? decodeNode(node).phase : 'Draining';
-    const inUpdate = phase === 'Failed' ? failed : holdsSlot(phase) || taken.has(name) ? updating : undefined;
+    const inUpdate =
+      phase === 'Failed' ? failed : holdsSlot(phase) || taken.has(name) ? updating : undefined;
     const silence = isSilent(heartbeats, name) ? silent : undefined;
     const trouble =
-      inUpdate ?? troubleOfNode(node) ?? silence ?? troubleOfMember(node, podsOn(name), expectedOf(node)) ?? tracked.get(name);
+      inUpdate ??
+      troubleOfNode(node) ??
+      silence ??
+      troubleOfMember(node, podsOn(name), expectedOf(node)) ??
+      tracked.get(name);
     const isSelected = phase === 'Selected' && holdBlocker(node, now) === undefined;
     const isDraining = phase === 'Draining' && isReady(node);
     // In a manual pool no node starts until a person has selected it.
-    const isAgreed = manual.has(name) || node.metadata?.annotations?.[marks.acceptEtcdOutage] === 'true';
-    const onlyEtcdPeer = pair.includes(name) && !isAgreed ? pair.find((other) => other !== name) : undefined;
-    found.set(name, { trouble, isSelected, isGranted: taken.has(name) && !holdsSlot(phase), isDraining, onlyEtcdPeer, goesLast });
+    const isAgreed =
+      manual.has(name) || node.metadata?.annotations?.[marks.acceptEtcdOutage] === 'true';
+    const onlyEtcdPeer =
+      pair.includes(name) && !isAgreed ? pair.find((other) => other !== name) : undefined;
+    found.set(name, {
+      trouble,
+      isSelected,
+      isGranted: taken.has(name) && !holdsSlot(phase),
+      isDraining,
+      onlyEtcdPeer,
+      goesLast,
+    });
   }
   return new Map([...found].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
@@ -74,11 +126,16 @@ export function controlPlaneOf(
 function troubleOfNode(node: Node): Trouble | undefined {
   if (!isReady(node)) return lasting('is not ready', `repair it, or ${removalAdvice(node)}`);
   if (whyBeingRemoved(node) !== undefined) return { cause: 'is being removed' };
-  return node.spec?.unschedulable === true ? lasting('is cordoned', `uncordon it, or ${removalAdvice(node)}`) : undefined;
+  return node.spec?.unschedulable === true
+    ? lasting('is cordoned', `uncordon it, or ${removalAdvice(node)}`)
+    : undefined;
 }
 
 /** Only its track remembers that a node which no longer exists belonged to the control plane. */
-function troubleOfTracks(tracks: Tracks, exists: (name: string) => boolean): ReadonlyMap<string, Trouble> {
+function troubleOfTracks(
+  tracks: Tracks,
+  exists: (name: string) => boolean,
+): ReadonlyMap<string, Trouble> {
   const found = new Map<string, Trouble>();
   for (const { name, state, isControlPlane } of tracks) {
     if (state === 'back' || state === 'waiting') continue;
@@ -91,10 +148,15 @@ function troubleOfTracks(tracks: Tracks, exists: (name: string) => boolean): Rea
 
 /** The exported types list only the codes that they began with, because widening them would break exhaustive switches. */
 const waitingFor = (name: string, { cause, help }: Trouble) =>
-  blocked('CONTROL_PLANE', `control plane node ${name} ${cause}`, { help }) as unknown as BlockerOfPolicy;
+  blocked('CONTROL_PLANE', `control plane node ${name} ${cause}`, {
+    help,
+  }) as unknown as BlockerOfPolicy;
 
 /** Two members are both needed for a majority. So are two of three, if the Node of a dead third was deleted or has lost its role. */
-function twoMembersBlocker(controlPlane: ControlPlane | undefined, name: string): BlockerOfPolicy | undefined {
+function twoMembersBlocker(
+  controlPlane: ControlPlane | undefined,
+  name: string,
+): BlockerOfPolicy | undefined {
   const peer = controlPlane?.get(name)?.onlyEtcdPeer;
   if (peer === undefined) return undefined;
   const cause = `${[name, peer].sort().join(' and ')} are the only etcd members, so etcd stops while either is down`;
@@ -102,7 +164,8 @@ function twoMembersBlocker(controlPlane: ControlPlane | undefined, name: string)
   return blocked('TWO_ETCD_MEMBERS', cause, { help }) as unknown as BlockerOfPolicy;
 }
 
-export const needsAgreement = (blocker: Blocker | undefined): boolean => blocker?.code === 'TWO_ETCD_MEMBERS';
+export const needsAgreement = (blocker: Blocker | undefined): boolean =>
+  blocker?.code === 'TWO_ETCD_MEMBERS';
 
 /**
  * Why a node must not start because of another control plane node. The node's own state does not count, so its repair can go on.
@@ -111,7 +174,10 @@ export const needsAgreement = (blocker: Blocker | undefined): boolean => blocker
  * @param turns the nodes of that pool that are closed to new pods
  */
 export function controlPlaneGate(
-  { controlPlane, nodeNamed }: Pick<StartContext, 'controlPlane'> & Partial<Pick<StartContext, 'nodeNamed'>>,
+  {
+    controlPlane,
+    nodeNamed,
+  }: Pick<StartContext, 'controlPlane'> & Partial<Pick<StartContext, 'nodeNamed'>>,
   tracks: Tracks,
   turns: readonly string[] = [],
 ): (node: Node) => BlockerOfPolicy | undefined {
@@ -120,17 +186,25 @@ export function controlPlaneGate(
   const troubleOf = (name: string): Trouble | undefined => {
     const { state, isPending } = nodeNamed?.(name) ?? {};
     const inUpdate = state === 'updating' || isPending === true ? updating : undefined;
-    return state === 'failed' ? failed : (controlPlane.get(name)?.trouble ?? inUpdate ?? tracked.get(name));
+    return state === 'failed'
+      ? failed
+      : (controlPlane.get(name)?.trouble ?? inUpdate ?? tracked.get(name));
   };
-  const isNext = (name: string): boolean => controlPlane.get(name)?.isSelected === true || turns.includes(name);
+  const isNext = (name: string): boolean =>
+    controlPlane.get(name)?.isSelected === true || turns.includes(name);
   return (node) => {
     if (!isControlPlaneNode(node)) return undefined;
-    const others = [...new Set([...controlPlane.keys(), ...tracked.keys()])].filter((name) => name !== nameOf(node));
+    const others = [...new Set([...controlPlane.keys(), ...tracked.keys()])].filter(
+      (name) => name !== nameOf(node),
+    );
     const away = others.find((name) => troubleOf(name) !== undefined);
     if (away !== undefined) return waitingFor(away, troubleOf(away)!);
     // Two nodes that are both next must not wait for each other. The caller starts only one.
     const next = isNext(nameOf(node)) ? undefined : others.find(isNext);
-    return twoMembersBlocker(controlPlane, nameOf(node)) ?? (next === undefined ? undefined : goesFirst(next));
+    return (
+      twoMembersBlocker(controlPlane, nameOf(node)) ??
+      (next === undefined ? undefined : goesFirst(next))
+    );
   };
 }
 
@@ -145,24 +219,40 @@ export function quorumBlocker(
 ): BlockerOfPolicy | undefined {
   if (!isControlPlaneNode(node) || !isUp) return undefined;
   for (const [other, { trouble, isDraining }] of controlPlane() ?? [])
-    if (other !== name && trouble !== undefined && !(isDraining === true && other > name)) return waitingFor(other, trouble);
+    if (other !== name && trouble !== undefined && !(isDraining === true && other > name))
+      return waitingFor(other, trouble);
   return twoMembersBlocker(controlPlane(), name);
 }
 
 /** Why a node that has started stops before its ready mark or its reboot, if only a person can end that. */
-export function agreementBlocker(controlPlane: ControlPlane | undefined, each: RolloutNode): BlockerOfPolicy | undefined {
+export function agreementBlocker(
+  controlPlane: ControlPlane | undefined,
+  each: RolloutNode,
+): BlockerOfPolicy | undefined {
   if (controlPlane?.get(each.name)?.onlyEtcdPeer === undefined) return undefined;
   const isAsking = each.phase === 'Updating' && rebootRequest(each) !== undefined;
-  const isDraining = each.selection === 'handed-over' ? conductedSince(each.node) !== undefined : each.phase === 'Draining';
+  const isDraining =
+    each.selection === 'handed-over'
+      ? conductedSince(each.node) !== undefined
+      : each.phase === 'Draining';
   if (!isAsking && !isDraining) return undefined;
-  const found = quorumBlocker({ controlPlane: () => controlPlane }, each, isAsking || isReady(each.node));
+  const found = quorumBlocker(
+    { controlPlane: () => controlPlane },
+    each,
+    isAsking || isReady(each.node),
+  );
   return needsAgreement(found) ? found : undefined;
 }
 
 /** The agreement that a node of the pool waits for, before or after its start. */
-export function awaitedAgreement({ controlPlane, nodes }: RolloutContext, starts: Starts | undefined): BlockerOfPolicy | undefined {
+export function awaitedAgreement(
+  { controlPlane, nodes }: RolloutContext,
+  starts: Starts | undefined,
+): BlockerOfPolicy | undefined {
   if (controlPlane() === undefined) return undefined;
-  return nodes.map((each) => agreementBlocker(controlPlane(), each) ?? starts?.skipped.get(each.name)).find(needsAgreement);
+  return nodes
+    .map((each) => agreementBlocker(controlPlane(), each) ?? starts?.skipped.get(each.name))
+    .find(needsAgreement);
 }
 
 /** When we saw the agent's request to reboot, or `asked` before that. Undefined unless the agent waits for an answer. */
@@ -172,24 +262,34 @@ export function rebootRequest({ node }: Pick<RolloutNode, 'node'>): string | und
 }
 
 /** Why a node that has asked must not reboot yet. An update can take long, so what was known at its start no longer counts. */
-export function rebootBlocker(rollout: RolloutContext, each: RolloutNode): BlockerOfPolicy | undefined {
+export function rebootBlocker(
+  rollout: RolloutContext,
+  each: RolloutNode,
+): BlockerOfPolicy | undefined {
   const [members, { heartbeats }] = [[...(rollout.controlPlane()?.keys() ?? [])], rollout.cluster];
   const isUnheard = (name: string): boolean =>
-    name !== each.name && !(Date.parse(own(heartbeats, name)?.aliveAfter ?? '') >= Date.parse(rebootRequest(each) ?? ''));
+    name !== each.name &&
+    !(Date.parse(own(heartbeats, name)?.aliveAfter ?? '') >= Date.parse(rebootRequest(each) ?? ''));
   // A living kubelet creates its Lease again. Only where no member has one do the Nodes have to do.
-  const unheard = members.some((name) => own(heartbeats, name) !== undefined) ? members.find(isUnheard) : undefined;
+  const unheard = members.some((name) => own(heartbeats, name) !== undefined)
+    ? members.find(isUnheard)
+    : undefined;
   // Its agent has asked, so its etcd may be voting even if its kubelet is down.
-  const found = quorumBlocker(rollout, each, true) ?? (unheard === undefined ? undefined : waitingFor(unheard, silent));
+  const found =
+    quorumBlocker(rollout, each, true) ??
+    (unheard === undefined ? undefined : waitingFor(unheard, silent));
   return found && because(found.code, `${each.name} waits to reboot: ${found.cause}`, found);
 }
 
 /** Pools that store a slot at the same moment could all withdraw it and meet again for ever. So the first node by name keeps its own. */
 export const winsTie = (controlPlane: ControlPlane, name: string): boolean =>
   [...controlPlane].every(
-    ([other, { trouble, isGranted }]) => other === name || trouble === undefined || (isGranted === true && other > name),
+    ([other, { trouble, isGranted }]) =>
+      other === name || trouble === undefined || (isGranted === true && other > name),
   );
 
-export const goesFirst = (name: string): BlockerOfPolicy => waitingFor(name, { cause: 'goes first' });
+export const goesFirst = (name: string): BlockerOfPolicy =>
+  waitingFor(name, { cause: 'goes first' });
 
 /** The workers, and the first control plane node that `admit` lets through. The others must not use up room that workers could have. */
 export function oneControlPlaneNode<T>(

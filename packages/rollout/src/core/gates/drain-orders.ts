@@ -11,8 +11,11 @@ export function drainOrdersOf(seen: Observation): DrainOrders {
   const harm = blockerFor('drain', seen)?.cause;
   const doubt = blockerFor('update', seen);
   const isAtRisk = (harm ?? doubt ?? seen.ill) !== undefined;
-  const fixes = isAtRisk ? context.nodes.filter((each) => each.state === 'updating' && takesFix(seen, each)) : [];
-  const goesOn = runningTrial(progress) !== undefined && blockerFor('retrialDrain', seen) === undefined;
+  const fixes = isAtRisk
+    ? context.nodes.filter((each) => each.state === 'updating' && takesFix(seen, each))
+    : [];
+  const goesOn =
+    runningTrial(progress) !== undefined && blockerFor('retrialDrain', seen) === undefined;
   const retrial = goesOn ? retrialNode(progress) : undefined;
   return { harm, doubt, trial: trialRunning(seen), fixes: fixes.map(({ name }) => name), retrial };
 }

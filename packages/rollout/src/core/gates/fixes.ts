@@ -19,9 +19,15 @@ export function takesFix(seen: Observation, each: RolloutNode): boolean {
   if (mayBringLaterVersion(seen, each)) return true;
   if (ill !== undefined || verdicts.length === 0) return own(ill, each.name) !== undefined;
   const isNextReboot = context.isStanding === true && exposedIn(progress)(each.name);
-  const isDue = isNextReboot || verdicts.every(({ hasNewTarget }) => hasNewTarget) || context.time >= otherHostAt(seen);
+  const isDue =
+    isNextReboot ||
+    verdicts.every(({ hasNewTarget }) => hasNewTarget) ||
+    context.time >= otherHostAt(seen);
   const isCanary = ({ name, state, isOfThisRollout }: RolloutNode): boolean =>
-    name !== each.name && (state === 'updating' || state === 'failed' || (isOfThisRollout === true && !isLeftOut(context.setAside, name)));
+    name !== each.name &&
+    (state === 'updating' ||
+      state === 'failed' ||
+      (isOfThisRollout === true && !isLeftOut(context.setAside, name)));
   return isDue && !context.nodes.some(isCanary);
 }
 
@@ -38,7 +44,10 @@ export function otherHostAt({ context, progress, verdicts }: Observation): numbe
   const isExposed = exposedIn(progress);
   if (nodes.some(({ name }) => isExposed(name) && !isLeftOut(setAside, name))) return Infinity;
   // That host may go too, and the next one waits for a week again. The pool may know only one of the two times.
-  const lastUpdate = Math.max(timeOf(progress.lastEndedAt) ?? 0, ...verdicts.map(({ accused }) => accused?.until ?? 0));
+  const lastUpdate = Math.max(
+    timeOf(progress.lastEndedAt) ?? 0,
+    ...verdicts.map(({ accused }) => accused?.until ?? 0),
+  );
   return Math.max(lastUpdate, ...verdicts.map(({ seenAt }) => Date.parse(seenAt))) + week;
 }
 
@@ -46,7 +55,10 @@ export function otherHostAt({ context, progress, verdicts }: Observation): numbe
  * A conductor learns of a new version only when a node that it has updated becomes a candidate again, or an unhealthy one does. Without
  * such a node, a user has to tell it.
  */
-export function cannotNoticeFix({ context, ill }: Observation, { hasNewTarget }: FailedWorkload): boolean {
+export function cannotNoticeFix(
+  { context, ill }: Observation,
+  { hasNewTarget }: FailedWorkload,
+): boolean {
   const { isTargetKnown, members = [] } = context;
   if (isTargetKnown !== false || hasNewTarget === true || ill !== undefined) return false;
   return !members.some(({ isOfThisRollout }) => isOfThisRollout === true);
@@ -55,17 +67,28 @@ export function cannotNoticeFix({ context, ill }: Observation, { hasNewTarget }:
 /** Whether all that stops a standing pool would lapse if it had a later version. */
 function awaitsLaterVersion({ context, verdicts, findings }: Observation): boolean {
   const areGone = verdicts.length > 0 && verdicts.every((each) => context.time >= lapsesAt(each));
-  return context.isStanding === true && areGone && findings.every(({ stage }) => stage === 'starting');
+  return (
+    context.isStanding === true && areGone && findings.every(({ stage }) => stage === 'starting')
+  );
 }
 
 /** The ill node may be held, or never ask again. So any host that has the version already may then go, one at a time. */
 function mayBringLaterVersion(seen: Observation, each: RolloutNode): boolean {
   const { context, progress, verdicts } = seen;
-  if (!awaitsLaterVersion(seen) || !verdicts.every((verdict) => mayHaveAccusedKernel(verdict, each))) return false;
-  return exposedIn(progress)(each.name) && !context.nodes.some(({ name, state }) => name !== each.name && state === 'updating');
+  if (
+    !awaitsLaterVersion(seen) ||
+    !verdicts.every((verdict) => mayHaveAccusedKernel(verdict, each))
+  )
+    return false;
+  return (
+    exposedIn(progress)(each.name) &&
+    !context.nodes.some(({ name, state }) => name !== each.name && state === 'updating')
+  );
 }
 
 /** Only ill nodes take a fix together. */
 export function roomForFix(seen: Observation): number {
-  return (seen.verdicts.length > 0 && seen.ill === undefined) || awaitsLaterVersion(seen) ? 1 : Infinity;
+  return (seen.verdicts.length > 0 && seen.ill === undefined) || awaitsLaterVersion(seen)
+    ? 1
+    : Infinity;
 }

@@ -1,7 +1,11 @@
 // Why a node is not selected, for every kind of pool. The lists are applied from top to bottom, and the first blocker counts.
 // To add a gate, see docs/maintainers/writing-code.md.
 import type { Node } from '@gardener-inplace/api';
-import { isUpdatedByGardenlet, readMarks, wayBackOwner } from '@gardener-inplace/node-state/internal';
+import {
+  isUpdatedByGardenlet,
+  readMarks,
+  wayBackOwner,
+} from '@gardener-inplace/node-state/internal';
 import { podsToDrain } from '../../drain/pods.js';
 import { holdBlocker } from '../../node/hold.js';
 import { startingTaint, whyBeingRemoved } from '../../node/taints.js';
@@ -47,11 +51,16 @@ export type SelectionStop = (typeof selectionStops)[number];
 type PoolGateCode = SelectionStop | 'RECORD_UNREADABLE' | 'POOL_INVALID' | 'POOL_SEEMS_AUTOMATIC';
 
 /** @param candidates the nodes that we select and that have passed lists 3 to 5; undefined when a person's selection is judged */
-type PoolGate = (rollout: RolloutContext, candidates: readonly RolloutNode[] | undefined) => Blocker<PoolGateCode> | undefined;
+type PoolGate = (
+  rollout: RolloutContext,
+  candidates: readonly RolloutNode[] | undefined,
+) => Blocker<PoolGateCode> | undefined;
 
 /** People set their own limits. */
 const unlessByPerson =
-  (gate: (rollout: RolloutContext, candidates: readonly RolloutNode[]) => ReturnType<PoolGate>): PoolGate =>
+  (
+    gate: (rollout: RolloutContext, candidates: readonly RolloutNode[]) => ReturnType<PoolGate>,
+  ): PoolGate =>
   (rollout, candidates) =>
     candidates && gate(rollout, candidates);
 
@@ -66,19 +75,26 @@ export const poolGates: readonly PoolGate[] = [
 
 /** Whether there is a node to start, and a slot for it. A forecast keeps count of both itself. */
 const slotGates: readonly PoolGate[] = [
-  unlessByPerson((_, candidates) => (candidates.length === 0 ? reasons.nothingToSelect : undefined)),
+  unlessByPerson((_, candidates) =>
+    candidates.length === 0 ? reasons.nothingToSelect : undefined,
+  ),
   unlessByPerson(noFreeSlot),
 ];
 
 // 2. The rollout policy, and the health of the updated nodes: table.ts.
 
 /** 3. What people asked for. The driver's own objection comes before these, and the caller's gates after them. */
-export const requestGate = (node: Node, { setAside, now }: Pick<StartContext, 'setAside' | 'now'>): BlockerOfPolicy | undefined =>
-  setAsideBlocker(setAside, nameOf(node)) ?? holdBlocker(node, now);
+export const requestGate = (
+  node: Node,
+  { setAside, now }: Pick<StartContext, 'setAside' | 'now'>,
+): BlockerOfPolicy | undefined => setAsideBlocker(setAside, nameOf(node)) ?? holdBlocker(node, now);
 
 /** 4. The state of the node. */
 const nodeGates: readonly Gate<NodeGateFacts>[] = [
-  (node) => (isUpdatedByGardenlet(node) ? { code: 'GARDENLET', cause: 'gardenlet updates this node itself' } : undefined),
+  (node) =>
+    isUpdatedByGardenlet(node)
+      ? { code: 'GARDENLET', cause: 'gardenlet updates this node itself' }
+      : undefined,
 
   (node) => {
     const cause = whyBeingRemoved(node);
@@ -88,24 +104,43 @@ const nodeGates: readonly Gate<NodeGateFacts>[] = [
   // machine-controller-manager uncordons every node that it has updated, so a conductor leaves all cordoned nodes alone.
   (node, { selection, policy }) => {
     const { skipForeignCordons, owner } = policy;
-    const isForeign = selection === 'ours' ? skipForeignCordons && readMarks(node).cordonOwner !== owner : selection === 'handed-over';
+    const isForeign =
+      selection === 'ours'
+        ? skipForeignCordons && readMarks(node).cordonOwner !== owner
+        : selection === 'handed-over';
     if (!isForeign || node.spec?.unschedulable !== true) return undefined;
     return readMarks(node).cordonOwner === wayBackOwner
-      ? { code: 'FOREIGN_CORDON', cause: 'the node is cordoned for the way back', help: 'undo the way back to let it be updated' }
-      : { code: 'FOREIGN_CORDON', cause: 'someone else cordoned the node', help: 'uncordon it to let it be updated' };
+      ? {
+          code: 'FOREIGN_CORDON',
+          cause: 'the node is cordoned for the way back',
+          help: 'undo the way back to let it be updated',
+        }
+      : {
+          code: 'FOREIGN_CORDON',
+          cause: 'someone else cordoned the node',
+          help: 'uncordon it to let it be updated',
+        };
   },
 
   (node, { selection }) =>
     selection === 'by-person' || isReady(node)
       ? undefined
-      : { code: 'NOT_READY', cause: 'the node is not ready, so it cannot be updated', help: 'repair or replace the node' },
+      : {
+          code: 'NOT_READY',
+          cause: 'the node is not ready, so it cannot be updated',
+          help: 'repair or replace the node',
+        },
 
   // If the last update keeps its critical components from starting, only the next one helps.
   (node, { selection, isTracked }) => {
     const taint = selection === 'handed-over' && !isTracked ? startingTaint(node) : undefined;
     return taint === undefined
       ? undefined
-      : { code: 'NODE_TAINTED', cause: `the node is waiting for its critical components (${taint})`, help: 'it is updated once they run' };
+      : {
+          code: 'NODE_TAINTED',
+          cause: `the node is waiting for its critical components (${taint})`,
+          help: 'it is updated once they run',
+        };
   },
 ];
 
@@ -115,13 +150,22 @@ const nodeGates: readonly Gate<NodeGateFacts>[] = [
 export const zoneGate = (node: Node, zone: string | undefined): BlockerOfPolicy | undefined =>
   zone === undefined || zoneOf(node) === zone
     ? undefined
-    : blocked('OTHER_ZONE_FIRST', `the nodes ${zone === '' ? 'without a zone' : `in zone ${zone}`} are updated first`);
+    : blocked(
+        'OTHER_ZONE_FIRST',
+        `the nodes ${zone === '' ? 'without a zone' : `in zone ${zone}`} are updated first`,
+      );
 
-export function podMarkGate(context: StartContext, node: Node, podHoldSince: string | undefined): BlockerOfPolicy | undefined {
+export function podMarkGate(
+  context: StartContext,
+  node: Node,
+  podHoldSince: string | undefined,
+): BlockerOfPolicy | undefined {
   if (markedPod(context, node) === undefined) return undefined;
   const cause = markCause(context, node);
   if (podHoldSince === undefined)
-    return blocked('HELD_BY_POD', `${cause}, so other nodes go first`, { help: 'remove the annotation to change that' });
+    return blocked('HELD_BY_POD', `${cause}, so other nodes go first`, {
+      help: 'remove the annotation to change that',
+    });
   const end = Math.min(Date.parse(podHoldSince) + context.rules.podHold, markEnd(context, node));
   if (context.time >= end) return undefined;
   const until = timestamp(end);
@@ -131,7 +175,8 @@ export function podMarkGate(context: StartContext, node: Node, podHoldSince: str
   });
 }
 
-export const poolBlocker: PoolGate = (rollout, candidates) => firstOf([...poolGates, ...slotGates], rollout, candidates);
+export const poolBlocker: PoolGate = (rollout, candidates) =>
+  firstOf([...poolGates, ...slotGates], rollout, candidates);
 
 /** Lists 3 and 4 for a waiting node. */
 export const obstacleOf = (rollout: RolloutContext, each: RolloutNode): Blocker | undefined =>
@@ -143,8 +188,15 @@ export function gateBlocker(rollout: RolloutContext, each: RolloutNode): Blocker
   const { node, name, selection } = each;
   const objection = driver.objection?.(each);
   if (objection !== undefined) return blockerOf(objection);
-  const facts = { pods: podsOn(name), now, policy, selection, isTracked: selection === 'handed-over' && isTracked(rollout, each) };
-  const byCaller = () => neighbourBlocker({ policy: {}, gates: driver.gates, podsOn, now }, node, rollout.away());
+  const facts = {
+    pods: podsOn(name),
+    now,
+    policy,
+    selection,
+    isTracked: selection === 'handed-over' && isTracked(rollout, each),
+  };
+  const byCaller = () =>
+    neighbourBlocker({ policy: {}, gates: driver.gates, podsOn, now }, node, rollout.away());
   const found = requestGate(node, rollout) ?? refusedWrites(cluster.unwritable, name) ?? byCaller();
   const cause = found === undefined ? firstOf(nodeGates, node, facts) : undefined;
   return found ?? (cause === undefined ? silenceBlocker(rollout, each) : blockerOf(cause));
@@ -153,6 +205,11 @@ export function gateBlocker(rollout: RolloutContext, each: RolloutNode): Blocker
 /** An update may have stopped the kubelet. The next one can repair that, and harms no pod if the node is empty. */
 export function silenceBlocker(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
   const found = rollout.silenceOn(each.name);
-  const isRepair = () => isByPerson(each) || isTracked(rollout, each) || own(rollout.record?.progress?.ill, each.name) !== undefined;
-  return found && isRepair() && podsToDrain(rollout.podsOn(each.name)).length === 0 ? undefined : found;
+  const isRepair = () =>
+    isByPerson(each) ||
+    isTracked(rollout, each) ||
+    own(rollout.record?.progress?.ill, each.name) !== undefined;
+  return found && isRepair() && podsToDrain(rollout.podsOn(each.name)).length === 0
+    ? undefined
+    : found;
 }

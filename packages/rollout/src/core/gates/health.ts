@@ -22,12 +22,18 @@ export function illNodes({ findings, keptSlots }: Observation): BlockerOfPolicy 
   const found = findings.find(isTrouble);
   if (found === undefined) return undefined;
   const keptSlot = keptSlots.get(found.node.name);
-  return keptSlot === undefined || found.pod !== undefined ? illnessBlocker(found) : keptSlotBlocker(found.node.name, keptSlot);
+  return keptSlot === undefined || found.pod !== undefined
+    ? illnessBlocker(found)
+    : keptSlotBlocker(found.node.name, keptSlot);
 }
 
 /** The same among the canaries that are back. Trouble there means that the pool's target may not be a fix. */
-export function illCanaries({ findings, progress: { canaries } }: Observation): BlockerOfPolicy | undefined {
-  const isOnCanary = ({ node }: Finding): boolean => node.state === 'done' && canaries.includes(node.name);
+export function illCanaries({
+  findings,
+  progress: { canaries },
+}: Observation): BlockerOfPolicy | undefined {
+  const isOnCanary = ({ node }: Finding): boolean =>
+    node.state === 'done' && canaries.includes(node.name);
   const found = findings.find((each) => isTrouble(each) && isOnCanary(each));
   return found && illnessBlocker(found, true);
 }
@@ -47,21 +53,33 @@ export function failingPods({ findings }: Observation): BlockerOfPolicy | undefi
 /** Pods have moved to an updated node and failed there, or the node has failed during a trial. A drain would send more pods. */
 export function failedUnderLoad(seen: Observation): BlockerOfPolicy | undefined {
   const found = objections(seen.progress, seen).find(({ stage }) => stage === 'failed');
-  if (found !== undefined) return blocked('NODE_WORSE', `on updated node ${found.node.name}, ${found.cause}`);
+  if (found !== undefined)
+    return blocked('NODE_WORSE', `on updated node ${found.node.name}, ${found.cause}`);
   // A failed trial lasts until its drain is canceled, also if the updated nodes have been set aside or are with another pool by now.
   const hasTrialFailed = runningTrial(seen.progress)?.hasFailed === true;
-  return hasTrialFailed ? blocked('NODE_WORSE', 'pods were scheduled on an updated node, and none was seen to start') : undefined;
+  return hasTrialFailed
+    ? blocked('NODE_WORSE', 'pods were scheduled on an updated node, and none was seen to start')
+    : undefined;
 }
 
 /** Any trouble, and also a starting pod whose workload a drain has left short. A node that keeps its slot is waited for by that. */
-export function unsettledNodes({ findings, keptSlots, witnesses }: Observation): BlockerOfPolicy | undefined {
-  const isAwaited = (each: Finding): boolean => isTrouble(each) || (each.pod !== undefined && witnesses.isMissed(each.pod));
+export function unsettledNodes({
+  findings,
+  keptSlots,
+  witnesses,
+}: Observation): BlockerOfPolicy | undefined {
+  const isAwaited = (each: Finding): boolean =>
+    isTrouble(each) || (each.pod !== undefined && witnesses.isMissed(each.pod));
   const found = findings.find((each) => !keptSlots.has(each.node.name) && isAwaited(each));
   return found && illnessBlocker(found);
 }
 
 /** A pod that a drain has moved has no node yet. */
-export function podUnplaced({ context, progress: { unplacedSince }, unplaced }: Observation): BlockerOfPolicy | undefined {
+export function podUnplaced({
+  context,
+  progress: { unplacedSince },
+  unplaced,
+}: Observation): BlockerOfPolicy | undefined {
   if (unplaced === undefined || unplacedSince === undefined) return undefined;
   const end = Date.parse(unplacedSince) + schedulingWait;
   if (context.time >= end) return undefined;

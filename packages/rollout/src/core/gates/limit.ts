@@ -39,40 +39,70 @@ interface Counts extends Pick<Budget, 'replicas' | 'maxUnavailable' | 'selected'
 }
 
 /** Nodes that are down or being updated use the limit up, and available surge adds to it. */
-export function useOfLimit({ replicas, maxUnavailable, selected, available, wantedSurge = 0, leaving = 0 }: Counts): Budget {
+export function useOfLimit({
+  replicas,
+  maxUnavailable,
+  selected,
+  available,
+  wantedSurge = 0,
+  leaving = 0,
+}: Counts): Budget {
   const spare = Math.max(0, available + selected - replicas);
   const surge = Math.min(wantedSurge, spare);
   const down = Math.max(0, replicas - available - selected);
   // A node that may be deleted in the same plan pays for no slot.
   const lasting = Math.min(surge, Math.max(0, spare - leaving));
-  return { replicas, maxUnavailable, surge, selected, down, free: Math.max(0, maxUnavailable + lasting - selected - down) };
+  return {
+    replicas,
+    maxUnavailable,
+    surge,
+    selected,
+    down,
+    free: Math.max(0, maxUnavailable + lasting - selected - down),
+  };
 }
 
 /** Whether a node that is unavailable would have a slot if it were not counted itself. With surge, it need not count as `down`. */
 export const coversUnavailable = ({ maxUnavailable, selected, down, free }: Budget): boolean =>
   free > 0 || (down > 0 ? selected + down <= maxUnavailable : selected === 0);
 
-const wholePool: NodeGroup = { free: Infinity, coversUnavailable: true, remaining: Infinity, blocker: undefined };
+const wholePool: NodeGroup = {
+  free: Infinity,
+  coversUnavailable: true,
+  remaining: Infinity,
+  blocker: undefined,
+};
 
-export const groupOf = ({ driver }: RolloutContext, each: RolloutNode): NodeGroup => driver.groupOf?.(each) ?? wholePool;
+export const groupOf = ({ driver }: RolloutContext, each: RolloutNode): NodeGroup =>
+  driver.groupOf?.(each) ?? wholePool;
 
 /** Whether a waiting node counts against the limits already, and the other unavailable nodes leave it that slot. */
 export const isCounted = (rollout: RolloutContext, each: RolloutNode): boolean =>
-  !each.isAvailable && coversUnavailable(rollout.driver.limit) && groupOf(rollout, each).coversUnavailable;
+  !each.isAvailable &&
+  coversUnavailable(rollout.driver.limit) &&
+  groupOf(rollout, each).coversUnavailable;
 
 /** A node that is set aside does not count, unless it is being deleted. */
-const isExempt = ({ setAside }: Pick<RolloutContext, 'setAside'>, { name, isGoing }: RolloutNode): boolean =>
-  !isGoing && isLeftOut(setAside, name);
+const isExempt = (
+  { setAside }: Pick<RolloutContext, 'setAside'>,
+  { name, isGoing }: RolloutNode,
+): boolean => !isGoing && isLeftOut(setAside, name);
 
 /** The nodes that use up `manualMaximumParallel` by their slot. */
 export const slotHolders = ({ slots, setAside }: RolloutContext): readonly string[] =>
   [...slots.keys()].filter((name) => !isLeftOut(setAside, name));
 
-export function noFreeSlot(rollout: RolloutContext, candidates: readonly RolloutNode[]): Blocker<'NO_FREE_SLOT'> | undefined {
+export function noFreeSlot(
+  rollout: RolloutContext,
+  candidates: readonly RolloutNode[],
+): Blocker<'NO_FREE_SLOT'> | undefined {
   const { limit, unavailable } = rollout.driver;
-  if (limit.free > 0 && candidates.some((each) => groupOf(rollout, each).free > 0)) return undefined;
+  if (limit.free > 0 && candidates.some((each) => groupOf(rollout, each).free > 0))
+    return undefined;
   if (candidates.some((each) => isCounted(rollout, each))) return undefined;
-  const holders = rollout.nodes.filter((each) => hasSlot(rollout, each) && !isExempt(rollout, each));
+  const holders = rollout.nodes.filter(
+    (each) => hasSlot(rollout, each) && !isExempt(rollout, each),
+  );
   return limitUsedUp(
     limit,
     holders.map((each) => ({
@@ -88,7 +118,9 @@ export function noFreeSlot(rollout: RolloutContext, candidates: readonly Rollout
 /** For a node with a slot: whether it is not Ready before its update, or still not after it. */
 export function isDownOutsideUpdate(each: RolloutNode, now: string): boolean {
   if (each.isReady) return false;
-  return each.phase === 'Draining' || (each.phase === 'Succeeded' && !isJustBack(each, Date.parse(now)));
+  return (
+    each.phase === 'Draining' || (each.phase === 'Succeeded' && !isJustBack(each, Date.parse(now)))
+  );
 }
 
 interface SlotHolder {
@@ -106,25 +138,51 @@ export const limitText = ({ maxUnavailable, surge }: Limit): string =>
   `maxUnavailable (${maxUnavailable}${surge > 0 ? `, plus a surge of ${surge}` : ''})`;
 
 /** Names the nodes that hold the slots, and those that are down. */
-export function limitUsedUp(limit: Limit, holders: readonly SlotHolder[], down: readonly string[]): Blocker<'NO_FREE_SLOT'> {
-  if (holders.length + down.length === 0 && limit.maxUnavailable + limit.surge === 0) return reasons.noLimit;
-  const updating = holders.map(({ name, needsRetry, detail }) => `${name} (${detail ?? (needsRetry ? 'failed' : 'being updated')})`);
+export function limitUsedUp(
+  limit: Limit,
+  holders: readonly SlotHolder[],
+  down: readonly string[],
+): Blocker<'NO_FREE_SLOT'> {
+  if (holders.length + down.length === 0 && limit.maxUnavailable + limit.surge === 0)
+    return reasons.noLimit;
+  const updating = holders.map(
+    ({ name, needsRetry, detail }) =>
+      `${name} (${detail ?? (needsRetry ? 'failed' : 'being updated')})`,
+  );
   const cause = `${limitText(limit)} is used up by ${listed([...updating, ...down])}`;
   const failed = holders.filter(({ needsRetry }) => needsRetry);
-  if (failed.length > 0) return blocked('NO_FREE_SLOT', cause, retryAdvice(failed.length === 1 ? failed[0]!.name : undefined));
-  const help = 'repair or uncordon the nodes that are down, set them aside, replace them, or raise maxUnavailable';
+  if (failed.length > 0)
+    return blocked(
+      'NO_FREE_SLOT',
+      cause,
+      retryAdvice(failed.length === 1 ? failed[0]!.name : undefined),
+    );
+  const help =
+    'repair or uncordon the nodes that are down, set them aside, replace them, or raise maxUnavailable';
   const isOrdinary = down.length === 0 && holders.every(({ isDown }) => isDown !== true);
   return blocked('NO_FREE_SLOT', cause, isOrdinary ? { shownAs: 'QUEUED' } : { help });
 }
 
 /** How many failed nodes stop the rollout of a pool of this size. */
-export const failureLimit = ({ stopAfterFailures = Infinity, failureBudget }: PoolPolicy, size: number): number =>
-  Math.min(stopAfterFailures, failureBudget === undefined ? Infinity : resolveLimit(failureBudget, size) + 1);
+export const failureLimit = (
+  { stopAfterFailures = Infinity, failureBudget }: PoolPolicy,
+  size: number,
+): number =>
+  Math.min(
+    stopAfterFailures,
+    failureBudget === undefined ? Infinity : resolveLimit(failureBudget, size) + 1,
+  );
 
 /** The deprecated `failureBudget` has a code of its own, and also counts the failures in a pool's manual deployments. */
-export const failureBudgetSpent = ({ nodes, size, setAside, policy: { failureBudget } }: RolloutContext) =>
+export const failureBudgetSpent = ({
+  nodes,
+  size,
+  setAside,
+  policy: { failureBudget },
+}: RolloutContext) =>
   failureBudget !== undefined &&
-  countOf(nodes, (each) => each.phase === 'Failed' && !isExempt({ setAside }, each)) >= failureLimit({ failureBudget }, size)
+  countOf(nodes, (each) => each.phase === 'Failed' && !isExempt({ setAside }, each)) >=
+    failureLimit({ failureBudget }, size)
     ? blocked('FAILURE_BUDGET_SPENT', 'too many nodes failed', retryAdvice())
     : undefined;
 
@@ -133,52 +191,79 @@ export const failureBudgetSpent = ({ nodes, size, setAside, policy: { failureBud
  * because of its state makes that worse. Nodes that their agent may be restarting do not count.
  */
 export const isMeltdown = (nodes: readonly RolloutNode[], { maxUnavailable }: Budget): boolean =>
-  countOf(nodes, (each) => !each.isReady && (!holdsSlot(each.phase) || each.phase === 'Draining')) > Math.max(1, maxUnavailable);
+  countOf(nodes, (each) => !each.isReady && (!holdsSlot(each.phase) || each.phase === 'Draining')) >
+  Math.max(1, maxUnavailable);
 
 /**
  * Most kubelets are silent if they have lost their API server. Gardener's dependency-watchdog then stops the controllers, and every Node stays
  * Ready. Nodes that their agent may be restarting do not count.
  */
-export function silenceIn({ nodes, setAside, cluster: { heartbeats } }: Pool): RolloutContext['silenceOn'] {
+export function silenceIn({
+  nodes,
+  setAside,
+  cluster: { heartbeats },
+}: Pool): RolloutContext['silenceOn'] {
   const ofCluster = lazy(() => {
-    const others = new Map(Object.entries(heartbeats ?? {}).map(([name, each]) => [name, each.isSilent]));
-    for (const { name, node } of others.size > 0 ? nodes : []) if (isUnreachable(node)) others.set(name, true);
-    for (const { name, phase } of nodes) if ((holdsSlot(phase) && phase !== 'Draining') || setAside.has(name)) others.delete(name);
+    const others = new Map(
+      Object.entries(heartbeats ?? {}).map(([name, each]) => [name, each.isSilent]),
+    );
+    for (const { name, node } of others.size > 0 ? nodes : [])
+      if (isUnreachable(node)) others.set(name, true);
+    for (const { name, phase } of nodes)
+      if ((holdsSlot(phase) && phase !== 'Draining') || setAside.has(name)) others.delete(name);
     const silent = countOf([...others.values()], Boolean);
     const cause = `${silent} of ${others.size} kubelets have not renewed their Leases`;
     return silent > Math.max(1, others.size / 2) ? blocked('KUBELET_SILENT', cause) : undefined;
   });
   return (name) =>
-    ofCluster() ?? (isSilent(heartbeats, name) ? blocked('KUBELET_SILENT', 'its kubelet has not renewed its Lease') : undefined);
+    ofCluster() ??
+    (isSilent(heartbeats, name)
+      ? blocked('KUBELET_SILENT', 'its kubelet has not renewed its Lease')
+      : undefined);
 }
 
 type Timed = Pick<RolloutContext, 'nodes' | 'record' | 'policy' | 'now'>;
 
 /** With `waitMinReadySeconds`, an updated node takes pods at once, but counts as away until it has been ready for long enough. */
-export function minReadyWait({ policy, now }: Timed, each: RolloutNode): BlockerOfPolicy | undefined {
+export function minReadyWait(
+  { policy, now }: Timed,
+  each: RolloutNode,
+): BlockerOfPolicy | undefined {
   const seconds = policy.waitMinReadySeconds ? (each.settings.minReadySeconds ?? 0) : 0;
-  const times = seconds > 0 && each.isUpdated && each.isAvailable ? lastUpdateTimes(each.marks) : undefined;
+  const times =
+    seconds > 0 && each.isUpdated && each.isAvailable ? lastUpdateTimes(each.marks) : undefined;
   if (times === undefined) return undefined;
   // After an update without a restart, the Ready condition is older than the update.
   const readySince = Date.parse(findCondition(each.node, 'Ready')?.lastTransitionTime ?? '') || 0;
   const end = Math.min(Math.max(times.ended, readySince) + seconds * 1000, Date.UTC(9999, 0));
   if (end <= Date.parse(now)) return undefined;
   const until = timestamp(end);
-  return blocked('MIN_READY', `${each.name} is updated, but counts as unavailable until ${shownTime(until)} because of minReadySeconds`, {
-    until,
-  });
+  return blocked(
+    'MIN_READY',
+    `${each.name} is updated, but counts as unavailable until ${shownTime(until)} because of minReadySeconds`,
+    {
+      until,
+    },
+  );
 }
 
 /** Those of the whole pool. The first ends first. */
 export const minReadyWaits = (pool: Timed): readonly BlockerOfPolicy[] =>
   pool.policy.waitMinReadySeconds
-    ? pool.nodes.flatMap((each) => minReadyWait(pool, each) ?? []).sort((a, b) => Date.parse(a.until!) - Date.parse(b.until!))
+    ? pool.nodes
+        .flatMap((each) => minReadyWait(pool, each) ?? [])
+        .sort((a, b) => Date.parse(a.until!) - Date.parse(b.until!))
     : [];
 
 /** Updated nodes that take pods but still count as away: the record has not found them well yet, or they wait for `minReadySeconds`. */
 export function notBack(pool: Timed): ReadonlySet<string> {
   const tracked = pool.record?.progress?.tracked ?? [];
-  const unproven = new Set(tracked.filter(({ state }) => state === 'updating' || state === 'worse').map(({ name }) => name));
-  const isAway = (each: RolloutNode): boolean => each.isUpdated && (unproven.has(each.name) || minReadyWait(pool, each) !== undefined);
+  const unproven = new Set(
+    tracked
+      .filter(({ state }) => state === 'updating' || state === 'worse')
+      .map(({ name }) => name),
+  );
+  const isAway = (each: RolloutNode): boolean =>
+    each.isUpdated && (unproven.has(each.name) || minReadyWait(pool, each) !== undefined);
   return new Set(pool.nodes.filter(isAway).map(({ name }) => name));
 }

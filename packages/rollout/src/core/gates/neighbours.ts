@@ -13,23 +13,47 @@ export function awayNodes(rollout: RolloutContext): Away {
   const found = rollout.nodes.filter(
     (each) =>
       !isLeftOut(rollout.setAside, each.name) &&
-      (['updating', 'failed'].includes(each.state) || each.isPending === true || !each.isAvailable || minReadyWait(rollout, each)),
+      (['updating', 'failed'].includes(each.state) ||
+        each.isPending === true ||
+        !each.isAvailable ||
+        minReadyWait(rollout, each)),
   );
-  const absent = (rollout.driver.absent?.() ?? []).filter((name) => !isLeftOut(rollout.setAside, name));
-  return new Map([...found.map(({ name, node }) => [name, node] as const), ...absent.map((name) => [name, undefined] as const)]);
+  const absent = (rollout.driver.absent?.() ?? []).filter(
+    (name) => !isLeftOut(rollout.setAside, name),
+  );
+  return new Map([
+    ...found.map(({ name, node }) => [name, node] as const),
+    ...absent.map((name) => [name, undefined] as const),
+  ]);
 }
 
 /** A node that is away already takes nothing from its group. One that no longer exists may have belonged to any. */
-export function labelLimitBlocker({ maxUnavailablePer = {} }: PoolPolicy, node: Node, away: Away): Blocker | undefined {
+export function labelLimitBlocker(
+  { maxUnavailablePer = {} }: PoolPolicy,
+  node: Node,
+  away: Away,
+): Blocker | undefined {
   for (const [label, limit] of away.has(nameOf(node)) ? [] : Object.entries(maxUnavailablePer)) {
     const value = own(node.metadata?.labels, label);
-    const peers = [...away].filter(([, other]) => other === undefined || own(other.metadata?.labels, label) === value);
+    const peers = [...away].filter(
+      ([, other]) => other === undefined || own(other.metadata?.labels, label) === value,
+    );
     if (peers.length < limit) continue;
-    const names = listed(peers.map(([name, other]) => (other === undefined ? `${name} (lost, so its labels are unknown)` : name)).sort());
+    const names = listed(
+      peers
+        .map(([name, other]) =>
+          other === undefined ? `${name} (lost, so its labels are unknown)` : name,
+        )
+        .sort(),
+    );
     const group = value === undefined ? `nodes without the label ${label}` : `${label}=${value}`;
-    return blocked('LIMIT_PER_LABEL', `maxUnavailablePer (${limit}) for ${group} is used up by ${names}`, {
-      help: 'it starts once such a node is back or set aside',
-    });
+    return blocked(
+      'LIMIT_PER_LABEL',
+      `maxUnavailablePer (${limit}) for ${group} is used up by ${names}`,
+      {
+        help: 'it starts once such a node is back or set aside',
+      },
+    );
   }
   return undefined;
 }
@@ -44,7 +68,9 @@ export function neighbourBlocker(
     now,
     // Few gates read it, and an outage makes it long.
     get away() {
-      return [...away].flatMap(([name, other]) => (name === nameOf(node) ? [] : (other ?? { metadata: { name, labels: {} } })));
+      return [...away].flatMap(([name, other]) =>
+        name === nameOf(node) ? [] : (other ?? { metadata: { name, labels: {} } }),
+      );
     },
   };
   return labelLimitBlocker(policy, node, away) ?? callerBlocker(gates, node, facts);

@@ -11,13 +11,26 @@ import { type Stage, stages, stagesByPerson } from './stages.js';
  * @param halt why no node that we select may start
  * @param free slots under the limit
  */
-export function nextNodes(given: StartContext, seen: Observation, halt: BlockerOfPolicy | undefined, free: number): Queue {
+export function nextNodes(
+  given: StartContext,
+  seen: Observation,
+  halt: BlockerOfPolicy | undefined,
+  free: number,
+): Queue {
   const waiting = seen.context.nodes.filter(({ state }) => state === 'waiting');
   const ours = run(stages, { nodes: automatic(waiting), halt, free, ahead: [] }, seen, given);
   if (given.freeForPeople === undefined) return ours;
   // A node that is worse or lost keeps its slot here too.
-  const judged = countOf([...seen.keptSlots.keys()], (name) => !['updating', 'failed'].includes(given.nodeNamed(name)?.state ?? ''));
-  const queue = { nodes: waiting.filter(isByPerson), halt: undefined, free: given.freeForPeople - judged, ahead: ours.picked };
+  const judged = countOf(
+    [...seen.keptSlots.keys()],
+    (name) => !['updating', 'failed'].includes(given.nodeNamed(name)?.state ?? ''),
+  );
+  const queue = {
+    nodes: waiting.filter(isByPerson),
+    halt: undefined,
+    free: given.freeForPeople - judged,
+    ahead: ours.picked,
+  };
   const theirs = run(stagesByPerson, queue, seen, given);
   return {
     ...ours,

@@ -32,24 +32,48 @@ function comparatorOf(order: PoolPolicy['order']): (a: Candidate, b: Candidate) 
 }
 
 /** Candidates in the order in which they get slots. The longest waiter goes first. The name decides last, so the order is total. */
-export function orderCandidates(candidates: readonly Node[], context: Pick<StartContext, 'nodes' | 'policy' | 'podsOn'>): readonly Node[] {
+export function orderCandidates(
+  candidates: readonly Node[],
+  context: Pick<StartContext, 'nodes' | 'policy' | 'podsOn'>,
+): readonly Node[] {
   const order = settingOf(context.policy, 'order');
   const inFlight = new Map<string, number>();
   for (const { node, state } of context.nodes)
-    if (state === 'updating' || state === 'failed') inFlight.set(zoneOf(node), (inFlight.get(zoneOf(node)) ?? 0) + 1);
-  const earliest = candidates.reduce((least, node) => Math.min(least, waitingSince(node) ?? Infinity), Infinity);
+    if (state === 'updating' || state === 'failed')
+      inFlight.set(zoneOf(node), (inFlight.get(zoneOf(node)) ?? 0) + 1);
+  const earliest = candidates.reduce(
+    (least, node) => Math.min(least, waitingSince(node) ?? Infinity),
+    Infinity,
+  );
   // A node is compared many times, so its keys are read beforehand.
   const keyed = candidates.map((node) => {
     const name = nameOf(node);
     const zone = zoneOf(node);
-    const view = { node, zone, zoneInFlight: inFlight.get(zone) ?? 0, pods: context.podsOn(name).length };
+    const view = {
+      node,
+      zone,
+      zoneInFlight: inFlight.get(zone) ?? 0,
+      pods: context.podsOn(name).length,
+    };
     const turn = Math.floor(((waitingSince(node) ?? earliest) - earliest) / together) || 0;
-    return { view, name, turn, isSelected: isSelected(node), createdAt: node.metadata?.creationTimestamp ?? '' };
+    return {
+      view,
+      name,
+      turn,
+      isSelected: isSelected(node),
+      createdAt: node.metadata?.creationTimestamp ?? '',
+    };
   });
   const byPolicy = comparatorOf(order);
   const sorted = keyed
     // Nodes that a person selected go first.
-    .sort((a, b) => Number(b.isSelected) - Number(a.isSelected) || a.turn - b.turn || byPolicy(a, b) || compare(a.name, b.name))
+    .sort(
+      (a, b) =>
+        Number(b.isSelected) - Number(a.isSelected) ||
+        a.turn - b.turn ||
+        byPolicy(a, b) ||
+        compare(a.name, b.name),
+    )
     .map(({ view }) => view);
   return (order === 'zone-balanced' ? balanceZones(sorted) : sorted).map(({ node }) => node);
 }
@@ -68,9 +92,11 @@ function balanceZones(candidates: readonly CandidateView[]): readonly CandidateV
 }
 
 /** Whether the node still has a version that the pool has left in the middle of its rollout. */
-export const isLeftBehind = ({ tracks }: Observation, node: Node): boolean => tracks.get(nameOf(node))?.state === 'waiting';
+export const isLeftBehind = ({ tracks }: Observation, node: Node): boolean =>
+  tracks.get(nameOf(node))?.state === 'waiting';
 
-const goesLast = ({ controlPlane }: StartContext, name: string): boolean => controlPlane?.get(name)?.goesLast === true;
+const goesLast = ({ controlPlane }: StartContext, name: string): boolean =>
+  controlPlane?.get(name)?.goesLast === true;
 
 /**
  * Why the only control plane node waits: a version that breaks it would also end every means of repair (kairos#4108). It does not wait for
@@ -79,27 +105,45 @@ const goesLast = ({ controlPlane }: StartContext, name: string): boolean => cont
  * @param canStart whether a waiting worker could start as soon as there is room
  * @param turns the nodes that are closed to new pods
  */
-export function workersFirst(seen: Observation, node: Node, canStart: () => boolean, turns: ReadonlyMap<string, unknown>) {
+export function workersFirst(
+  seen: Observation,
+  node: Node,
+  canStart: () => boolean,
+  turns: ReadonlyMap<string, unknown>,
+) {
   const { context, progress, tracks } = seen;
   const name = nameOf(node);
   if (!goesLast(context, name) || isAnnounced(context, name) || turns.has(name)) return undefined;
   if (tracks.has(name) || own(progress.ill, name) !== undefined) return undefined;
   const wait = (help: string, until?: string) =>
-    blocked('CONTROL_PLANE', `${name} is the only control plane node, so workers go first`, { help, until }) as unknown as BlockerOfPolicy;
+    blocked('CONTROL_PLANE', `${name} is the only control plane node, so workers go first`, {
+      help,
+      until,
+    }) as unknown as BlockerOfPolicy;
   const workers = context.nodes.filter((each) => each.name !== name);
-  if (workers.some(({ state }) => state === 'updating') || canStart()) return wait('it starts when no worker can');
-  const hasWorkerPassed = [...seen.updated.map((each) => each.name), ...progress.lastWave].some((each) => each !== name);
+  if (workers.some(({ state }) => state === 'updating') || canStart())
+    return wait('it starts when no worker can');
+  const hasWorkerPassed = [...seen.updated.map((each) => each.name), ...progress.lastWave].some(
+    (each) => each !== name,
+  );
   if (hasWorkerPassed) return undefined;
-  if (workers.some(({ state }) => state === 'failed')) return wait('retry the worker that has failed, or set it aside');
+  if (workers.some(({ state }) => state === 'failed'))
+    return wait('retry the worker that has failed, or set it aside');
   // The agents of a standing pool answer one by one, so a worker's request may be on its way.
   const end = (waitingSince(node) ?? 0) + together;
   const isEarly = context.time < end && end <= context.time + together;
-  const mayAsk = isEarly && context.members?.some((each) => each.name !== name && each.phase === 'Idle') === true;
+  const mayAsk =
+    isEarly &&
+    context.members?.some((each) => each.name !== name && each.phase === 'Idle') === true;
   return mayAsk ? wait('it waits a moment for their agents to answer', timestamp(end)) : undefined;
 }
 
 /** A zone keeps its turn until all its nodes are done, failed or held. */
-export function currentZone(context: StartContext, { zone }: RolloutProgress, waiting: () => readonly RolloutNode[]) {
+export function currentZone(
+  context: StartContext,
+  { zone }: RolloutProgress,
+  waiting: () => readonly RolloutNode[],
+) {
   const { policy, nodes } = context;
   if (policy.order !== 'zone-by-zone') return undefined;
   const updating = automatic(nodes).filter(({ state }) => state === 'updating');
@@ -109,9 +153,14 @@ export function currentZone(context: StartContext, { zone }: RolloutProgress, wa
 }
 
 /** The only control plane node does not give its zone a turn while a worker can start. */
-function withoutLast(context: StartContext, waiting: readonly RolloutNode[]): readonly RolloutNode[] {
+function withoutLast(
+  context: StartContext,
+  waiting: readonly RolloutNode[],
+): readonly RolloutNode[] {
   const others = waiting.filter(({ name }) => !goesLast(context, name));
-  return others.length < waiting.length && others.some(({ node }) => !context.isBlocked?.(node)) ? others : waiting;
+  return others.length < waiting.length && others.some(({ node }) => !context.isBlocked?.(node))
+    ? others
+    : waiting;
 }
 
 /** Nodes that were left behind go first: little is lost on them, and they show whether this version is the fix. */
@@ -122,7 +171,11 @@ export function inTurn(
     turns,
     first,
     loaded,
-  }: { readonly turns: ReadonlyMap<string, unknown>; readonly first: ReadonlySet<Node>; readonly loaded?: ReadonlySet<Node> },
+  }: {
+    readonly turns: ReadonlyMap<string, unknown>;
+    readonly first: ReadonlySet<Node>;
+    readonly loaded?: ReadonlySet<Node>;
+  },
 ): readonly Node[] {
   const { context, tracks } = seen;
   const ordered = orderCandidates(nodes, context);
@@ -133,7 +186,13 @@ export function inTurn(
     if (turns.has(nameOf(node))) return 1;
     // Someone else's cordon stays after the update, and a canary has to take pods.
     if (picksCanary && node.spec?.unschedulable === true && !tracks.has(nameOf(node))) return 6;
-    return markedPod(context, node) === undefined ? (tracks.has(nameOf(node)) ? 2 : loaded?.has(node) ? 3 : 4) : 5;
+    return markedPod(context, node) === undefined
+      ? tracks.has(nameOf(node))
+        ? 2
+        : loaded?.has(node)
+          ? 3
+          : 4
+      : 5;
   };
   return ordered
     .map((node) => ({ node, rank: rankOf(node), isFirst: first.has(node) }))

@@ -8,11 +8,16 @@ type Context = Pick<StartContext, 'rules' | 'time' | 'podsOn'>;
 
 /** Marks that were set for an autoscaler must not slow down a pool whose owner has not asked for that. */
 const asksToStay = (pod: Pod, { rules, time }: Context): boolean =>
-  rules.policy.podHoldTimeout === undefined ? hasOwnMark(pod) : doNotDisturbMark(pod, time) !== undefined;
+  rules.policy.podHoldTimeout === undefined
+    ? hasOwnMark(pod)
+    : doNotDisturbMark(pod, time) !== undefined;
 
 /** Whether the drain would evict a pod although it asks not to be. */
 const isMarkedPod = (pod: Pod, context: Context): boolean =>
-  context.rules.podHold > 0 && asksToStay(pod, context) && pod.metadata?.deletionTimestamp === undefined && staysBecause(pod) === undefined;
+  context.rules.podHold > 0 &&
+  asksToStay(pod, context) &&
+  pod.metadata?.deletionTimestamp === undefined &&
+  staysBecause(pod) === undefined;
 
 export const markedPod = (context: StartContext, node: Node): Pod | undefined =>
   context.podsOn(nameOf(node)).find((pod) => isMarkedPod(pod, context));
@@ -25,7 +30,8 @@ export function markCause(context: StartContext, node: Node): string {
 }
 
 /** The pods of Jobs and other batch systems are never restarted once they have succeeded. */
-const endsByItself = (pod: Pod): boolean => (pod.spec?.restartPolicy ?? 'Always') !== 'Always' || doNotDisturbMark(pod)!.end < Infinity;
+const endsByItself = (pod: Pod): boolean =>
+  (pod.spec?.restartPolicy ?? 'Always') !== 'Always' || doNotDisturbMark(pod)!.end < Infinity;
 
 /** Whether the node has marked pods, and all of them end by themselves. */
 export function hasOnlyJobs(context: Context, node: Node): boolean {
@@ -35,7 +41,12 @@ export function hasOnlyJobs(context: Context, node: Node): boolean {
 
 /** When the last mark on a node ends by itself, in milliseconds: `Infinity` for most marks, and 0 without any. */
 export const markEnd = (context: StartContext, node: Node): number =>
-  context.podsOn(nameOf(node)).reduce((end, pod) => (isMarkedPod(pod, context) ? Math.max(end, doNotDisturbMark(pod)!.end) : end), 0);
+  context
+    .podsOn(nameOf(node))
+    .reduce(
+      (end, pod) => (isMarkedPod(pod, context) ? Math.max(end, doNotDisturbMark(pod)!.end) : end),
+      0,
+    );
 
 /** The timeout starts when the marks begin to cost time. Counted from the start of the rollout, it could pass before a window opens. */
 export function podHoldStart(

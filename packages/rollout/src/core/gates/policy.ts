@@ -31,17 +31,28 @@ type Calendar = Pick<StartContext, 'rules' | 'shootInfo' | 'now'>;
  * How long a node is expected to take, apart from long grace periods. One update that fits no window, among others that do, is an outlier.
  * No newer measurement could ever replace it.
  */
-export function estimateOf(context: Calendar, { durations, netDurations = durations }: RolloutProgress): number {
+export function estimateOf(
+  context: Calendar,
+  { durations, netDurations = durations }: RolloutProgress,
+): number {
   const [longest = context.rules.expected, next = longest] = netDurations.toSorted((a, b) => b - a);
-  return next < longest && windowBlocker(context, longest)?.code === 'WINDOW_TOO_SHORT' ? next : longest;
+  return next < longest && windowBlocker(context, longest)?.code === 'WINDOW_TOO_SHORT'
+    ? next
+    : longest;
 }
 
-export const outsideWindow = (context: Calendar, progress: RolloutProgress): BlockerOfPolicy | undefined =>
-  windowBlocker(context, estimateOf(context, progress));
+export const outsideWindow = (
+  context: Calendar,
+  progress: RolloutProgress,
+): BlockerOfPolicy | undefined => windowBlocker(context, estimateOf(context, progress));
 
-export const windowClosed = ({ context, progress }: Observation): BlockerOfPolicy | undefined => outsideWindow(context, progress);
+export const windowClosed = ({ context, progress }: Observation): BlockerOfPolicy | undefined =>
+  outsideWindow(context, progress);
 
-export function tooManyFailures({ context: { nodes: all, policy }, keptSlots }: Observation): BlockerOfPolicy | undefined {
+export function tooManyFailures({
+  context: { nodes: all, policy },
+  keptSlots,
+}: Observation): BlockerOfPolicy | undefined {
   const nodes = automatic(all);
   const failed = nodes.filter(({ state }) => state === 'failed').map(({ node }) => nameOf(node));
   const limit = failureLimit(policy, nodes.length);
@@ -54,35 +65,60 @@ export function tooManyFailures({ context: { nodes: all, policy }, keptSlots }: 
 }
 
 /** A canary whose update has failed, or that has been worse or lost for too long. */
-export function canaryFailed({ context, progress: { canaries }, keptSlots }: Observation): BlockerOfPolicy | undefined {
+export function canaryFailed({
+  context,
+  progress: { canaries },
+  keptSlots,
+}: Observation): BlockerOfPolicy | undefined {
   const name = canaries.find((each) => context.nodeNamed(each)?.state === 'failed');
   if (context.rules.canary === 0 || name === undefined) return undefined;
   const keptSlot = keptSlots.get(name);
-  const found = keptSlot === undefined ? blocked('FAILED', `${name} failed`, retryAdvice(name)) : keptSlotBlocker(name, keptSlot);
+  const found =
+    keptSlot === undefined
+      ? blocked('FAILED', `${name} failed`, retryAdvice(name))
+      : keptSlotBlocker(name, keptSlot);
   return because('CANARY_FAILED', `canary ${found.cause}`, found);
 }
 
 /** A canary that keeps its slot because it is worse or lost. */
-export function canaryAway({ context, progress: { canaries }, keptSlots }: Observation): BlockerOfPolicy | undefined {
+export function canaryAway({
+  context,
+  progress: { canaries },
+  keptSlots,
+}: Observation): BlockerOfPolicy | undefined {
   const name = canaries.find((each) => keptSlots.has(each));
   if (context.rules.canary === 0 || name === undefined) return undefined;
   const found = keptSlotBlocker(name, keptSlots.get(name)!);
   return because('CANARY_UNHEALTHY', `canary ${found.cause}`, found);
 }
 
-export function waveUpdating({ context: { rules, nodeNamed }, progress, keptSlots }: Observation): BlockerOfPolicy | undefined {
-  const updating = rules.hasWaves ? progress.running.map(({ name }) => name).filter((name) => nodeNamed(name)?.state === 'updating') : [];
+export function waveUpdating({
+  context: { rules, nodeNamed },
+  progress,
+  keptSlots,
+}: Observation): BlockerOfPolicy | undefined {
+  const updating = rules.hasWaves
+    ? progress.running
+        .map(({ name }) => name)
+        .filter((name) => nodeNamed(name)?.state === 'updating')
+    : [];
   if (updating.length === 0) return undefined;
   const judged = updating.find((name) => keptSlots.has(name));
   if (judged !== undefined) return keptSlotBlocker(judged, keptSlots.get(judged)!);
   return blocked('WAVE_UPDATING', `waiting for the current wave: ${listed(updating, 3)}`);
 }
 
-export function podsNotReady({ context, progress: { unseenSince }, recovery }: Observation): BlockerOfPolicy | undefined {
+export function podsNotReady({
+  context,
+  progress: { unseenSince },
+  recovery,
+}: Observation): BlockerOfPolicy | undefined {
   if (recovery === undefined) return undefined;
   const code = 'PODS_NOT_READY';
   if (recovery.missing !== 'unseen' || unseenSince === undefined)
-    return blocked(code, recovery.cause, { help: 'the rollout goes on once the workload has recovered' });
+    return blocked(code, recovery.cause, {
+      help: 'the rollout goes on once the workload has recovered',
+    });
   const until = timestamp(Date.parse(unseenSince) + unseenWait);
   const cause = `${recovery.cause}, and cannot be read to see if it was scaled down`;
   return context.time < Date.parse(until)
@@ -91,10 +127,18 @@ export function podsNotReady({ context, progress: { unseenSince }, recovery }: O
 }
 
 /** Waves cost time even without a pause, because each wave waits for its slowest node. */
-export function pauseBetweenWaves({ context: { rules, time }, progress: { lastEndedAt } }: Observation): BlockerOfPolicy | undefined {
-  if (!rules.hasWaves || lastEndedAt === undefined || time >= Date.parse(lastEndedAt) + rules.pause) return undefined;
+export function pauseBetweenWaves({
+  context: { rules, time },
+  progress: { lastEndedAt },
+}: Observation): BlockerOfPolicy | undefined {
+  if (!rules.hasWaves || lastEndedAt === undefined || time >= Date.parse(lastEndedAt) + rules.pause)
+    return undefined;
   const until = timestamp(Date.parse(lastEndedAt) + rules.pause);
-  return blocked('PAUSE_BETWEEN_WAVES', `pausing between waves until ${timeText(until, rules.policy.timeZone)}`, { until });
+  return blocked(
+    'PAUSE_BETWEEN_WAVES',
+    `pausing between waves until ${timeText(until, rules.policy.timeZone)}`,
+    { until },
+  );
 }
 
 /** How many nodes the policy lets start at once. */
@@ -103,6 +147,8 @@ export function roomOfPolicy(seen: Observation): number {
   return Math.min(
     missingCanaries(context, progress) ?? Infinity,
     needsSuccessor(seen) ? 1 : Infinity,
-    context.policy.waitForPods === true ? Math.max(1, rememberedNodes - progress.running.length) : Infinity,
+    context.policy.waitForPods === true
+      ? Math.max(1, rememberedNodes - progress.running.length)
+      : Infinity,
   );
 }

@@ -54,13 +54,19 @@ export const none = new Map<never, never>();
 export type NodeGate = (node: Node) => BlockerOfPolicy | undefined;
 
 /** Takes the nodes that a gate refuses out of the queue. */
-export function sift({ nodes, skipped }: Pick<Queue, 'nodes' | 'skipped'>, gate: NodeGate): Pick<Queue, 'nodes' | 'skipped'> {
+export function sift(
+  { nodes, skipped }: Pick<Queue, 'nodes' | 'skipped'>,
+  gate: NodeGate,
+): Pick<Queue, 'nodes' | 'skipped'> {
   const refused = new Map<string, BlockerOfPolicy>();
   const passed = nodes.filter(({ name, node }) => {
     const blocker = gate(node);
     return blocker === undefined || !refused.set(name, blocker);
   });
-  return { nodes: passed, skipped: refused.size === 0 ? skipped : new Map([...skipped, ...refused]) };
+  return {
+    nodes: passed,
+    skipped: refused.size === 0 ? skipped : new Map([...skipped, ...refused]),
+  };
 }
 
 export const eligible = ({ nodes, only }: Queue): readonly RolloutNode[] =>
@@ -80,7 +86,9 @@ export const inOrderOf =
   (queue: Queue, seen: Observation) =>
   (nodes: readonly Node[]): readonly Node[] => {
     const rankOf = (node: Node): number => (isAnnounced(seen.context, nameOf(node)) ? 0 : 1);
-    return queue.isByPerson ? nodes.toSorted((a, b) => rankOf(a) - rankOf(b)) : inTurn(seen, nodes, queue);
+    return queue.isByPerson
+      ? nodes.toSorted((a, b) => rankOf(a) - rankOf(b))
+      : inTurn(seen, nodes, queue);
   };
 
 /** The nodes that are away, whether their marks show that or not. */

@@ -12,7 +12,9 @@ import { blockerFor } from './table.js';
 import { overdueStops } from './version-verdict.js';
 
 export const findRecovery = (observation: Observation): Recovery => ({
-  areWorkloadsRecovering: overdueStops(observation).every((workload) => isRecovering(observation, workload)),
+  areWorkloadsRecovering: overdueStops(observation).every((workload) =>
+    isRecovering(observation, workload),
+  ),
   dueNodes: findDueNodes(observation),
 });
 
@@ -48,6 +50,8 @@ function findDueNodes(observation: Observation): readonly string[] {
   const triesWorkload = mayTryWorkload ? dueRetrial(context, progress, observation) : undefined;
   return context.nodes
     .filter((member) => member.state === 'waiting')
-    .filter((member) => (takesFix(observation, member) ? mayTakeFix : triesWorkload?.(member.name) === true))
+    .filter((member) =>
+      takesFix(observation, member) ? mayTakeFix : triesWorkload?.(member.name) === true,
+    )
     .map(({ name }) => name);
 }

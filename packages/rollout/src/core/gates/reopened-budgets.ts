@@ -14,7 +14,11 @@ const reactionMilliseconds = 5 * minute;
 const returnMilliseconds = 15 * minute;
 
 /** Whether the next drain would get no further, although the budget is open now. */
-export function wouldCloseAgain(rollout: RolloutContext, { name, at, obstacle, count }: Setback, budget: PodDisruptionBudget): boolean {
+export function wouldCloseAgain(
+  rollout: RolloutContext,
+  { name, at, obstacle, count }: Setback,
+  budget: PodDisruptionBudget,
+): boolean {
   const uncordonedAt = Date.parse(at);
   const openedAt = timeOf(openSince(budget));
   const returned = rollout.podsOn(name).filter((pod) => hasReturned(pod, uncordonedAt));
@@ -25,7 +29,10 @@ export function wouldCloseAgain(rollout: RolloutContext, { name, at, obstacle, c
     return pods.length > (allowedBy(budget) ?? 0);
   }
   // An opening that took longer may have been a recovery, but not if the next drain has ended in the same way.
-  return count > 1 || openedAt <= uncordonedAt + (returned.length > 0 ? returnMilliseconds : reactionMilliseconds);
+  return (
+    count > 1 ||
+    openedAt <= uncordonedAt + (returned.length > 0 ? returnMilliseconds : reactionMilliseconds)
+  );
 }
 
 function hasReturned(pod: Pod, uncordonedAt: number): boolean {

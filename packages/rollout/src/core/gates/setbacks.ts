@@ -24,23 +24,43 @@ export interface StuckPod {
 }
 
 /** Names a pod of a used-up budget that the scheduler has not placed, as a clause to add to the refusal. Empty if there is none. */
-export function unplacedClause({ unplaced }: RolloutContext, eviction: Eviction | undefined): string {
-  const found = eviction?.blocker?.code === 'BUDGET_USED_UP' ? unplaced().find((pod) => covers(eviction.budgets[0]!, pod)) : undefined;
+export function unplacedClause(
+  { unplaced }: RolloutContext,
+  eviction: Eviction | undefined,
+): string {
+  const found =
+    eviction?.blocker?.code === 'BUDGET_USED_UP'
+      ? unplaced().find((pod) => covers(eviction.budgets[0]!, pod))
+      : undefined;
   return found === undefined ? '' : `, and pod ${podName(found)} has no node yet`;
 }
 
 /** What to store on a node that is given back. `stuck` is undefined if only its window has closed. */
-export function newSetback(rollout: RolloutContext, each: RolloutNode, reason: string, stuck: StuckPod | undefined) {
+export function newSetback(
+  rollout: RolloutContext,
+  each: RolloutNode,
+  reason: string,
+  stuck: StuckPod | undefined,
+) {
   if (stuck === undefined) return { message: reason, obstacle: undefined };
   const { pod, eviction } = stuck;
   const [budget] = eviction?.budgets ?? [];
   const isSelfMade = eviction !== undefined && isClosedByDrain(eviction, drainStartOf(each)!);
-  const room = isSelfMade && unplacedClause(rollout, eviction) ? roomAround(rollout, each.name, budget!, rollout.now) : undefined;
+  const room =
+    isSelfMade && unplacedClause(rollout, eviction)
+      ? roomAround(rollout, each.name, budget!, rollout.now)
+      : undefined;
   const workload = isTerminating(pod) ? undefined : controllerOf(pod)?.uid;
-  const obstacle: Obstacle = { pod: podName(pod), ...(budget ? { budget: budgetName(budget), isSelfMade, room } : { workload }) };
+  const obstacle: Obstacle = {
+    pod: podName(pod),
+    ...(budget ? { budget: budgetName(budget), isSelfMade, room } : { workload }),
+  };
   // The rest grows with each attempt at the same obstacle, whichever node made it.
-  const earlier = rollout.setbacks().filter((other) => other.obstacle && keyOf(other.obstacle) === keyOf(obstacle));
-  const count = 1 + Math.max(refusalOf(each.node)?.count ?? 0, ...earlier.map((other) => other.count));
+  const earlier = rollout
+    .setbacks()
+    .filter((other) => other.obstacle && keyOf(other.obstacle) === keyOf(obstacle));
+  const count =
+    1 + Math.max(refusalOf(each.node)?.count ?? 0, ...earlier.map((other) => other.count));
   return { message: formatRefusal(count, reason), obstacle };
 }
 
@@ -48,7 +68,10 @@ export function newSetback(rollout: RolloutContext, each: RolloutNode, reason: s
 function isClosedByDrain({ blocker, budgets }: Eviction, drainStart: string): boolean {
   const closedAt = timeOf(exhaustedSince(budgets[0]!));
   if (closedAt === undefined) return blocker?.code === 'BUDGET_USED_UP';
-  return blocker?.code !== 'SEVERAL_BUDGETS' && closedAt >= Date.parse(drainStart) - clocksDifferByMilliseconds;
+  return (
+    blocker?.code !== 'SEVERAL_BUDGETS' &&
+    closedAt >= Date.parse(drainStart) - clocksDifferByMilliseconds
+  );
 }
 
 const keyOf = ({ budget, workload, pod }: Obstacle): string => budget ?? workload ?? pod;
@@ -59,26 +82,38 @@ function roomAround(
   budget: PodDisruptionBudget,
   at: string,
 ): Room {
-  const all = new Map([...(facts.otherNodes?.() ?? []), ...facts.nodes].map((node) => [nameOf(node), node]));
-  const taints = [...all].flatMap(([other, node]) => (other === name ? [] : [lastingTaints(node).map(({ key }) => key)]));
-  const usable = taints.filter((keys) => !keys.some((key) => key?.startsWith('node.kubernetes.io/')));
+  const all = new Map(
+    [...(facts.otherNodes?.() ?? []), ...facts.nodes].map((node) => [nameOf(node), node]),
+  );
+  const taints = [...all].flatMap(([other, node]) =>
+    other === name ? [] : [lastingTaints(node).map(({ key }) => key)],
+  );
+  const usable = taints.filter(
+    (keys) => !keys.some((key) => key?.startsWith('node.kubernetes.io/')),
+  );
   // Only the pods of that time count, or small new ones would hide that a large one has gone.
-  const wasThere = ({ metadata }: Pod): boolean => !(Date.parse(metadata?.creationTimestamp ?? '') > Date.parse(at));
+  const wasThere = ({ metadata }: Pod): boolean =>
+    !(Date.parse(metadata?.creationTimestamp ?? '') > Date.parse(at));
   const others = nodes.filter((each) => each.name !== name);
   // A node is empty after its update.
   const updated = countOf(others, ({ isUpdated }) => isUpdated);
-  const capacities = others.map(({ node }) => JSON.stringify(node.status?.allocatable ?? {})).sort();
+  const capacities = others
+    .map(({ node }) => JSON.stringify(node.status?.allocatable ?? {}))
+    .sort();
   return {
     nodes: usable.length,
     pods: others.reduce((sum, each) => sum + countOf(podsToDrain(podsOn(each.name)), wasThere), 0),
-    hash: fnv32a([budget.metadata?.generation, updated, ...capacities, ...usable.flat().sort()].join()),
+    hash: fnv32a(
+      [budget.metadata?.generation, updated, ...capacities, ...usable.flat().sort()].join(),
+    ),
   };
 }
 
 /** The budget, if it covers more pods of the node than it lets leave now. Without a name, any budget counts. */
 function tightBudgetOn({ disruptions }: RolloutContext, node: string, name: string | undefined) {
   const found = [...disruptions.coveredOn(node)].find(
-    ([budget, pods]) => (name ?? budgetName(budget)) === budgetName(budget) && pods.length > (allowedBy(budget) ?? 0),
+    ([budget, pods]) =>
+      (name ?? budgetName(budget)) === budgetName(budget) && pods.length > (allowedBy(budget) ?? 0),
   );
   return found?.[0];
 }
@@ -86,11 +121,18 @@ function tightBudgetOn({ disruptions }: RolloutContext, node: string, name: stri
 /** Whether the drain of a node would end as that of the setback did. */
 function isBehind(rollout: RolloutContext, node: string, setback: Setback): boolean {
   const { name, obstacle } = setback;
-  if (obstacle === undefined) return node === name && tightBudgetOn(rollout, node, undefined) !== undefined;
+  if (obstacle === undefined)
+    return node === name && tightBudgetOn(rollout, node, undefined) !== undefined;
   const { pod, budget, workload, isSelfMade } = obstacle;
   if (budget === undefined)
-    return rollout.podsOn(node).some((each) => podName(each) === pod || (workload !== undefined && controllerOf(each)?.uid === workload));
-  if (rollout.disruptions.on(node).some(({ blocker }) => blocker?.budgets.includes(budget))) return true;
+    return rollout
+      .podsOn(node)
+      .some(
+        (each) =>
+          podName(each) === pod || (workload !== undefined && controllerOf(each)?.uid === workload),
+      );
+  if (rollout.disruptions.on(node).some(({ blocker }) => blocker?.budgets.includes(budget)))
+    return true;
   const { coveredOn } = rollout.disruptions;
   const reopened = [...coveredOn(name).keys()].find((each) => budgetName(each) === budget);
   if (isSelfMade !== true || reopened === undefined) return false;
@@ -103,11 +145,16 @@ function hasMoreRoom(rollout: RolloutContext, setback: Setback): boolean {
   const { name, obstacle } = setback;
   const budget = obstacle?.room && tightBudgetOn(rollout, name, obstacle.budget);
   if (obstacle?.room === undefined || budget === undefined) return false;
-  const [before, { nodes, pods, hash }] = [obstacle.room, roomAround(rollout, name, budget, setback.at)];
+  const [before, { nodes, pods, hash }] = [
+    obstacle.room,
+    roomAround(rollout, name, budget, setback.at),
+  ];
   // A new version of the workload may need less.
   const isReplaced = !rollout.podsOn(name).some((pod) => podName(pod) === obstacle.pod);
   return (
-    nodes > before.nodes || (Date.parse(rollout.now) >= restsUntil(setback) && (pods < before.pods || hash !== before.hash || isReplaced))
+    nodes > before.nodes ||
+    (Date.parse(rollout.now) >= restsUntil(setback) &&
+      (pods < before.pods || hash !== before.hash || isReplaced))
   );
 }
 
@@ -116,7 +163,9 @@ export const setbacksOf = (rollout: RolloutContext): readonly Setback[] =>
   rollout.nodes
     .flatMap((each): Setback | [] => {
       const refusal = each.state === 'waiting' ? refusalOf(each.node) : undefined;
-      return refusal === undefined ? [] : { ...refusal, name: each.name, member: each, obstacle: drainNoteOf(each.node).obstacle };
+      return refusal === undefined
+        ? []
+        : { ...refusal, name: each.name, member: each, obstacle: drainNoteOf(each.node).obstacle };
     })
     .filter((setback) => isBehind(rollout, setback.name, setback) && !hasMoreRoom(rollout, setback))
     .sort((a, b) => Date.parse(b.at) - Date.parse(a.at));
@@ -124,7 +173,12 @@ export const setbacksOf = (rollout: RolloutContext): readonly Setback[] =>
 /** Why a node is not tried, because its own drain or one like it was given up. */
 export function setbackBlocker(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
   // None of these gives a node back.
-  if (rollout.policy.onDrainTimeout === 'force' || rollout.policy.onDrainTimeout === 'wait' || isFailing(each.node)) return undefined;
+  if (
+    rollout.policy.onDrainTimeout === 'force' ||
+    rollout.policy.onDrainTimeout === 'wait' ||
+    isFailing(each.node)
+  )
+    return undefined;
   const rests = (setback: Setback): boolean => Date.parse(rollout.now) < restsUntil(setback);
   // The first node is nearly empty already, so it takes the next turns too. After those, the budget may open for another node.
   const keepsTurn = ({ member, obstacle, count }: Setback): boolean =>
@@ -133,8 +187,11 @@ export function setbackBlocker(rollout: RolloutContext, each: RolloutNode): Bloc
     !refusalOf(each.node) &&
     (member.marks.selected || !isByPerson(member)) &&
     !rollout.obstacleOf(member);
-  const isOpen = (setback: Setback): boolean => setback.obstacle?.room !== undefined || rests(setback) || keepsTurn(setback);
-  const found = rollout.setbacks().find((setback) => isOpen(setback) && isBehind(rollout, each.name, setback));
+  const isOpen = (setback: Setback): boolean =>
+    setback.obstacle?.room !== undefined || rests(setback) || keepsTurn(setback);
+  const found = rollout
+    .setbacks()
+    .find((setback) => isOpen(setback) && isBehind(rollout, each.name, setback));
   if (found === undefined) return undefined;
   const { name, at, reason, obstacle } = found;
   const cause =
@@ -142,11 +199,19 @@ export function setbackBlocker(rollout: RolloutContext, each: RolloutNode): Bloc
       ? `${reason}; the drain was canceled at ${shownTime(at)}`
       : `its drain would be canceled for the same reason as that of ${name} (${reason})`;
   const atOnce = `to try again now, remove the annotation ${marks.drainRefused} from ${name}`;
-  if (obstacle?.room !== undefined) return blocked('DRAIN_IMPOSSIBLE', cause, { help: `add a node or make room; ${atOnce}` });
-  if (!rests(found)) return blocked('BUDGET_IN_USE', cause, { help: `${name} is tried again first` });
+  if (obstacle?.room !== undefined)
+    return blocked('DRAIN_IMPOSSIBLE', cause, { help: `add a node or make room; ${atOnce}` });
+  if (!rests(found))
+    return blocked('BUDGET_IN_USE', cause, { help: `${name} is tried again first` });
   const until = isoTime(restsUntil(found));
-  const eviction = rollout.disruptions.on(each.name).find(({ blocker }) => blocker?.budgets.includes(obstacle?.budget ?? ''));
+  const eviction = rollout.disruptions
+    .on(each.name)
+    .find(({ blocker }) => blocker?.budgets.includes(obstacle?.budget ?? ''));
   const remedy = eviction && (rollout.disruptions.binding(eviction) ?? eviction.blocker)?.help;
   const help = `${remedy ?? 'check the pod and what refused it'}; ${atOnce}`;
-  return blocked('DRAIN_IMPOSSIBLE', `${cause}; the next try is when that has changed, or after ${shownTime(until)}`, { help, until });
+  return blocked(
+    'DRAIN_IMPOSSIBLE',
+    `${cause}; the next try is when that has changed, or after ${shownTime(until)}`,
+    { help, until },
+  );
 }

@@ -19,7 +19,17 @@ import { neighbourBlocker } from './neighbours.js';
 import { currentZone, isLeftBehind, workersFirst } from './order.js';
 import { podHoldStart } from './pod-marks.js';
 import { roomOfPolicy } from './policy.js';
-import { awayIn, eligible, inOrderOf, type NodeGate, none, type Queue, quorumOf, sift, tracksIn } from './queue.js';
+import {
+  awayIn,
+  eligible,
+  inOrderOf,
+  type NodeGate,
+  none,
+  type Queue,
+  quorumOf,
+  sift,
+  tracksIn,
+} from './queue.js';
 import { canaryPlaces, stageFirst } from './staging.js';
 import { blockerFor, showsHarm } from './table.js';
 import { missesWindow, windowTurns } from './window.js';
@@ -49,7 +59,15 @@ export const stages: readonly Stage[] = [
 ];
 
 /** A person has chosen the node and its time. */
-export const stagesByPerson: readonly Stage[] = [requests, neighbours, chosen, restarts, pick, staging, controlPlanePeers];
+export const stagesByPerson: readonly Stage[] = [
+  requests,
+  neighbours,
+  chosen,
+  restarts,
+  pick,
+  staging,
+  controlPlanePeers,
+];
 
 function requests(queue: Queue, { context }: Observation) {
   return sift(queue, (node) => requestGate(node, context));
@@ -59,14 +77,20 @@ function requests(queue: Queue, { context }: Observation) {
 function etcdMembers(queue: Queue, seen: Observation, given: StartContext) {
   if (given.controlPlane === undefined) return {};
   const quorum = quorumOf(queue, seen, given);
-  return sift(queue, (node) => (needsAgreement(quorum(node)) && !given.isBlocked?.(node) ? quorum(node) : undefined));
+  return sift(queue, (node) =>
+    needsAgreement(quorum(node)) && !given.isBlocked?.(node) ? quorum(node) : undefined,
+  );
 }
 
 /** The caller's gates have been asked about the nodes that are away by their marks. */
 function neighbours(queue: Queue, seen: Observation, given: StartContext) {
   const away = awayIn(queue, seen, given);
-  const asked = { ...given, gates: away.size > (given.away?.size ?? 0) || queue.isByPerson ? given.gates : [] };
-  if (away.size === 0 || (given.policy.maxUnavailablePer === undefined && !asked.gates?.length)) return {};
+  const asked = {
+    ...given,
+    gates: away.size > (given.away?.size ?? 0) || queue.isByPerson ? given.gates : [],
+  };
+  if (away.size === 0 || (given.policy.maxUnavailablePer === undefined && !asked.gates?.length))
+    return {};
   return sift(queue, (node) => neighbourBlocker(asked, node, away) as BlockerOfPolicy | undefined);
 }
 
@@ -77,12 +101,19 @@ function neighbours(queue: Queue, seen: Observation, given: StartContext) {
 function repairs({ nodes, free, halt }: Queue, seen: Observation, { isCounted }: StartContext) {
   const room = halt === undefined ? Math.min(free, roomOfPolicy(seen)) : 0;
   if (room > 0 || free < 0) return { room };
-  const hasSlot = ({ node, isWorking }: RolloutNode): boolean => !isWorking && isReady(node) && node.spec?.unschedulable !== true;
+  const hasSlot = ({ node, isWorking }: RolloutNode): boolean =>
+    !isWorking && isReady(node) && node.spec?.unschedulable !== true;
   const isUnwell = showsHarm(seen);
-  const needsFix = (each: RolloutNode): boolean => (isUnwell ? takesFix(seen, each) : isLeftBehind(seen, each.node));
-  const found = nodes.filter((each) => needsFix(each) && (free > 0 || hasSlot(each) || isCounted?.(each.node)));
+  const needsFix = (each: RolloutNode): boolean =>
+    isUnwell ? takesFix(seen, each) : isLeftBehind(seen, each.node);
+  const found = nodes.filter(
+    (each) => needsFix(each) && (free > 0 || hasSlot(each) || isCounted?.(each.node)),
+  );
   if (found.length === 0 || blockerFor('fix', seen) !== undefined) return { room };
-  return { only: found, room: Math.min(free || found.length, roomOfPolicy(seen), roomForFix(seen)) };
+  return {
+    only: found,
+    room: Math.min(free || found.length, roomOfPolicy(seen), roomForFix(seen)),
+  };
 }
 
 /** A node is not counted twice. If the limit is used up, those that use it without being updated may start. */
@@ -96,7 +127,8 @@ function counted({ nodes, free, room }: Queue, seen: Observation, { isCounted }:
 function chosen(queue: Queue, seen: Observation) {
   const forFix = blockerFor('chosenFix', seen);
   const forOthers = blockerFor('chosen', seen);
-  const gate: NodeGate = (node) => (takesFix(seen, seen.context.nodeNamed(nameOf(node))!) ? forFix : forOthers);
+  const gate: NodeGate = (node) =>
+    takesFix(seen, seen.context.nodeNamed(nameOf(node))!) ? forFix : forOthers;
   const afterHarm = needsSuccessor(seen) ? 1 - queue.ahead.length : Infinity;
   return { ...sift(queue, gate), room: Math.min(queue.room, roomForFix(seen), afterHarm) };
 }
@@ -111,8 +143,10 @@ function retrial({ nodes, free, room }: Queue, seen: Observation) {
 
 /** A node that an earlier update has harmed does not wait for a better canary. */
 function canary(queue: Queue, seen: Observation, { notYetCanary, nodeNamed }: StartContext) {
-  if (notYetCanary === undefined || queue.room <= 0 || queue.only.length > 0 || !isCanaryNext(seen)) return {};
-  const gate = (name: string) => (seen.tracks.has(name) ? undefined : notYetCanary(nodeNamed(name)!));
+  if (notYetCanary === undefined || queue.room <= 0 || queue.only.length > 0 || !isCanaryNext(seen))
+    return {};
+  const gate = (name: string) =>
+    seen.tracks.has(name) ? undefined : notYetCanary(nodeNamed(name)!);
   return sift(queue, (node) => gate(nameOf(node)) as BlockerOfPolicy | undefined);
 }
 
@@ -120,7 +154,10 @@ function canary(queue: Queue, seen: Observation, { notYetCanary, nodeNamed }: St
 function trial(queue: Queue, seen: Observation) {
   const isTrial = queue.room > 0 ? dueTrial(seen.context, seen.progress, seen) : undefined;
   const telling = isTrial === undefined ? [] : eligible(queue).filter(({ name }) => isTrial(name));
-  const best = telling.filter(({ name, node }) => movesHarmedPods(seen.context, seen, name) && !seen.context.isBlocked?.(node));
+  const best = telling.filter(
+    ({ name, node }) =>
+      movesHarmedPods(seen.context, seen, name) && !seen.context.isBlocked?.(node),
+  );
   const loaded = new Set((best.length > 0 ? best : telling).map(({ node }) => node));
   return loaded.size === 0 ? {} : { room: 1, loaded };
 }
@@ -132,14 +169,26 @@ function turns({ nodes, halt }: Queue, { context, progress }: Observation) {
 /** Canaries that have staged decide the zone and give way to repairs. Otherwise each would wait for the other. */
 function zones(queue: Queue, { context, progress }: Observation) {
   const canaries = canaryPlaces(context, eligible(queue), missingCanaries(context, progress));
-  const zone = currentZone(context, progress, () => eligible(queue).filter(({ node }) => canaries.gate(node) === undefined));
-  return { ...sift(queue, (node) => zoneGate(node, zone) ?? canaries.gate(node)), places: canaries.left, stored: { zone } };
+  const zone = currentZone(context, progress, () =>
+    eligible(queue).filter(({ node }) => canaries.gate(node) === undefined),
+  );
+  return {
+    ...sift(queue, (node) => zoneGate(node, zone) ?? canaries.gate(node)),
+    places: canaries.left,
+    stored: { zone },
+  };
 }
 
 function podMarks(queue: Queue, { context, progress }: Observation) {
   const { zone } = queue.stored;
-  const podHoldSince = podHoldStart(context, eligible(queue), zone === progress.zone ? progress.podHoldSince : undefined, queue.room);
-  const gate: NodeGate = (node) => (waitsForJobs(context, queue.turns, node) ? undefined : podMarkGate(context, node, podHoldSince));
+  const podHoldSince = podHoldStart(
+    context,
+    eligible(queue),
+    zone === progress.zone ? progress.podHoldSince : undefined,
+    queue.room,
+  );
+  const gate: NodeGate = (node) =>
+    waitsForJobs(context, queue.turns, node) ? undefined : podMarkGate(context, node, podHoldSince);
   return { ...sift(queue, gate), stored: { zone, podHoldSince } };
 }
 
@@ -151,7 +200,10 @@ function windows(queue: Queue, { context, progress }: Observation) {
     late: found.skipped,
     first: found.first,
     turns: yieldTurns(context, queue.turns, { fitting: found.passed, late: found.skipped, room }),
-    skipped: found.skipped.size > 0 && (halt === undefined || room > 0) ? new Map([...skipped, ...found.skipped]) : skipped,
+    skipped:
+      found.skipped.size > 0 && (halt === undefined || room > 0)
+        ? new Map([...skipped, ...found.skipped])
+        : skipped,
     blocker: found.blocker,
     lateSince: (started: number) => found.lateSince(room, started),
   };
@@ -160,7 +212,9 @@ function windows(queue: Queue, { context, progress }: Observation) {
 function soleControlPlane(queue: Queue, seen: Observation) {
   const { controlPlane, isBlocked, admit = (all) => all } = seen.context;
   if (controlPlane?.size !== 1) return {};
-  const workers = eligible(queue).filter(({ name, node }) => !controlPlane.has(name) && !isBlocked?.(node) && !queue.late.has(name));
+  const workers = eligible(queue).filter(
+    ({ name, node }) => !controlPlane.has(name) && !isBlocked?.(node) && !queue.late.has(name),
+  );
   const canStart = (): boolean => {
     const [first] = admit(workers.map(({ node }) => node));
     return first !== undefined;
@@ -175,9 +229,19 @@ function restarts(queue: Queue, seen: Observation, given: StartContext) {
   const quorum = quorumOf(queue, seen, given);
   const nodes = [...keptSlots.keys()]
     .flatMap((name) => given.nodeNamed(name) ?? [])
-    .filter((each) => each.state === 'waiting' && isByPerson(each) === queue.isByPerson && !given.isBlocked?.(each.node))
+    .filter(
+      (each) =>
+        each.state === 'waiting' &&
+        isByPerson(each) === queue.isByPerson &&
+        !given.isBlocked?.(each.node),
+    )
     .filter((each) => blockerFor(takesFix(seen, each) ? 'fixAgain' : 'again', seen) === undefined)
-    .filter((each) => holdBlocker(each.node, given.now) === undefined && !missesWindow(given, progress, each) && !quorum(each.node))
+    .filter(
+      (each) =>
+        holdBlocker(each.node, given.now) === undefined &&
+        !missesWindow(given, progress, each) &&
+        !quorum(each.node),
+    )
     .map(({ node }) => node);
   if (nodes.length === 0) return {};
   return { again: [...(given.admit?.(nodes) ?? nodes)].map(nameOf) };
@@ -188,19 +252,29 @@ function pick(queue: Queue, seen: Observation, given: StartContext) {
   if (queue.room <= 0 || queue.again.length > 0) return {};
   const quorum = quorumOf(queue, seen, given);
   const isDue = ({ name, node }: RolloutNode): boolean =>
-    !context.isBlocked?.(node) && (!queue.late.has(name) || waitsForJobs(context, queue.turns, node)) && quorum(node) === undefined;
+    !context.isBlocked?.(node) &&
+    (!queue.late.has(name) || waitsForJobs(context, queue.turns, node)) &&
+    quorum(node) === undefined;
   const due = eligible(queue).filter(isDue);
   const ordered = inOrderOf(queue, seen)(due.map(({ node }) => node));
-  const ranked = context.controlPlane === undefined ? ordered : oneControlPlaneNode(ordered, (node) => node, context.admit);
+  const ranked =
+    context.controlPlane === undefined
+      ? ordered
+      : oneControlPlaneNode(ordered, (node) => node, context.admit);
   const hasRoom = createRoomCheck(tracksIn(queue, seen));
   const picked: Track[] = [];
   const away = awayIn(queue, seen, given);
-  const mayGo = (node: Node): boolean => picked.length === 0 || neighbourBlocker(given, node, away) === undefined;
+  const mayGo = (node: Node): boolean =>
+    picked.length === 0 || neighbourBlocker(given, node, away) === undefined;
   for (const node of context.admit?.(ranked, mayGo) ?? ranked) {
     if (context.admit === undefined && !mayGo(node)) continue;
     away.set(nameOf(node), node);
     const track = newTrack(context, context.nodeNamed(nameOf(node))!, tracks.get(nameOf(node)));
-    if (!hasRoom(track) && (picked.length > 0 || context.nodes.some(({ state }) => state === 'updating'))) break;
+    if (
+      !hasRoom(track) &&
+      (picked.length > 0 || context.nodes.some(({ state }) => state === 'updating'))
+    )
+      break;
     if (picked.push(track) >= queue.room) break;
   }
   return { picked };
@@ -223,10 +297,19 @@ function staging(queue: Queue, seen: Observation) {
 
 function jobs(queue: Queue, { context }: Observation) {
   const { nodes, picked, room, late, halt, skipped } = queue;
-  const found = closeForJobs(context, queue.turns, { candidates: nodes, chosen: picked, room, late, blocker: halt });
+  const found = closeForJobs(context, queue.turns, {
+    candidates: nodes,
+    chosen: picked,
+    room,
+    late,
+    blocker: halt,
+  });
   return {
     picked: found.picked.filter(({ name }) => !late.has(name)),
-    skipped: found.skipped.size === 0 ? skipped : new Map([...skipped, ...found.skipped, ...queue.staging]),
+    skipped:
+      found.skipped.size === 0
+        ? skipped
+        : new Map([...skipped, ...found.skipped, ...queue.staging]),
     blocker: found.blocker ?? queue.blocker,
     stored: { ...queue.stored, closed: found.closed },
   };
@@ -236,10 +319,16 @@ function jobs(queue: Queue, { context }: Observation) {
 function controlPlanePeers(queue: Queue, seen: Observation, given: StartContext) {
   if (given.controlPlane === undefined) return {};
   const quorum = quorumOf(queue, seen, given);
-  const peers = queue.nodes.filter(({ node }) => !given.isBlocked?.(node) && isControlPlaneNode(node));
+  const peers = queue.nodes.filter(
+    ({ node }) => !given.isBlocked?.(node) && isControlPlaneNode(node),
+  );
   const next = [...queue.picked, ...(queue.stored.closed ?? [])].map(({ name }) => name);
   const first = next.find((name) => peers.some((each) => each.name === name));
   const gate: NodeGate = (node) =>
-    nameOf(node) === first ? undefined : (quorum(node) ?? (first === undefined ? undefined : goesFirst(first)));
-  return { skipped: new Map([...sift({ nodes: peers, skipped: none }, gate).skipped, ...queue.skipped]) };
+    nameOf(node) === first
+      ? undefined
+      : (quorum(node) ?? (first === undefined ? undefined : goesFirst(first)));
+  return {
+    skipped: new Map([...sift({ nodes: peers, skipped: none }, gate).skipped, ...queue.skipped]),
+  };
 }

@@ -23,33 +23,50 @@ export interface StagingFacts {
 const mostFailures = 3;
 
 /** Why a node must not be drained until its agent reports again. Other nodes go first. */
-export function stagingFailure(node: Node, { policy, now }: StagingFacts): BlockerOfPolicy | undefined {
+export function stagingFailure(
+  node: Node,
+  { policy, now }: StagingFacts,
+): BlockerOfPolicy | undefined {
   const staging = stagingOf(node);
   const { state, detail = 'the agent names no cause' } = staging.report ?? {};
   if (state === 'failed') return blocked('STAGING_FAILED', `staging failed: ${detail}`);
   const asked = state === 'staging' ? askedAt(staging) : undefined;
-  if (asked === undefined || Date.parse(now) < asked + resolvePolicy(policy).updateTimeoutMilliseconds) return undefined;
+  if (
+    asked === undefined ||
+    Date.parse(now) < asked + resolvePolicy(policy).updateTimeoutMilliseconds
+  )
+    return undefined;
   return blocked('STAGING_FAILED', 'staging has not ended within the update timeout', {
     help: `check the node agent, or remove the annotation ${marks.staging} if another agent runs there now`,
   });
 }
 
 /** Why a node whose turn has come is not drained yet. It keeps its turn. An agent that does not answer may have been replaced. */
-function stagingWait(node: Node, { policy, now, checksum }: StagingFacts): BlockerOfPolicy | undefined {
+function stagingWait(
+  node: Node,
+  { policy, now, checksum }: StagingFacts,
+): BlockerOfPolicy | undefined {
   const staging = stagingOf(node);
   const { report } = staging;
   if (report === undefined) return undefined;
   const asked = askedAt(staging) ?? Date.parse(now);
   if (report.state === 'staging') {
     const until = isoTime(asked + resolvePolicy(policy).updateTimeoutMilliseconds);
-    return blocked('STAGING', `${nameOf(node)} is staging its update${report.detail ? `: ${report.detail}` : ''}`, { until });
+    return blocked(
+      'STAGING',
+      `${nameOf(node)} is staging its update${report.detail ? `: ${report.detail}` : ''}`,
+      { until },
+    );
   }
   const isDue = report.state === 'waiting' || report.checksum !== (checksum ?? report.checksum);
   if (!isDue || Date.parse(now) >= asked + answerMilliseconds) return undefined;
-  return blocked('STAGING', `${nameOf(node)} stages its update first`, { until: isoTime(asked + answerMilliseconds) });
+  return blocked('STAGING', `${nameOf(node)} stages its update first`, {
+    until: isoTime(asked + answerMilliseconds),
+  });
 }
 
-const limitOf = ({ nodes }: StartContext, freeSlots: number): number => freeSlots + countOf(nodes, ({ state }) => state === 'updating');
+const limitOf = ({ nodes }: StartContext, freeSlots: number): number =>
+  freeSlots + countOf(nodes, ({ state }) => state === 'updating');
 
 export const isAsked = (node: Node): boolean => askedAt(stagingOf(node)) !== undefined;
 
@@ -66,27 +83,46 @@ function isExposed(node: Node): boolean {
  * @param waiting the waiting nodes that no person keeps back
  * @param missing how many canaries have yet to start; undefined after the soak
  */
-export function canaryPlaces(context: StartContext, waiting: readonly RolloutNode[], missing: number | undefined) {
+export function canaryPlaces(
+  context: StartContext,
+  waiting: readonly RolloutNode[],
+  missing: number | undefined,
+) {
   const unproven = waiting.filter(
-    ({ node }) => isExposed(node) && stagingOf(node).report?.state !== 'staged' && !isUnanswered(node, context.now),
+    ({ node }) =>
+      isExposed(node) &&
+      stagingOf(node).report?.state !== 'staged' &&
+      !isUnanswered(node, context.now),
   );
   const failed = unproven.filter(({ node }) => stagingOf(node).report?.state === 'failed');
   if (failed.length >= mostFailures) {
     const cause = `staging has failed on ${listed(failed.map(({ name }) => name).sort(), 3)}, so no other node is asked`;
     const stop = blocked('STAGING_FAILED', cause, { help: 'fix the cause, or hold those nodes' });
-    return { left: 0, gate: (node: Node) => (stagingOf(node).report?.os === undefined || isExposed(node) ? undefined : stop) };
+    return {
+      left: 0,
+      gate: (node: Node) =>
+        stagingOf(node).report?.os === undefined || isExposed(node) ? undefined : stop,
+    };
   }
-  const chosen = missing === undefined || missing <= 0 ? [] : waiting.map(({ node }) => node).filter(isExposed);
+  const chosen =
+    missing === undefined || missing <= 0 ? [] : waiting.map(({ node }) => node).filter(isExposed);
   const left = (missing ?? Infinity) - chosen.length;
   const blocker =
     chosen.length === 0 || left > 0
       ? undefined
-      : blocked('STAGING', `the new operating system is first staged and tried on ${listed(chosen.map(nameOf), 3)}`, {
-          help: 'to choose another canary, hold that node',
-        });
+      : blocked(
+          'STAGING',
+          `the new operating system is first staged and tried on ${listed(chosen.map(nameOf), 3)}`,
+          {
+            help: 'to choose another canary, hold that node',
+          },
+        );
   // The order changes while hosts are still answering, and each new first in line would be asked before any has failed.
   const room = Math.max(mostFailures, 2 * limitOf(context, context.freeSlots)) - unproven.length;
-  return { left: Math.min(left, room), gate: (node: Node) => (blocker && isExposed(node) ? undefined : blocker) };
+  return {
+    left: Math.min(left, room),
+    gate: (node: Node) => (blocker && isExposed(node) ? undefined : blocker),
+  };
 }
 
 interface Turn {
@@ -127,13 +163,23 @@ export function stageFirst(context: StartContext, turn: Turn) {
  * An operating system takes minutes to stage, so the next nodes begin ahead of their turn. As many stage at a time as the limit lets
  * update. Images need no request: each agent fetches them after its own delay.
  */
-function nextToStage(context: StartContext, { picked, candidates, inOrder, freeSlots }: Turn): readonly Node[] {
+function nextToStage(
+  context: StartContext,
+  { picked, candidates, inOrder, freeSlots }: Turn,
+): readonly Node[] {
   const names = new Set(picked.map(({ name }) => name));
   const open = candidates.flatMap(({ node }) => {
     const { os, state } = stagingOf(node).report ?? {};
-    return os !== undefined && (state === 'waiting' || state === 'staging') && !context.isBlocked?.(node) ? [node] : [];
+    return os !== undefined &&
+      (state === 'waiting' || state === 'staging') &&
+      !context.isBlocked?.(node)
+      ? [node]
+      : [];
   });
   const unasked = open.filter((node) => !isExposed(node) && !names.has(nameOf(node)));
   if (unasked.length === 0) return [];
-  return inOrder(unasked).slice(0, Math.max(0, limitOf(context, freeSlots) - (open.length - unasked.length)));
+  return inOrder(unasked).slice(
+    0,
+    Math.max(0, limitOf(context, freeSlots) - (open.length - unasked.length)),
+  );
 }

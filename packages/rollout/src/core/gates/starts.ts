@@ -11,7 +11,13 @@ import { dueTrial } from '../proof/trial.js';
 import { workloadsOf } from '../observe/workloads.js';
 import { hasLapsed } from '../record/failed-workload.js';
 import { unanswered } from '../record/harm.js';
-import { noProgress, packTracks, type PoolMemory, type RolloutProgress, type Track } from '../record/progress.js';
+import {
+  noProgress,
+  packTracks,
+  type PoolMemory,
+  type RolloutProgress,
+  type Track,
+} from '../record/progress.js';
 import { isLeftOut } from '../record/set-aside.js';
 import type { BlockerOfPolicy, Starts } from '../outcome.js';
 import type { StartContext, StartInput } from '../types.js';
@@ -26,14 +32,18 @@ import { alarmOf, lapsedVerdicts, verdictTimes } from './version-verdict.js';
 import { wayBackSteps } from './way-back.js';
 import { graceOn, windowWarnings } from './window.js';
 
-export function startContext(input: StartInput, podsOn = indexPods(input.pods ?? [])): StartContext {
+export function startContext(
+  input: StartInput,
+  podsOn = indexPods(input.pods ?? []),
+): StartContext {
   // Under the default policy, most calls need no index.
   let nodes: ReadonlyMap<string, RolloutNode> | undefined;
   return {
     ...input,
     policy: input.rules.policy,
     time: Date.parse(input.now),
-    nodeNamed: (name) => (nodes ??= new Map(input.nodes.map((each) => [each.name, each]))).get(name),
+    nodeNamed: (name) =>
+      (nodes ??= new Map(input.nodes.map((each) => [each.name, each]))).get(name),
     podsOn,
   };
 }
@@ -53,7 +63,8 @@ const nothing: Starts = {
   progress: undefined,
 };
 
-const firstTime = (times: readonly number[]): string | undefined => (times.length === 0 ? undefined : timestamp(Math.min(...times)));
+const firstTime = (times: readonly number[]): string | undefined =>
+  times.length === 0 ? undefined : timestamp(Math.min(...times));
 
 /** A standing pool keeps judging the nodes of its last rounds. */
 function betweenRollouts(seen: Observation): Starts {
@@ -77,18 +88,26 @@ function betweenRollouts(seen: Observation): Starts {
  * forecast decide through it. The limit and its slots are the caller's.
  */
 export function decideStarts(given: StartContext): Starts {
-  if (given.progress === undefined && given.nodes.every(isDone)) return given.isStanding ? betweenRollouts(observe(given)) : nothing;
+  if (given.progress === undefined && given.nodes.every(isDone))
+    return given.isStanding ? betweenRollouts(observe(given)) : nothing;
   const seen = observe(given);
   const { context, progress: observed, keptSlots } = seen;
   const reliesOn = judgedNodes(given, seen);
   const waiting = context.nodes.filter(({ state }) => state === 'waiting');
   const free = given.freeSlots - uncountedSlots(given, seen);
-  const byPolicy = (waiting.length > 0 ? blockerFor('next', seen) : undefined) ?? lastWaveBlocker(seen);
+  const byPolicy =
+    (waiting.length > 0 ? blockerFor('next', seen) : undefined) ?? lastWaveBlocker(seen);
   const blocker = byPolicy ?? (waiting.length === 0 || free <= 0 ? firstKeptSlot(seen) : undefined);
 
   const next = nextNodes(given, seen, blocker, free);
   const { again, picked, skipped } = next;
-  const { start, calls, stored, unfinished, blocker: byCheck } = decideCalls(given, seen, [...again, ...picked.map(({ name }) => name)]);
+  const {
+    start,
+    calls,
+    stored,
+    unfinished,
+    blocker: byCheck,
+  } = decideCalls(given, seen, [...again, ...picked.map(({ name }) => name)]);
   if (blocker === undefined && stored.hooks === undefined && context.nodes.every(isDone))
     return { ...nothing, reliesOn, memory: lastingMemory(seen, observed.failedWorkloads) };
 
@@ -96,16 +115,26 @@ export function decideStarts(given: StartContext): Starts {
   const started = picked.filter(({ name }) => start.includes(name));
   const progress = recordStarts(
     seen,
-    { ...observed, ...stored, ...next.stored, failedWorkloads, lateSince: next.lateSince(started.length) },
+    {
+      ...observed,
+      ...stored,
+      ...next.stored,
+      failedWorkloads,
+      lateSince: next.lateSince(started.length),
+    },
     started,
     { arePodsMissed: blocker?.code === 'PODS_NOT_READY', isRetrial: next.isRetrial === true },
   );
-  const ends = [blocker, ...skipped.values(), ...keptSlots.values()].flatMap((each) => each?.until ?? []);
+  const ends = [blocker, ...skipped.values(), ...keptSlots.values()].flatMap(
+    (each) => each?.until ?? [],
+  );
   const times = [...closingTimes(progress, context.time), ...verdictTimes(seen)];
   const changes = [...ends, ...times.map(timestamp)].sort((a, b) => Date.parse(a) - Date.parse(b));
   const requeueAt = changes[0];
   const isTrial = dueTrial(context, progress, seen);
-  const isTrialDue = isTrial !== undefined && (runningTrial(progress) !== undefined || waiting.some(({ name }) => isTrial(name)));
+  const isTrialDue =
+    isTrial !== undefined &&
+    (runningTrial(progress) !== undefined || waiting.some(({ name }) => isTrial(name)));
   const soaking = hasSoaked(progress, context.rules) && !isTrialDue ? [] : progress.canaries;
   return {
     start,
@@ -120,32 +149,64 @@ export function decideStarts(given: StartContext): Starts {
     requeueAt,
     progress,
     reliesOn: withControlPlane(given, reliesOn, start),
-    blocker: unfinished ?? (given.freeForPeople === undefined ? (blocker ?? byCheck) : (byCheck ?? blocker)) ?? next.blocker,
+    blocker:
+      unfinished ??
+      (given.freeForPeople === undefined ? (blocker ?? byCheck) : (byCheck ?? blocker)) ??
+      next.blocker,
     toStage: next.toStage,
-    warnings: [...windowWarnings(context, observed), ...idleCanary(observed), ...lapsedVerdicts(seen)],
-    memory: given.isStanding && given.progress === undefined ? lastingMemory(seen, failedWorkloads) : undefined,
+    warnings: [
+      ...windowWarnings(context, observed),
+      ...idleCanary(observed),
+      ...lapsedVerdicts(seen),
+    ],
+    memory:
+      given.isStanding && given.progress === undefined
+        ? lastingMemory(seen, failedWorkloads)
+        : undefined,
     drains: drainOrdersOf(seen),
   };
 }
 
 /** A pool without nodes may only have a mistake in its selector. */
-function lastingMemory(seen: Observation, failedWorkloads: PoolMemory['failedWorkloads']): PoolMemory | undefined {
+function lastingMemory(
+  seen: Observation,
+  failedWorkloads: PoolMemory['failedWorkloads'],
+): PoolMemory | undefined {
   const { members = [] } = seen.context;
   const memory = { ...memoryOf(seen.context, seen.progress), failedWorkloads };
-  const isOpen = members.length === 0 || members.some((each) => isOfLastDay(seen.context, seen.context.memory, successTime(each.marks)));
-  const isKept = isOpen || seen.verdicts.length > 0 || (memory.ill ?? pauseBetweenWaves(seen)) !== undefined;
+  const isOpen =
+    members.length === 0 ||
+    members.some((each) => isOfLastDay(seen.context, seen.context.memory, successTime(each.marks)));
+  const isKept =
+    isOpen || seen.verdicts.length > 0 || (memory.ill ?? pauseBetweenWaves(seen)) !== undefined;
   if (isKept) return Object.values(memory).some(Boolean) ? memory : undefined;
   // The other hosts may ask for the same version days later.
   const harms = unanswered(memory.harms);
   const lapsed = failedWorkloads?.filter(hasLapsed) ?? [];
   if (harms.length + lapsed.length === 0) return undefined;
-  return { ...(lapsed.length > 0 && { failedWorkloads: lapsed }), ...(harms.length > 0 && { harms }) };
+  return {
+    ...(lapsed.length > 0 && { failedWorkloads: lapsed }),
+    ...(harms.length > 0 && { harms }),
+  };
 }
 
 /** The updated nodes whose health is looked at. */
-function judgedNodes({ progress = noProgress, policy, nodeNamed }: StartContext, { updated }: Observation): readonly string[] {
-  const { tracked = [], running, canaries, lastWave, hooks = [], failedWorkloads = [], harms = [] } = progress;
-  const isTrying = runningTrial(progress) !== undefined || failedWorkloads.some(({ stands, wellSince }) => stands && wellSince);
+function judgedNodes(
+  { progress = noProgress, policy, nodeNamed }: StartContext,
+  { updated }: Observation,
+): readonly string[] {
+  const {
+    tracked = [],
+    running,
+    canaries,
+    lastWave,
+    hooks = [],
+    failedWorkloads = [],
+    harms = [],
+  } = progress;
+  const isTrying =
+    runningTrial(progress) !== undefined ||
+    failedWorkloads.some(({ stands, wellSince }) => stands && wellSince);
   const tried = isTrying ? updated.slice(0, 10) : [];
   // A canary that was replaced after its harm is the most likely node to fail again.
   const harmed = [...new Set(harms.flatMap(({ node }) => node ?? []))].slice(0, 10);
@@ -155,29 +216,43 @@ function judgedNodes({ progress = noProgress, policy, nodeNamed }: StartContext,
     ...harmed,
     ...(policy.waitForPods === true ? lastWave : []),
   ];
-  return [...new Set([...names, ...hooks.map(({ node }) => node)])].filter((name) => nodeNamed(name)?.state === 'done');
+  return [...new Set([...names, ...hooks.map(({ node }) => node)])].filter(
+    (name) => nodeNamed(name)?.state === 'done',
+  );
 }
 
 /** A plan that is made again from live objects may start a control plane node although this one does not. */
-function withControlPlane({ controlPlane, nodeNamed }: StartContext, judged: readonly string[], start: readonly string[]) {
+function withControlPlane(
+  { controlPlane, nodeNamed }: StartContext,
+  judged: readonly string[],
+  start: readonly string[],
+) {
   const names = [...(controlPlane?.keys() ?? [])];
   const mayStart = (name: string): boolean =>
-    start.includes(name) || (judged.length + start.length > 0 && nodeNamed(name)?.state === 'waiting');
+    start.includes(name) ||
+    (judged.length + start.length > 0 && nodeNamed(name)?.state === 'waiting');
   return names.some(mayStart) ? [...new Set([...judged, ...names])] : judged;
 }
 
 /** The last wave has to pass what a further wave would wait for. While updates run there is nothing to prove yet. */
 function lastWaveBlocker(seen: Observation): BlockerOfPolicy | undefined {
   const { nodes, setAside } = seen.context;
-  const isOver = (each: RolloutNode): boolean => isDone(each) || seen.keptSlots.has(each.name) || isLeftOut(setAside, each.name);
+  const isOver = (each: RolloutNode): boolean =>
+    isDone(each) || seen.keptSlots.has(each.name) || isLeftOut(setAside, each.name);
   return nodes.every(isOver) ? blockerFor('end', seen) : undefined;
 }
 
 /** The kept slots, apart from those that the caller has counted. */
-function uncountedSlots({ nodeNamed, missingCount = 0 }: StartContext, { keptSlots }: Observation): number {
+function uncountedSlots(
+  { nodeNamed, missingCount = 0 }: StartContext,
+  { keptSlots }: Observation,
+): number {
   const found = [...keptSlots.keys()].map(nodeNamed);
   const missing = found.filter((each) => each === undefined).length;
-  return found.filter((each) => each !== undefined && each.isWorking).length + Math.max(0, missing - missingCount);
+  return (
+    found.filter((each) => each !== undefined && each.isWorking).length +
+    Math.max(0, missing - missingCount)
+  );
 }
 
 function recordStarts(
@@ -189,24 +264,38 @@ function recordStarts(
   const { context, tracks } = seen;
   const { rules, policy, podsOn, pods = [], now } = context;
   const start = picked.map(({ name }) => name);
-  const begun = start.map((name) => ({ name, since: now, grace: graceOn(context, context.nodeNamed(name)!)?.time }));
+  const begun = start.map((name) => ({
+    name,
+    since: now,
+    grace: graceOn(context, context.nodeNamed(name)!)?.time,
+  }));
   // Sorted, so that the order of a list from the server causes no write.
   const running = [...progress.running, ...begun].sort((a, b) => (a.name < b.name ? -1 : 1));
   const known = new Set(context.progress?.tracked?.map(({ name }) => name));
-  const adopted = [...tracks.values()].filter(({ name }) => !known.has(name) && context.nodeNamed(name)?.isUntouched);
+  const adopted = [...tracks.values()].filter(
+    ({ name }) => !known.has(name) && context.nodeNamed(name)?.isUntouched,
+  );
   const disturbed = [...picked, ...adopted].map(({ name }) => name);
   const remembered = disturbed.length === 0 ? {} : seen.witnesses.remember(disturbed);
   if (start.length === 0) return { ...progress, ...remembered, running };
   const next = withRoles(seen, progress, start, isRetrial);
   const { canaries } = next;
-  const kept = [...tracks.values()].filter(({ name, state }) => !start.includes(name) && (state !== 'back' || canaries.includes(name)));
+  const kept = [...tracks.values()].filter(
+    ({ name, state }) => !start.includes(name) && (state !== 'back' || canaries.includes(name)),
+  );
   const isWaitedFor = policy.waitForPods === true;
   return {
     ...next,
     running,
     // Without waves, one finished node is kept to recognise a new rollout by.
-    lastWave: rules.hasWaves ? [] : progress.lastWave.filter((name) => !start.includes(name)).slice(-1),
-    ...workloadsOf(isWaitedFor ? start.flatMap(podsOn) : [], isWaitedFor ? pods : [], arePodsMissed ? progress : noProgress),
+    lastWave: rules.hasWaves
+      ? []
+      : progress.lastWave.filter((name) => !start.includes(name)).slice(-1),
+    ...workloadsOf(
+      isWaitedFor ? start.flatMap(podsOn) : [],
+      isWaitedFor ? pods : [],
+      arePodsMissed ? progress : noProgress,
+    ),
     unseenSince: undefined,
     ...remembered,
     ...packTracks([...kept, ...picked]),

@@ -2,8 +2,24 @@
 import type { Observation } from '../observation.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import { canariesUnproven, successorAlone, trialRunning, trialsSpent } from '../proof/blockers.js';
-import { confirmedIllness, failedUnderLoad, failingPods, illCanaries, illNodes, podUnplaced, unsettledNodes } from './health.js';
-import { canaryAway, canaryFailed, pauseBetweenWaves, podsNotReady, tooManyFailures, waveUpdating, windowClosed } from './policy.js';
+import {
+  confirmedIllness,
+  failedUnderLoad,
+  failingPods,
+  illCanaries,
+  illNodes,
+  podUnplaced,
+  unsettledNodes,
+} from './health.js';
+import {
+  canaryAway,
+  canaryFailed,
+  pauseBetweenWaves,
+  podsNotReady,
+  tooManyFailures,
+  waveUpdating,
+  windowClosed,
+} from './policy.js';
 import { calmingWorkload, versionVerdict } from './version-verdict.js';
 
 /** The columns of the table, from left to right. */
@@ -32,7 +48,10 @@ export type Purpose = (typeof purposes)[number];
 type Cells<Columns extends readonly Purpose[]> = { readonly [Index in keyof Columns]: boolean };
 
 /** A row that lacks a cell does not compile. */
-type Row = readonly [gate: (seen: Observation) => BlockerOfPolicy | undefined, ...holds: Cells<typeof purposes>];
+type Row = readonly [
+  gate: (seen: Observation) => BlockerOfPolicy | undefined,
+  ...holds: Cells<typeof purposes>,
+];
 
 const X = true;
 const _ = false;
@@ -79,4 +98,5 @@ export function blockerFor(purpose: Purpose, seen: Observation): BlockerOfPolicy
 }
 
 /** Whether there is anything that a fix could end. */
-export const showsHarm = (seen: Observation): boolean => (versionVerdict(seen) ?? illNodes(seen) ?? calmingWorkload(seen)) !== undefined;
+export const showsHarm = (seen: Observation): boolean =>
+  (versionVerdict(seen) ?? illNodes(seen) ?? calmingWorkload(seen)) !== undefined;

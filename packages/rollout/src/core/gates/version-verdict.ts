@@ -28,11 +28,16 @@ const mostNames = 5;
 const asOfPolicy = (blocker: Blocker): BlockerOfPolicy => blocker as BlockerOfPolicy;
 
 /** The gate. */
-export const versionVerdict = (seen: Observation): BlockerOfPolicy | undefined => clearestBlocker(seen, seen.verdicts);
+export const versionVerdict = (seen: Observation): BlockerOfPolicy | undefined =>
+  clearestBlocker(seen, seen.verdicts);
 
 /** A workload whose pods still fail says the most. */
-function clearestBlocker(seen: Observation, workloads: readonly FailedWorkload[]): BlockerOfPolicy | undefined {
-  const workload = workloads.find((each) => seen.findings.some(({ pod }) => isPodOf(each, pod))) ?? workloads[0];
+function clearestBlocker(
+  seen: Observation,
+  workloads: readonly FailedWorkload[],
+): BlockerOfPolicy | undefined {
+  const workload =
+    workloads.find((each) => seen.findings.some(({ pod }) => isPodOf(each, pod))) ?? workloads[0];
   return workload && verdictBlockerOf(seen, workload);
 }
 
@@ -41,18 +46,35 @@ function verdictBlockerOf(seen: Observation, workload: FailedWorkload): BlockerO
   const { name, nodes, seenAt, wellSince } = workload;
   const failing = seen.findings.filter((each) => isPodOf(workload, each.pod) && isFailing(each));
   const node = failing[0]?.node.name ?? nodes[0];
-  const since = wellSince === undefined ? 'has not run on an updated node since' : 'has only just begun to run on an updated node';
-  const cause = failing[0]?.cause ?? `${titleOf(workload)} failed at ${shownTime(seenAt)} (${workload.seen}), and ${since}`;
+  const since =
+    wellSince === undefined
+      ? 'has not run on an updated node since'
+      : 'has only just begun to run on an updated node';
+  const cause =
+    failing[0]?.cause ??
+    `${titleOf(workload)} failed at ${shownTime(seenAt)} (${workload.seen}), and ${since}`;
   const pods = failing.flatMap(({ pod }) => pod ?? []);
   const intro = remediesFor(seen, workload, pods).join('; ');
   const isCanary = seen.progress.canaries.includes(node ?? '');
-  const place = node === undefined ? 'an updated node' : `${isCanary ? 'canary' : 'updated node'} ${node}`;
-  const wayOut = advice({ type: 'accept', ...(node !== undefined && { node }), workload: name, intro });
-  return asOfPolicy(blocked(isCanary ? 'CANARY_UNHEALTHY' : 'PODS_NOT_STARTING', `on ${place}, ${cause}`, wayOut));
+  const place =
+    node === undefined ? 'an updated node' : `${isCanary ? 'canary' : 'updated node'} ${node}`;
+  const wayOut = advice({
+    type: 'accept',
+    ...(node !== undefined && { node }),
+    workload: name,
+    intro,
+  });
+  return asOfPolicy(
+    blocked(isCanary ? 'CANARY_UNHEALTHY' : 'PODS_NOT_STARTING', `on ${place}, ${cause}`, wayOut),
+  );
 }
 
 /** Each can be read by itself, because the plugin shows them as a list. The last one leads up to accepting the failure. */
-function remediesFor(seen: Observation, workload: FailedWorkload, failing: readonly Pod[]): readonly string[] {
+function remediesFor(
+  seen: Observation,
+  workload: FailedWorkload,
+  failing: readonly Pod[],
+): readonly string[] {
   if (cannotNoticeFix(seen, workload))
     return [
       'roll learns of a fixed version only from a node that it has updated, and none is left',
@@ -72,7 +94,8 @@ function remediesFor(seen: Observation, workload: FailedWorkload, failing: reado
 /** The reason of a node that is to take a fix is the stop itself, and would hide the window or the limit. */
 function whyFixWaits(seen: Observation): readonly string[] {
   const { nodes, setAside, freeSlots } = seen.context;
-  const isDue = (member: RolloutNode): boolean => member.state === 'waiting' && !isLeftOut(setAside, member.name) && takesFix(seen, member);
+  const isDue = (member: RolloutNode): boolean =>
+    member.state === 'waiting' && !isLeftOut(setAside, member.name) && takesFix(seen, member);
   const due = automatic(nodes).find(isDue);
   if (due === undefined || nodes.some(({ state }) => state === 'updating')) return [];
   const window = windowClosed(seen);
@@ -85,13 +108,17 @@ function whyFixWaits(seen: Observation): readonly string[] {
 const comingLapse = (workload: FailedWorkload): readonly string[] =>
   workload.goneSince === undefined
     ? []
-    : [`unless the workload runs again, it stops blocking later versions at ${shownTime(lapsesAt(workload))}`];
+    : [
+        `unless the workload runs again, it stops blocking later versions at ${shownTime(lapsesAt(workload))}`,
+      ];
 
 function comingHost(seen: Observation): readonly string[] {
   const time = otherHostAt(seen);
   return time === Infinity
     ? []
-    : [`every host with the version is gone or set aside, so one other host may be updated from ${shownTime(time)}`];
+    : [
+        `every host with the version is gone or set aside, so one other host may be updated from ${shownTime(time)}`,
+      ];
 }
 
 /** Names all of the nodes or none, because acting on a part of them is not enough. */
@@ -101,48 +128,76 @@ function namesOf(nodes: readonly RolloutNode[], ifTooMany = `${nodes.length} nod
 }
 
 /** The version is only one of two suspects, so the application's repair comes first. */
-function nextSteps(seen: Observation, workload: FailedWorkload, failing: readonly Pod[]): readonly string[] {
+function nextSteps(
+  seen: Observation,
+  workload: FailedWorkload,
+  failing: readonly Pod[],
+): readonly string[] {
   const { context, findings, updated } = seen;
   const { name, hasNewTarget, unattendedSince, wellSince } = workload;
-  const startsCordoned = ({ node }: RolloutNode): boolean => context.isCounted?.(node) === true && context.isBlocked?.(node) !== true;
+  const startsCordoned = ({ node }: RolloutNode): boolean =>
+    context.isCounted?.(node) === true && context.isBlocked?.(node) !== true;
   const held = context.nodes.filter(
-    (each) => each.state === 'waiting' && each.marks.cordoned && takesFix(seen, each) && !startsCordoned(each),
+    (each) =>
+      each.state === 'waiting' &&
+      each.marks.cordoned &&
+      takesFix(seen, each) &&
+      !startsCordoned(each),
   );
   if (held.length > 0) return [`a fix waits until you uncordon ${namesOf(held)} (${seeExplain})`];
   const wait = `the other nodes wait until ${name} has run on an updated node`;
   const isStarting = failing.length === 0 && findings.some(({ pod }) => isPodOf(workload, pod));
   if (wellSince !== undefined)
-    return [`${wait} for a minute, and ten minutes since its last crash, so no action is needed if it keeps running`];
+    return [
+      `${wait} for a minute, and ten minutes since its last crash, so no action is needed if it keeps running`,
+    ];
   if (unattendedSince === undefined || isStarting) return [wait];
 
-  const downgrade = context.statesTarget === true ? '; setting target back also helps, if apply can downgrade' : '';
+  const downgrade =
+    context.statesTarget === true ? '; setting target back also helps, if apply can downgrade' : '';
   const fix = `repair the application if ${name} is at fault, or else give the pool a fixed version${downgrade}`;
   const repair = hasNewTarget === true ? wait : fix;
   if (failing.length > 0) return [repair, ...wayBackAdvice(seen, workload)];
   // During an outage, a pod may fail on an updated node without being held against it.
   const isDown = (pod: Pod): boolean => isActive(pod) && !isReady(pod) && isPodOf(workload, pod);
-  if (updated.length === 0 || updated.some((each) => context.podsOn(each.name).some(isDown))) return [repair];
+  if (updated.length === 0 || updated.some((each) => context.podsOn(each.name).some(isDown)))
+    return [repair];
   const cordoned = updated.filter(({ marks }) => marks.cordoned);
   const uncordon = cordoned.length === 0 ? '' : `uncordon ${namesOf(cordoned)} and `;
   const doubted = updated.filter((each) => hasRecoveredThere(seen.harms ?? [], workload, each));
   const recovered = namesOf(doubted, 'those on which it has recovered before');
-  const except = doubted.length === 0 ? '' : ` other than ${recovered}, which may no longer have the version`;
+  const except =
+    doubted.length === 0 ? '' : ` other than ${recovered}, which may no longer have the version`;
   const tryAgain = `to try it again, ${uncordon}have a new pod of it start on an updated node${except}`;
   return [repair, cordoned.length === 0 ? tryAgain : `${tryAgain} (${seeExplain})`];
 }
 
 /** A workload that has failed for less than five minutes, and now seems to run. */
-export function calmingWorkload({ failedWorkloads, context }: Observation): BlockerOfPolicy | undefined {
-  const endOf = ({ wellSince }: FailedWorkload): number => (timeOf(wellSince) ?? -Infinity) + shortestRun;
-  const workload = failedWorkloads.find((each) => each.stands !== true && context.time < endOf(each));
+export function calmingWorkload({
+  failedWorkloads,
+  context,
+}: Observation): BlockerOfPolicy | undefined {
+  const endOf = ({ wellSince }: FailedWorkload): number =>
+    (timeOf(wellSince) ?? -Infinity) + shortestRun;
+  const workload = failedWorkloads.find(
+    (each) => each.stands !== true && context.time < endOf(each),
+  );
   if (workload === undefined) return undefined;
   const until = timestamp(endOf(workload));
   const cause = `on updated node ${workload.nodes[0]}, ${titleOf(workload)} has only just stopped failing`;
-  return asOfPolicy(blocked('PODS_NOT_STARTING', cause, { help: `the rollout goes on at ${shownTime(until)} if that lasts`, until }));
+  return asOfPolicy(
+    blocked('PODS_NOT_STARTING', cause, {
+      help: `the rollout goes on at ${shownTime(until)} if that lasts`,
+      until,
+    }),
+  );
 }
 
 /** While a verdict stands, it would be wrong to say that later versions go on. */
-export const lapsedVerdicts = ({ failedWorkloads, verdicts }: Observation): readonly WindowWarning[] =>
+export const lapsedVerdicts = ({
+  failedWorkloads,
+  verdicts,
+}: Observation): readonly WindowWarning[] =>
   failedWorkloads
     .filter((each) => hasLapsed(each) && verdicts.length === 0)
     .map((workload) => {
@@ -159,7 +214,8 @@ export const lapsedVerdicts = ({ failedWorkloads, verdicts }: Observation): read
       return warning as WindowWarning;
     });
 
-const dueAt = ({ unattendedSince }: FailedWorkload): number => (timeOf(unattendedSince) ?? Infinity) + alarmMilliseconds;
+const dueAt = ({ unattendedSince }: FailedWorkload): number =>
+  (timeOf(unattendedSince) ?? Infinity) + alarmMilliseconds;
 
 /** When a verdict begins, ends or calls a person even if no object changes, in milliseconds. */
 export function verdictTimes(seen: Observation): readonly number[] {
@@ -170,27 +226,39 @@ export function verdictTimes(seen: Observation): readonly number[] {
     ...verdicts.filter((each) => hasLaterVersion(context, each)).map(lapsesAt),
     otherHostAt(seen),
     // The time of a failure that is under way is added up at each plan.
-    ...failedWorkloads.filter((each) => each.failingSince ?? each.wellSince).map(() => context.time + minute / 4),
+    ...failedWorkloads
+      .filter((each) => each.failingSince ?? each.wellSince)
+      .map(() => context.time + minute / 4),
   ].filter((each) => each > context.time && each < Infinity);
 }
 
 /** A workload that began to run in time is only waited for. */
 export const overdueStops = ({ context, verdicts }: Observation): readonly FailedWorkload[] =>
-  verdicts.filter((each) => context.time >= dueAt(each) && (timeOf(each.wellSince) ?? Infinity) > dueAt(each));
+  verdicts.filter(
+    (each) => context.time >= dueAt(each) && (timeOf(each.wellSince) ?? Infinity) > dueAt(each),
+  );
 
 /** The call for a person, the notifications that are still to be sent for it, and the workloads to store. */
 export function alarmOf(seen: Observation) {
   const { context, progress } = seen;
   const overdue = overdueStops(seen);
   const [first] = overdue;
-  if (first === undefined) return { alarm: undefined, calls: [], failedWorkloads: progress.failedWorkloads };
+  if (first === undefined)
+    return { alarm: undefined, calls: [], failedWorkloads: progress.failedWorkloads };
   const alarm = clearestBlocker(seen, overdue)!;
   const node = alarm.action?.node ?? '';
   const told = new Set(overdue.flatMap(({ notified = [] }) => notified));
-  const unsent = actionsAt(context.policy.hooks, 'after').filter(({ name, notification }) => notification === true && !told.has(name));
+  const unsent = actionsAt(context.policy.hooks, 'after').filter(
+    ({ name, notification }) => notification === true && !told.has(name),
+  );
   const calls = unsent.map((action): Call => {
     const id = `hook/${action.name}/verdict/${first.name}/${first.unattendedSince}`;
-    const news = { outcome: 'failed', cause: alarm.detail, node, target: context.nodeNamed(node)?.target } as const;
+    const news = {
+      outcome: 'failed',
+      cause: alarm.detail,
+      node,
+      target: context.nodeNamed(node)?.target,
+    } as const;
     const othersAway = progress.running.length;
     return {
       id,
@@ -205,6 +273,11 @@ export function alarmOf(seen: Observation) {
   });
   const isAnswered = ({ id }: Call): boolean => own(context.answers, id) !== undefined;
   const notified = [...told, ...calls.filter(isAnswered).map(({ name }) => name)];
-  const noted = (each: FailedWorkload): FailedWorkload => (overdue.includes(each) && notified.length > 0 ? { ...each, notified } : each);
-  return { alarm, calls: calls.filter((call) => !isAnswered(call)), failedWorkloads: progress.failedWorkloads?.map(noted) };
+  const noted = (each: FailedWorkload): FailedWorkload =>
+    overdue.includes(each) && notified.length > 0 ? { ...each, notified } : each;
+  return {
+    alarm,
+    calls: calls.filter((call) => !isAnswered(call)),
+    failedWorkloads: progress.failedWorkloads?.map(noted),
+  };
 }

@@ -18,7 +18,8 @@ import type { FailedWorkload } from '../record/failed-workload.js';
 /** A message is bounded, so it says where the lists are. The plugin replaces these words with its command. */
 export const seeExplain = "see the kubectl plugin's explain";
 
-const namesOf = (nodes: readonly RolloutNode[]): readonly string[] => nodes.map(({ name }) => name).sort();
+const namesOf = (nodes: readonly RolloutNode[]): readonly string[] =>
+  nodes.map(({ name }) => name).sort();
 
 /** Among `context.nodes`, one that keeps its slot has no marks. */
 const membersOf = ({ context }: Observation): readonly RolloutNode[] => context.members ?? [];
@@ -34,26 +35,36 @@ function suspectNodes(seen: Observation): readonly RolloutNode[] {
 }
 
 /** Returns a function that says why deleting a pod would not bring it to an old node. */
-function obstaclesIn(seen: Observation, suspects: readonly RolloutNode[]): (pod: Pod) => string | undefined {
+function obstaclesIn(
+  seen: Observation,
+  suspects: readonly RolloutNode[],
+): (pod: Pod) => string | undefined {
   const suspected = new Set(suspects);
   const old = membersOf(seen).filter((each) => !suspected.has(each));
-  const hostsOf = indexHosts(() => old.filter((each) => each.isReady && !each.marks.cordoned).map(({ node }) => node));
+  const hostsOf = indexHosts(() =>
+    old.filter((each) => each.isReady && !each.marks.cordoned).map(({ node }) => node),
+  );
   return (pod) => {
     if (belongsToNode(pod)) return 'its pods belong to their nodes';
-    if (controllerOf(pod) === undefined) return 'it has no controller, so deleting it would lose it';
+    if (controllerOf(pod) === undefined)
+      return 'it has no controller, so deleting it would lose it';
     if (old.length === 0) return 'the pool has no old node left';
     if (toleratesCordon(pod)) return 'its pods tolerate a cordon';
-    return hostsOf(pod).length === 0 ? 'no old node is ready and schedulable for its pods' : undefined;
+    return hostsOf(pod).length === 0
+      ? 'no old node is ready and schedulable for its pods'
+      : undefined;
   };
 }
 
 /** A pod that works stays: it may hold a quorum, or have its volume on that node. */
 function moveOf(seen: Observation, workload: FailedWorkload, suspects: readonly RolloutNode[]) {
   const { podsOn, time } = seen.context;
-  const hasToGo = (pod: Pod): boolean => isActive(pod) && isPodOf(workload, pod) && isTroubled(pod, workload.trouble, time);
+  const hasToGo = (pod: Pod): boolean =>
+    isActive(pod) && isPodOf(workload, pod) && isTroubled(pod, workload.trouble, time);
   const pods = inOrder(suspects.flatMap(({ name }) => podsOn(name).filter(hasToGo)));
   // A pod that is only slow may still be loading.
-  const fails = (pod: Pod): boolean => crashedWithin(pod, longestBackoff, time) || isFailing(symptomOf(pod, time, undefined)!);
+  const fails = (pod: Pod): boolean =>
+    crashedWithin(pod, longestBackoff, time) || isFailing(symptomOf(pod, time, undefined)!);
   if (!pods.some(fails)) return undefined;
   return { workload, pods, obstacle: pods.map(obstaclesIn(seen, suspects)).find(Boolean) };
 }
@@ -62,21 +73,30 @@ function moveOf(seen: Observation, workload: FailedWorkload, suspects: readonly 
 export function wayBackAdvice(seen: Observation, workload: FailedWorkload): readonly string[] {
   const move = moveOf(seen, workload, suspectNodes(seen));
   if (move === undefined) return [];
-  if (move.obstacle !== undefined) return [`it cannot go back to old nodes, because ${move.obstacle}`];
-  return [`to get it back onto old nodes, cordon all updated nodes and delete its failing pods (${seeExplain})`];
+  if (move.obstacle !== undefined)
+    return [`it cannot go back to old nodes, because ${move.obstacle}`];
+  return [
+    `to get it back onto old nodes, cordon all updated nodes and delete its failing pods (${seeExplain})`,
+  ];
 }
 
 /** We would uncordon it after its update, unless the cordon has another owner by then. */
 const hasCordonOfUpdate = (each: RolloutNode): boolean =>
-  each.state === 'updating' && each.marks.claim !== undefined && each.marks.cordonOwner !== undefined && !hasWayBackCordon(each);
+  each.state === 'updating' &&
+  each.marks.claim !== undefined &&
+  each.marks.cordonOwner !== undefined &&
+  !hasWayBackCordon(each);
 
 const isUpdatedByManager = ({ state, selection, marks }: RolloutNode): boolean =>
   state === 'updating' && selection === 'handed-over' && marks.claim === undefined;
 
 const isForeignCordon = (each: RolloutNode): boolean =>
-  each.marks.cordoned && !hasWayBackCordon(each) && (each.state === 'done' || each.state === 'waiting');
+  each.marks.cordoned &&
+  !hasWayBackCordon(each) &&
+  (each.state === 'done' || each.state === 'waiting');
 
-const noteOn = (text: string, names: readonly string[]): readonly string[] => (names.length === 0 ? [] : [`${text}: ${names.join(', ')}`]);
+const noteOn = (text: string, names: readonly string[]): readonly string[] =>
+  names.length === 0 ? [] : [`${text}: ${names.join(', ')}`];
 
 /** What is left to do for all workloads that stand against the version. A cordon would hold up a fix that is under way. */
 export function wayBackSteps(seen: Observation): WayBackSteps | undefined {
@@ -86,9 +106,12 @@ export function wayBackSteps(seen: Observation): WayBackSteps | undefined {
   const moves = unattended.flatMap((workload) => moveOf(seen, workload, suspects) ?? []);
   const pods = moves.flatMap((move) => (move.obstacle === undefined ? move.pods : []));
   // Nodes may join or return after the pods have left.
-  const isInUse = suspects.some(hasWayBackCordon) && unattended.some(({ hasNewTarget }) => hasNewTarget !== true);
+  const isInUse =
+    suspects.some(hasWayBackCordon) && unattended.some(({ hasNewTarget }) => hasNewTarget !== true);
   const closing = pods.length > 0 || isInUse ? suspects : [];
-  const open = closing.filter((each) => !isUpdatedByManager(each) && (!each.marks.cordoned || hasCordonOfUpdate(each)));
+  const open = closing.filter(
+    (each) => !isUpdatedByManager(each) && (!each.marks.cordoned || hasCordonOfUpdate(each)),
+  );
   return {
     cordon: namesOf(open),
     pods: pods.map((pod) => ({ namespace: pod.metadata?.namespace ?? '', name: nameOf(pod) })),
@@ -96,15 +119,27 @@ export function wayBackSteps(seen: Observation): WayBackSteps | undefined {
       ...moves.flatMap(({ workload, obstacle }) =>
         obstacle ? `${titleOf(workload)} cannot go back to old nodes, because ${obstacle}` : [],
       ),
-      ...noteOn('these pods are ready now, but have just crashed', pods.filter(isReady).map(podName)),
-      ...noteOn('machine-controller-manager will uncordon these nodes, so look again then', namesOf(closing.filter(isUpdatedByManager))),
-      ...noteOn('someone else has cordoned these nodes, and has to uncordon them', namesOf(membersOf(seen).filter(isForeignCordon))),
+      ...noteOn(
+        'these pods are ready now, but have just crashed',
+        pods.filter(isReady).map(podName),
+      ),
+      ...noteOn(
+        'machine-controller-manager will uncordon these nodes, so look again then',
+        namesOf(closing.filter(isUpdatedByManager)),
+      ),
+      ...noteOn(
+        'someone else has cordoned these nodes, and has to uncordon them',
+        namesOf(membersOf(seen).filter(isForeignCordon)),
+      ),
     ],
   };
 }
 
 /** The undo is read from the nodes, so it outlasts the pods, the verdict and the rollout. */
-export function wayBackOf(nodes: readonly RolloutNode[], steps: WayBackSteps | undefined): WayBack | undefined {
+export function wayBackOf(
+  nodes: readonly RolloutNode[],
+  steps: WayBackSteps | undefined,
+): WayBack | undefined {
   const { cordon = [], pods = [], notes = [] } = steps ?? {};
   const uncordon = [...cordon, ...namesOf(nodes.filter(hasWayBackCordon))].sort();
   if (uncordon.length + pods.length + notes.length === 0) return undefined;

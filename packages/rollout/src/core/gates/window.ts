@@ -9,7 +9,14 @@ import { blocked } from '../../objects/blocker.js';
 import { lazy, listed, nameOf, podName } from '../../objects/helpers.js';
 import { minute } from '../../objects/time.js';
 import { resolvePolicy } from '../../policy/policy.js';
-import { isAlwaysOpen, longestWindow, nextOpening, openSince, windowBlocker, windowTime } from '../../policy/windows.js';
+import {
+  isAlwaysOpen,
+  longestWindow,
+  nextOpening,
+  openSince,
+  windowBlocker,
+  windowTime,
+} from '../../policy/windows.js';
 import type { RolloutNode } from '../node.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { BlockerOfPolicy, WindowWarning } from '../outcome.js';
@@ -27,20 +34,29 @@ const openingMilliseconds = 15 * minute;
 const spareMilliseconds = minute;
 
 /** How long the pods of a node may take to stop, and the slowest of them. Undefined without windows, or if no pod is slower than usual. */
-export function graceOn({ rules: { policy }, podsOn, time }: Context, each: Subject): { time: number; pod: Pod } | undefined {
+export function graceOn(
+  { rules: { policy }, podsOn, time }: Context,
+  each: Subject,
+): { time: number; pod: Pod } | undefined {
   if (isAlwaysOpen(policy)) return undefined;
-  const timeFor = (pod: Pod): number => Math.min(graceOf(pod), (Date.parse(pod.metadata?.deletionTimestamp ?? '') || Infinity) - time);
+  const timeFor = (pod: Pod): number =>
+    Math.min(graceOf(pod), (Date.parse(pod.metadata?.deletionTimestamp ?? '') || Infinity) - time);
   const slow = selectedPods(podsOn(nameOf(each.node)), policy.drainPodSelector)
     .filter((pod) => timeFor(pod) > usualGraceMilliseconds && staysBecause(pod) === undefined)
     .sort((a, b) => timeFor(b) - timeFor(a));
   if (slow.length === 0) return undefined;
   // Critical pods begin to stop once the others are gone.
-  const inTurn = [slow.find((pod) => !isCritical(pod)), slow.find(isCritical)].reduce((sum, pod) => sum + (pod ? timeFor(pod) : 0), 0);
-  const timeout = each.settings.isDrainForced === true ? 0 : longestGrace(resolvePolicy(policy), each.settings);
+  const inTurn = [slow.find((pod) => !isCritical(pod)), slow.find(isCritical)].reduce(
+    (sum, pod) => sum + (pod ? timeFor(pod) : 0),
+    0,
+  );
+  const timeout =
+    each.settings.isDrainForced === true ? 0 : longestGrace(resolvePolicy(policy), each.settings);
   return timeout > 0 ? { time: Math.min(inTurn, timeout), pod: slow[0]! } : undefined;
 }
 
-const graceText = (pod: Pod): string => `pod ${podName(pod)} has a grace period of ${durationText(graceOf(pod))}`;
+const graceText = (pod: Pod): string =>
+  `pod ${podName(pod)} has a grace period of ${durationText(graceOf(pod))}`;
 
 /** Judges single nodes against the windows. Nodes with the same grace period share one look at the calendar. */
 function judgeWindows(context: Context, progress: RolloutProgress) {
@@ -51,7 +67,10 @@ function judgeWindows(context: Context, progress: RolloutProgress) {
   const known = new Map<number, ReturnType<typeof windowBlocker> | 'never'>();
   const fit = (grace: number) => {
     if (!known.has(grace)) {
-      const found = estimate() + grace + spareMilliseconds > longest() ? 'never' : windowBlocker(context, estimate() + grace);
+      const found =
+        estimate() + grace + spareMilliseconds > longest()
+          ? 'never'
+          : windowBlocker(context, estimate() + grace);
       known.set(grace, found !== 'never' && found?.code === 'WINDOW_TOO_SHORT' ? 'never' : found);
     }
     return known.get(grace);
@@ -67,19 +86,35 @@ function judgeWindows(context: Context, progress: RolloutProgress) {
       const found = grace && fit(grace.time);
       if (grace === undefined || found === undefined) return undefined;
       const at = opened();
-      if (found === 'never' && at !== undefined && (context.time < at + openingMilliseconds || isDue(at))) return undefined;
+      if (
+        found === 'never' &&
+        at !== undefined &&
+        (context.time < at + openingMilliseconds || isDue(at))
+      )
+        return undefined;
       const until = found === 'never' ? next() : found.until;
       const needs = `${graceText(grace.pod)}, so node ${nameOf(each.node)} may take ${durationText(estimate() + grace.time)}`;
       const cause = `${needs}, ${found === 'never' ? 'which fits no window' : 'and no window is open for that long'}`;
       const when = found === 'never' ? 'it starts when the next one opens,' : 'it can start';
-      return blocked('WINDOW_CLOSED', cause, { help: until && `${when} at ${windowTime(context, Date.parse(until))}`, until });
+      return blocked('WINDOW_CLOSED', cause, {
+        help: until && `${when} at ${windowTime(context, Date.parse(until))}`,
+        until,
+      });
     },
   };
 }
 
 /** Whether the window no longer allows a node to begin that got its slot at `since`, or that has kept it. */
-export const missesWindow = (context: Context, progress: RolloutProgress, each: Subject, since = ''): boolean =>
-  judgeWindows(context, progress).blockerOf(each, () => context.time < Date.parse(since) + openingMilliseconds) !== undefined;
+export const missesWindow = (
+  context: Context,
+  progress: RolloutProgress,
+  each: Subject,
+  since = '',
+): boolean =>
+  judgeWindows(context, progress).blockerOf(
+    each,
+    () => context.time < Date.parse(since) + openingMilliseconds,
+  ) !== undefined;
 
 const wasTurnedAway =
   ({ lateSince = '' }: RolloutProgress) =>
@@ -87,14 +122,22 @@ const wasTurnedAway =
     Date.parse(lateSince) < openedAt;
 
 /** Why the grace periods of its pods keep a waiting node from starting now. */
-export const windowWait = (context: Context, progress: RolloutProgress, each: Subject): BlockerOfPolicy | undefined =>
+export const windowWait = (
+  context: Context,
+  progress: RolloutProgress,
+  each: Subject,
+): BlockerOfPolicy | undefined =>
   judgeWindows(context, progress).blockerOf(each, wasTurnedAway(progress));
 
 /**
  * Which of the nodes the windows let start now. One that fits no window goes first when a window opens. The pool may be busy at every
  * opening, so once it has been turned away from a free slot (`lateSince`), it takes the first free slot of a later window.
  */
-export function windowTurns(context: Context, progress: RolloutProgress, nodes: readonly RolloutNode[]) {
+export function windowTurns(
+  context: Context,
+  progress: RolloutProgress,
+  nodes: readonly RolloutNode[],
+) {
   const { fitsNone, blockerOf } = judgeWindows(context, progress);
   const isDue = wasTurnedAway(progress);
   const refused = new Map<RolloutNode, BlockerOfPolicy>();
@@ -113,18 +156,25 @@ export function windowTurns(context: Context, progress: RolloutProgress, nodes: 
     first: new Set((opening.length > 0 ? opening : passed).map(({ node }) => node)),
     skipped: new Map([...refused].map(([{ node }, blocker]) => [nameOf(node), blocker])),
     /** The shortest wait, if every node that could start has one. */
-    blocker: waits.length < startable.length ? undefined : waits.sort((a, b) => Date.parse(a.until ?? '') - Date.parse(b.until ?? ''))[0],
+    blocker:
+      waits.length < startable.length
+        ? undefined
+        : waits.sort((a, b) => Date.parse(a.until ?? '') - Date.parse(b.until ?? ''))[0],
     /** The value to store, given how many nodes could start and how many do. */
     lateSince(room: number, started: number): string | undefined {
       if (started > 0 || tooLong.length === 0) return undefined;
-      const isTurnedAway = room > 0 && tooLong.some((each) => !context.isBlocked?.(each.node) && refused.has(each));
+      const isTurnedAway =
+        room > 0 && tooLong.some((each) => !context.isBlocked?.(each.node) && refused.has(each));
       return progress.lateSince ?? (isTurnedAway ? context.now : undefined);
     },
   };
 }
 
 /** One warning for all nodes that fit no window, until their drain is over. */
-export function windowWarnings(context: StartContext, progress: RolloutProgress): readonly WindowWarning[] {
+export function windowWarnings(
+  context: StartContext,
+  progress: RolloutProgress,
+): readonly WindowWarning[] {
   const { fitsNone } = judgeWindows(context, progress);
   const nodes = context.nodes
     .filter((each) => (each.state === 'waiting' || each.isUntouched === true) && fitsNone(each))

@@ -20,7 +20,8 @@ export function bounded<T>(items: readonly T[], room = maximumCharacters): reado
 }
 
 /** Extended resources have a domain other than Kubernetes' own. CPU, memory and storage shrink whenever more is reserved. */
-const isDevice = (name: string): boolean => name.startsWith('hugepages-') || (name.includes('/') && !/(^|\.)kubernetes\.io\//.test(name));
+const isDevice = (name: string): boolean =>
+  name.startsWith('hugepages-') || (name.includes('/') && !/(^|\.)kubernetes\.io\//.test(name));
 
 const isLess = (amount: string, than: string): boolean => {
   const order = compareQuantities(amount, than);
@@ -32,13 +33,23 @@ export const devicesOf = ({ status }: Node): readonly (readonly [name: string, a
   Object.entries(status?.allocatable ?? {})
     .filter(([name, amount]) => isDevice(name) && !isLess(amount, '1'))
     .map(([name, amount]) => [name, String(amount)] as const)
-    .sort(([a], [b]) => Number(/gpu|hugepages/.test(b)) - Number(/gpu|hugepages/.test(a)) || (a < b ? -1 : 1));
+    .sort(
+      ([a], [b]) =>
+        Number(/gpu|hugepages/.test(b)) - Number(/gpu|hugepages/.test(a)) || (a < b ? -1 : 1),
+    );
 
 /** A cordon, a closing and a scale-down are decisions, not effects of an update. */
-const decided: readonly string[] = ['node.kubernetes.io/unschedulable', marks.closed, ...removalTaints];
+const decided: readonly string[] = [
+  'node.kubernetes.io/unschedulable',
+  marks.closed,
+  ...removalTaints,
+];
 
 const hardTaints = ({ spec }: Node): readonly Taint[] =>
-  (spec?.taints ?? []).filter(({ key, effect }) => (effect === 'NoSchedule' || effect === 'NoExecute') && !decided.includes(key));
+  (spec?.taints ?? []).filter(
+    ({ key, effect }) =>
+      (effect === 'NoSchedule' || effect === 'NoExecute') && !decided.includes(key),
+  );
 
 const taintName = ({ key, effect }: Taint): string => `${key}:${effect}`;
 
@@ -55,51 +66,88 @@ const lifeCycleConditions = [
 
 const conditionsOf = ({ status }: Node): readonly (readonly [type: string, isTrue: boolean])[] =>
   (status?.conditions ?? [])
-    .filter(({ type, status: is }) => type !== 'Ready' && !lifeCycleConditions.includes(type) && (is === 'True' || is === 'False'))
+    .filter(
+      ({ type, status: is }) =>
+        type !== 'Ready' &&
+        !lifeCycleConditions.includes(type) &&
+        (is === 'True' || is === 'False'),
+    )
     .map(({ type, status: is }) => [type, is === 'True'] as const)
     .sort(([a], [b]) => (a < b ? -1 : 1));
 
-const isStatic = (pod: Pod): boolean => staysBecause(pod) === 'mirror' && pod.status?.phase !== 'Succeeded';
+const isStatic = (pod: Pod): boolean =>
+  staysBecause(pod) === 'mirror' && pod.status?.phase !== 'Succeeded';
 
 /** Pods that belong to the node. A failed one counts: the DaemonSet controller replaces it only after a backoff. */
 const unreadyDaemons = (pods: readonly Pod[]): readonly Pod[] =>
-  pods.filter((pod) => (isOfDaemonSet(pod) || isStatic(pod)) && pod.metadata?.deletionTimestamp === undefined && !isReady(pod));
+  pods.filter(
+    (pod) =>
+      (isOfDaemonSet(pod) || isStatic(pod)) &&
+      pod.metadata?.deletionTimestamp === undefined &&
+      !isReady(pod),
+  );
 
 const titleOfDaemon = (pod: Pod): string =>
-  isStatic(pod) ? `static pod ${podName(pod)}` : `pod ${podName(pod)} of DaemonSet ${lastingNameOf(pod)}`;
+  isStatic(pod)
+    ? `static pod ${podName(pod)}`
+    : `pod ${podName(pod)} of DaemonSet ${lastingNameOf(pod)}`;
 
 /** The DRA part of a baseline. */
-function deviceCounts(devices: ReturnType<typeof draDevices>): Pick<NonNullable<Baseline['node']>, 'drivers' | 'untainted'> {
-  const found = bounded([...(devices ?? [])].map(([driver, { all, untainted }]) => [driver, all, untainted] as const));
+function deviceCounts(
+  devices: ReturnType<typeof draDevices>,
+): Pick<NonNullable<Baseline['node']>, 'drivers' | 'untainted'> {
+  const found = bounded(
+    [...(devices ?? [])].map(([driver, { all, untainted }]) => [driver, all, untainted] as const),
+  );
   return {
     drivers: Object.fromEntries(found.map(([driver, all]) => [driver, all])),
     untainted: Object.fromEntries(found.map(([driver, , untainted]) => [driver, untainted])),
   };
 }
 
-export const baselineOf = ({ podsOn, rules, resourceSlices }: StartContext, { name, node }: RolloutNode): Baseline => ({
+export const baselineOf = (
+  { podsOn, rules, resourceSlices }: StartContext,
+  { name, node }: RolloutNode,
+): Baseline => ({
   ...(rules.isCompared && {
     node: {
       devices: Object.fromEntries(bounded(devicesOf(node))),
       taints: bounded(hardTaints(node).map(taintName).sort()),
       conditions: Object.fromEntries(bounded(conditionsOf(node))),
-      ...(resourceSlices?.length && deviceCounts(draDevices(resourceSlices, name, rules.mayChange))),
+      ...(resourceSlices?.length &&
+        deviceCounts(draDevices(resourceSlices, name, rules.mayChange))),
     },
   }),
   unready: bounded([...new Set(unreadyDaemons(podsOn(name)).map(lastingNameOf))].sort()),
 });
 
 /** By convention a condition reports a problem when it is true. These report that something works. */
-const reportsHealth = (type: string): boolean => /(?<!Not)(Ready|Healthy|Available)$|^EtcdIsVoter$/.test(type);
+const reportsHealth = (type: string): boolean =>
+  /(?<!Not)(Ready|Healthy|Available)$|^EtcdIsVoter$/.test(type);
 /** Monitors may add a condition only when there is trouble. A condition that is new counts if its name says so. */
 const namesProblem = (type: string): boolean =>
-  /Pressure|Unavailable|Unhealthy|Unresponsive|NotReady|Problem|Error|Fail|Deadlock|Read[Oo]nly|Corrupt|Frequent/.test(type);
+  /Pressure|Unavailable|Unhealthy|Unresponsive|NotReady|Problem|Error|Fail|Deadlock|Read[Oo]nly|Corrupt|Frequent/.test(
+    type,
+  );
 
 /** Whether a condition reports trouble, judged without a baseline. */
-export const isTrouble = (type: string, status: string | undefined, problems: readonly string[]): boolean =>
-  problems.includes(type) ? status !== 'False' : reportsHealth(type) ? status === 'False' : status === 'True' && namesProblem(type);
+export const isTrouble = (
+  type: string,
+  status: string | undefined,
+  problems: readonly string[],
+): boolean =>
+  problems.includes(type)
+    ? status !== 'False'
+    : reportsHealth(type)
+      ? status === 'False'
+      : status === 'True' && namesProblem(type);
 
-function hasTurnedBad(type: string, isTrue: boolean, wasTrue: boolean | undefined, problems: readonly string[] = []): boolean {
+function hasTurnedBad(
+  type: string,
+  isTrue: boolean,
+  wasTrue: boolean | undefined,
+  problems: readonly string[] = [],
+): boolean {
   if (problems.includes(type)) return isTrue && wasTrue !== true;
   if (reportsHealth(type)) return wasTrue === true && !isTrue;
   return isTrue && (wasTrue === undefined ? namesProblem(type) : !wasTrue);
@@ -108,7 +156,8 @@ function hasTurnedBad(type: string, isTrue: boolean, wasTrue: boolean | undefine
 /** machine-controller-manager notes on a node which taints its pool asks for. */
 function taintsOfPool({ metadata }: Node): unknown {
   try {
-    const text = metadata?.annotations?.['node.machine.sapcloud.io/last-applied-anno-labels-taints'] ?? '{}';
+    const text =
+      metadata?.annotations?.['node.machine.sapcloud.io/last-applied-anno-labels-taints'] ?? '{}';
     return (JSON.parse(text) as Node).spec?.taints;
   } catch {
     return undefined;
@@ -130,22 +179,35 @@ export function differences(
   if (before === undefined || !isCompared) return [];
   if (!isReady(node)) return [notReady];
   const amountOf = (name: string): string => String(own(node.status?.allocatable, name) ?? '0');
-  const newTaints = hardTaints(node).filter((taint) => !before.taints.includes(taintName(taint)) && !mayChange(taint.key));
-  const wanted = newTaints.length === 0 ? [] : [settings.wantedTaints, taintsOfPool(node)].flatMap(keysOf);
+  const newTaints = hardTaints(node).filter(
+    (taint) => !before.taints.includes(taintName(taint)) && !mayChange(taint.key),
+  );
+  const wanted =
+    newTaints.length === 0 ? [] : [settings.wantedTaints, taintsOfPool(node)].flatMap(keysOf);
   const problemConditions = problemConditionsOf(settings.problemConditions);
   return [
     ...Object.entries(before.devices)
       .filter(([name, amount]) => isLess(amountOf(name), amount) && !mayChange(name))
-      .map(([name, amount]) => ({ subject: name, text: `allocatable ${name} fell from ${amount} to ${amountOf(name)}` })),
+      .map(([name, amount]) => ({
+        subject: name,
+        text: `allocatable ${name} fell from ${amount} to ${amountOf(name)}`,
+      })),
     ...lostDevices(before, resourceSlices, nodeName, mayChange),
     ...conditionsOf(node)
-      .filter(([type, isTrue]) => hasTurnedBad(type, isTrue, own(before.conditions, type), problemConditions) && !mayChange(type))
+      .filter(
+        ([type, isTrue]) =>
+          hasTurnedBad(type, isTrue, own(before.conditions, type), problemConditions) &&
+          !mayChange(type),
+      )
       .map(([type, isTrue]) => ({ subject: type, text: `condition ${type} is ${isTrue}` })),
     ...newTaints
       .filter(({ key }) => !wanted.includes(key))
       .map((taint) => ({ subject: taint.key, text: `taint ${taintName(taint)} is new` })),
     ...unreadyDaemons(pods)
       .filter((pod) => !unready.includes(lastingNameOf(pod)) && !mayChange(lastingNameOf(pod)))
-      .map((pod) => ({ subject: namedWorkloadOf(pod).name, text: `${titleOfDaemon(pod)} is not ready` })),
+      .map((pod) => ({
+        subject: namedWorkloadOf(pod).name,
+        text: `${titleOfDaemon(pod)} is not ready`,
+      })),
   ];
 }

@@ -11,9 +11,11 @@ import { belongsToNode, witnessKey } from './witnesses.js';
 const maximumFailedPods = 10;
 
 const keyOf = (pod: Pod): string => shortHash(pod.metadata?.uid ?? podName(pod));
-const createdAt = ({ metadata }: Pod): number => Math.max(0, timeOf(metadata?.creationTimestamp) ?? 0);
+const createdAt = ({ metadata }: Pod): number =>
+  Math.max(0, timeOf(metadata?.creationTimestamp) ?? 0);
 
-export const hasFailed = ({ failedPods = [] }: FailedWorkload, pod: Pod): boolean => failedPods.includes(keyOf(pod));
+export const hasFailed = ({ failedPods = [] }: FailedWorkload, pod: Pod): boolean =>
+  failedPods.includes(keyOf(pod));
 
 /** Whether the pod was there when the workload last failed, and has not failed itself. A pod that belongs to its node is never replaced. */
 export function isBystander(workload: FailedWorkload, pod: Pod): boolean {
@@ -37,11 +39,19 @@ export function followBystanders(
   const { bystandersUntil, failedPods } = before;
   if (failing.length === 0) return { bystandersUntil, failedPods };
   // Pods recover one after the other. But one that has been well for a while beside a failing one is a bystander again.
-  const recovering = pods.filter((pod) => hasFailed(before, pod) && isTroubled(pod, before.trouble, time));
+  const recovering = pods.filter(
+    (pod) => hasFailed(before, pod) && isTroubled(pod, before.trouble, time),
+  );
   const failed = new Set([...recovering, ...failing].map(keyOf).sort());
   // A new release starts while the one before still fails, and may be the repair.
   const templates = new Set(failing.map(witnessKey));
   const others = pods.filter((pod) => templates.has(witnessKey(pod)) && !failed.has(keyOf(pod)));
-  const newest = others.reduce((latest, pod) => Math.max(latest, createdAt(pod)), bystandersUntil ?? -Infinity);
-  return { bystandersUntil: newest === -Infinity ? undefined : newest, failedPods: [...failed].slice(0, maximumFailedPods) };
+  const newest = others.reduce(
+    (latest, pod) => Math.max(latest, createdAt(pod)),
+    bystandersUntil ?? -Infinity,
+  );
+  return {
+    bystandersUntil: newest === -Infinity ? undefined : newest,
+    failedPods: [...failed].slice(0, maximumFailedPods),
+  };
 }

@@ -11,7 +11,9 @@ interface Slice {
     readonly nodeName?: string;
     readonly driver?: string;
     readonly pool?: { readonly name?: string; readonly generation?: number };
-    readonly devices?: readonly { readonly taints?: readonly { readonly key?: string; readonly effect?: string }[] }[];
+    readonly devices?: readonly {
+      readonly taints?: readonly { readonly key?: string; readonly effect?: string }[];
+    }[];
   };
 }
 
@@ -29,17 +31,34 @@ type MayChange = (name: string) => boolean;
 const none: Devices = { all: 0, untainted: 0, taints: [] };
 
 /** The scheduler takes any other effect for `None`. */
-const blocksAllocation = (effect: string | undefined): boolean => effect === 'NoSchedule' || effect === 'NoExecute';
+const blocksAllocation = (effect: string | undefined): boolean =>
+  effect === 'NoSchedule' || effect === 'NoExecute';
 
 /** By driver, in order. While a driver replaces its slices, only the newest of each pool count. Undefined without the slices. */
-export function draDevices(slices: Slices, node: string, mayChange: MayChange): ReadonlyMap<string, Devices> | undefined {
+export function draDevices(
+  slices: Slices,
+  node: string,
+  mayChange: MayChange,
+): ReadonlyMap<string, Devices> | undefined {
   const here = slices?.filter((slice: Slice | null) => slice?.spec?.nodeName === node);
-  const specs = here && readAs<Slice[]>(here, factShapes.resourceSlices).value?.flatMap(({ spec }) => spec ?? []);
+  const specs =
+    here &&
+    readAs<Slice[]>(here, factShapes.resourceSlices).value?.flatMap(({ spec }) => spec ?? []);
   if (specs === undefined) return undefined;
   const found = new Map<string, Devices>();
   for (const { driver = '', pool: { name, generation = 0 } = {}, devices = [] } of specs) {
-    if (specs.some((each) => each.driver === driver && each.pool?.name === name && (each.pool?.generation ?? 0) > generation)) continue;
-    const blocking = devices.map(({ taints = [] }) => taints.filter(({ key = '', effect }) => blocksAllocation(effect) && !mayChange(key)));
+    if (
+      specs.some(
+        (each) =>
+          each.driver === driver &&
+          each.pool?.name === name &&
+          (each.pool?.generation ?? 0) > generation,
+      )
+    )
+      continue;
+    const blocking = devices.map(({ taints = [] }) =>
+      taints.filter(({ key = '', effect }) => blocksAllocation(effect) && !mayChange(key)),
+    );
     const { all, untainted, taints } = found.get(driver) ?? none;
     found.set(driver, {
       all: all + devices.length,
@@ -63,11 +82,16 @@ export function lostDevices(
     const { all, untainted, taints } = now.get(driver) ?? none;
     const untaintedBefore = own(before.untainted, driver);
     // The baseline of an earlier release does not tell whether a taint is new.
-    const [from, to] = untaintedBefore === undefined ? [allBefore, all] : [untaintedBefore, untainted];
+    const [from, to] =
+      untaintedBefore === undefined ? [allBefore, all] : [untaintedBefore, untainted];
     if (to >= from || mayChange(driver)) return [];
     const [taint] = to < all ? taints.toSorted() : [];
     const tainted = taint === undefined ? '' : ` (${all - to} tainted, such as with ${taint})`;
-    const subject = taint === undefined || all < allBefore ? driver : taint.slice(0, taint.lastIndexOf(':'));
-    return { subject, text: `the devices of DRA driver ${driver} fell from ${from} to ${to}${tainted}` };
+    const subject =
+      taint === undefined || all < allBefore ? driver : taint.slice(0, taint.lastIndexOf(':'));
+    return {
+      subject,
+      text: `the devices of DRA driver ${driver} fell from ${from} to ${to}${tainted}`,
+    };
   });
 }

@@ -13,19 +13,29 @@ const maximumExposed = 1000;
 export const shortHash = (name: string): string => fnv32a(name).toString(36);
 
 /** Returns a function that says whether a node is one of them. */
-export function exposedIn({ exposed = [] }: Pick<RolloutProgress, 'exposed'>): (name: string) => boolean {
+export function exposedIn({
+  exposed = [],
+}: Pick<RolloutProgress, 'exposed'>): (name: string) => boolean {
   const keys = new Set(exposed);
   return (name) => keys.size > 0 && keys.has(shortHash(name));
 }
 
 /** @param accusing the workloads that stand against the version, or are about to */
-export function followExposed(context: StartContext, { exposed = [] }: RolloutProgress, accusing: readonly FailedWorkload[]) {
+export function followExposed(
+  context: StartContext,
+  { exposed = [] }: RolloutProgress,
+  accusing: readonly FailedWorkload[],
+) {
   if (accusing.length === 0) return undefined;
   const ill = accusing.flatMap(({ nodes }) => nodes);
-  const updatedAt = (each: RolloutNode | undefined): number | undefined => each && successTime(each.marks);
+  const updatedAt = (each: RolloutNode | undefined): number | undefined =>
+    each && successTime(each.marks);
   const earliest = Math.min(...ill.flatMap((name) => updatedAt(context.nodeNamed(name)) ?? []));
   const hasVersion = (each: RolloutNode): boolean =>
-    each.state === 'done' && (context.isStanding !== true || each.isOfThisRollout === true || (updatedAt(each) ?? 0) >= earliest);
+    each.state === 'done' &&
+    (context.isStanding !== true ||
+      each.isOfThisRollout === true ||
+      (updatedAt(each) ?? 0) >= earliest);
   const names = [...ill, ...context.nodes.filter(hasVersion).map(({ name }) => name)];
   return [...new Set([...exposed, ...names.map(shortHash)])].slice(0, maximumExposed).sort();
 }

@@ -26,40 +26,71 @@ type Sighting = Testimony & { readonly node: RolloutNode };
 const isSighting = (finding: Finding): finding is Sighting => finding.wasWell === true;
 
 /** A pod that is only slow has not failed yet. */
-export const isFailing = ({ hasError, stage }: Pick<Finding, 'hasError' | 'stage'>): boolean => hasError === true || stage === 'failed';
+export const isFailing = ({ hasError, stage }: Pick<Finding, 'hasError' | 'stage'>): boolean =>
+  hasError === true || stage === 'failed';
 
 /** For how many milliseconds the workload has failed in all. */
-export const failureTime = ({ failedFor = 0, failingSince }: FailedWorkload, time: number): number =>
-  failedFor + Math.max(0, time - (timeOf(failingSince) ?? time));
+export const failureTime = (
+  { failedFor = 0, failingSince }: FailedWorkload,
+  time: number,
+): number => failedFor + Math.max(0, time - (timeOf(failingSince) ?? time));
 
 /** A failure that does not stand yet may be the beginning of an outage. Once it stands, one on old nodes may be a second fault. */
 export const isExplainedByOldNodes = (witnesses: Witnesses, workload: FailedWorkload): boolean =>
-  workload.stands !== true && !hasLapsed(workload) && witnesses.failsOnOldNodes(workload.witness, workload.trouble);
+  workload.stands !== true &&
+  !hasLapsed(workload) &&
+  witnesses.failsOnOldNodes(workload.witness, workload.trouble);
 
 /** The workloads that stand against the version. */
 export const verdictsAmong = (
   context: Pick<StartContext, 'setAside'>,
   workloads: readonly FailedWorkload[] = [],
-): readonly FailedWorkload[] => workloads.filter(({ stands, name }) => stands === true && !isAccepted(context, name));
+): readonly FailedWorkload[] =>
+  workloads.filter(({ stands, name }) => stands === true && !isAccepted(context, name));
 
 /** A new target may be the fix. An acceptance was about the old one, but a standing pool's next round may bring the same version. */
-export function inNewRollout(context: StartContext, workloads: readonly FailedWorkload[]): readonly FailedWorkload[] {
+export function inNewRollout(
+  context: StartContext,
+  workloads: readonly FailedWorkload[],
+): readonly FailedWorkload[] {
   const isOpen = ({ name }: FailedWorkload): boolean => !isAccepted(context, name);
-  const isDown = (workload: FailedWorkload): boolean => (context.pods ?? []).some((pod) => !isReady(pod) && isPodOf(workload, pod));
+  const isDown = (workload: FailedWorkload): boolean =>
+    (context.pods ?? []).some((pod) => !isReady(pod) && isPodOf(workload, pod));
   if (context.isNewRound === true) return workloads.filter((each) => isOpen(each) || isDown(each));
-  const anew = { hasNewTarget: true, unattendedSince: undefined, trials: undefined, notified: undefined };
+  const anew = {
+    hasNewTarget: true,
+    unattendedSince: undefined,
+    trials: undefined,
+    notified: undefined,
+  };
   return workloads.filter(isOpen).map((each) => ({ ...each, ...anew }));
 }
 
 /** The stored workloads. Earlier releases stored only the key of one that had failed and moved away. */
-export function storedWorkloads({ pods = [], now }: StartContext, progress: RolloutProgress): readonly FailedWorkload[] {
+export function storedWorkloads(
+  { pods = [], now }: StartContext,
+  progress: RolloutProgress,
+): readonly FailedWorkload[] {
   const { failedWorkloads = [], unproven, canaries } = progress;
   const pod = unproven && pods.find((each) => witnessKey(each) === unproven.witness);
-  if (pod === undefined || failedWorkloads.some((each) => isPodOf(each, pod))) return failedWorkloads;
-  return [...failedWorkloads, { ...firstSeen(pod, 'fails', 'one of its pods failed', now), nodes: canaries.slice(0, 1), stands: true }];
+  if (pod === undefined || failedWorkloads.some((each) => isPodOf(each, pod)))
+    return failedWorkloads;
+  return [
+    ...failedWorkloads,
+    {
+      ...firstSeen(pod, 'fails', 'one of its pods failed', now),
+      nodes: canaries.slice(0, 1),
+      stands: true,
+    },
+  ];
 }
 
-const firstSeen = (pod: Pod, trouble: FailedWorkload['trouble'], seen: string, now: string): FailedWorkload => ({
+const firstSeen = (
+  pod: Pod,
+  trouble: FailedWorkload['trouble'],
+  seen: string,
+  now: string,
+): FailedWorkload => ({
   ...namedWorkloadOf(pod),
   lastingName: lastingNameOf(pod),
   witness: witnessKey(pod),
@@ -89,24 +120,45 @@ interface Evidence {
 }
 
 /** Brings the stored workloads up to date, and adds those that have begun to fail. Those that stand come first. */
-export function followFailedWorkloads(context: StartContext, earlier: readonly FailedWorkload[], facts: Facts): readonly FailedWorkload[] {
-  const sightings = groupBy(facts.findings.filter(isSighting), ({ pod }) => titleOf(namedWorkloadOf(pod)));
+export function followFailedWorkloads(
+  context: StartContext,
+  earlier: readonly FailedWorkload[],
+  facts: Facts,
+): readonly FailedWorkload[] {
+  const sightings = groupBy(facts.findings.filter(isSighting), ({ pod }) =>
+    titleOf(namedWorkloadOf(pod)),
+  );
   const stored = earlier.filter((each) => !isWarningOver(context, each, facts.harms));
   const added = [...sightings].flatMap(([title, found]) => {
     // A lapsed verdict is about other versions, so a new failure gets an entry of its own.
-    const first = stored.some((each) => titleOf(each) === title && !hasLapsed(each)) ? undefined : found.find(isFailing);
+    const first = stored.some((each) => titleOf(each) === title && !hasLapsed(each))
+      ? undefined
+      : found.find(isFailing);
     return first === undefined ? [] : firstSeen(first.pod, first.kind, first.sighting, context.now);
   });
   const podsOf = podsByWorkload(context);
   const accepted = stored.filter(({ name }) => isAccepted(context, name));
-  const followed = [...stored.filter((each) => !accepted.includes(each)), ...added.sort((a, b) => (a.name < b.name ? -1 : 1))].flatMap(
-    (workload) => {
-      const all = podsOf(workload);
-      const pods = all.filter(runsOnTarget(context, workload, facts)).filter((pod) => !isBystander(workload, pod));
-      return follow(context, workload, { sightings: sightings.get(titleOf(workload)) ?? [], pods, all }, facts) ?? [];
-    },
-  );
-  return [...followed.sort((a, b) => rankOf(a) - rankOf(b)).slice(0, maximumWorkloads), ...accepted];
+  const followed = [
+    ...stored.filter((each) => !accepted.includes(each)),
+    ...added.sort((a, b) => (a.name < b.name ? -1 : 1)),
+  ].flatMap((workload) => {
+    const all = podsOf(workload);
+    const pods = all
+      .filter(runsOnTarget(context, workload, facts))
+      .filter((pod) => !isBystander(workload, pod));
+    return (
+      follow(
+        context,
+        workload,
+        { sightings: sightings.get(titleOf(workload)) ?? [], pods, all },
+        facts,
+      ) ?? []
+    );
+  });
+  return [
+    ...followed.sort((a, b) => rankOf(a) - rankOf(b)).slice(0, maximumWorkloads),
+    ...accepted,
+  ];
 }
 
 /** Within a rank the older entry stays, so that its time adds up. */
@@ -118,25 +170,41 @@ function rankOf(workload: FailedWorkload): number {
 
 function podsByWorkload({ pods = [] }: StartContext): (workload: FailedWorkload) => readonly Pod[] {
   const byNamespace = lazy(() => groupBy(pods, ({ metadata }) => metadata?.namespace ?? ''));
-  return (workload) => (byNamespace().get(namespaceOf(workload)) ?? []).filter((pod) => isActive(pod) && isPodOf(workload, pod));
+  return (workload) =>
+    (byNamespace().get(namespaceOf(workload)) ?? []).filter(
+      (pod) => isActive(pod) && isPodOf(workload, pod),
+    );
 }
 
 /** Whether the workload has recovered on this node before, and now fails on others. That host may no longer have the version. */
-export const hasRecoveredThere = (harms: readonly Harm[], { name, nodes }: FailedWorkload, each: RolloutNode): boolean =>
-  !nodes.includes(each.name) && harmsSince(harms, each).some(({ node, subject }) => node === each.name && subject === name);
+export const hasRecoveredThere = (
+  harms: readonly Harm[],
+  { name, nodes }: FailedWorkload,
+  each: RolloutNode,
+): boolean =>
+  !nodes.includes(each.name) &&
+  harmsSince(harms, each).some(({ node, subject }) => node === each.name && subject === name);
 
 /**
  * Returns a function that says whether a pod is on a node with the pool's target. In a standing pool, a host that has not asked for the
  * update is done too, and counts only if the pool has gone back to what that host runs.
  */
-function runsOnTarget({ nodeNamed, isStanding }: StartContext, workload: FailedWorkload, facts: Facts) {
+function runsOnTarget(
+  { nodeNamed, isStanding }: StartContext,
+  workload: FailedWorkload,
+  facts: Facts,
+) {
   const { hasNewTarget, nodes, stands } = workload;
-  const hasFix = (each: RolloutNode | undefined): boolean => each === undefined || each.isOfThisRollout === true;
-  const isReplaced = hasNewTarget === true && facts.updated.some(hasFix) && nodes.map(nodeNamed).every(hasFix);
-  const hasVersion = (each: RolloutNode): boolean => (stands === true ? facts.isExposed(each.name) : facts.witnesses.isNew(each));
+  const hasFix = (each: RolloutNode | undefined): boolean =>
+    each === undefined || each.isOfThisRollout === true;
+  const isReplaced =
+    hasNewTarget === true && facts.updated.some(hasFix) && nodes.map(nodeNamed).every(hasFix);
+  const hasVersion = (each: RolloutNode): boolean =>
+    stands === true ? facts.isExposed(each.name) : facts.witnesses.isNew(each);
   return ({ spec }: Pod): boolean => {
     const each = nodeNamed(spec?.nodeName ?? '');
-    if (each?.state !== 'done' || !each.isReady || hasRecoveredThere(facts.harms, workload, each)) return false;
+    if (each?.state !== 'done' || !each.isReady || hasRecoveredThere(facts.harms, workload, each))
+      return false;
     // A person who has taken the way back decides when the workload is tried again.
     if (hasWayBackCordon(each)) return false;
     return isStanding !== true || isReplaced || hasVersion(each);
@@ -144,7 +212,12 @@ function runsOnTarget({ nodeNamed, isStanding }: StartContext, workload: FailedW
 }
 
 /** Undefined if nothing is held against the version any more. */
-function follow(context: StartContext, before: FailedWorkload, evidence: Evidence, facts: Facts): FailedWorkload | undefined {
+function follow(
+  context: StartContext,
+  before: FailedWorkload,
+  evidence: Evidence,
+  facts: Facts,
+): FailedWorkload | undefined {
   const failing = evidence.sightings.filter(isFailing);
   const seenOn = [...new Set([...before.nodes, ...failing.map(({ node }) => node.name).sort()])];
   const nodes = seenOn.filter((name) => !isAccepted(context, name)).slice(0, maximumNodes);
@@ -153,38 +226,74 @@ function follow(context: StartContext, before: FailedWorkload, evidence: Evidenc
   const followed = hasLapsed(before)
     ? followWarning(context, before, facts)
     : followFailure(context, { ...before, nodes }, evidence, facts);
-  const end = endOf(context, { ...followed, nodes: seenOn }, hasLapsed(before) ? [] : evidence.pods);
+  const end = endOf(
+    context,
+    { ...followed, nodes: seenOn },
+    hasLapsed(before) ? [] : evidence.pods,
+  );
   if (end === 'lapses') return lapsed(followed, context.now);
   return end === undefined ? followed : undefined;
 }
 
 /** A verdict that has lapsed stands again if an accused version comes back. A workload that returns is judged like any other. */
-function followWarning(context: StartContext, before: FailedWorkload, { isExposed }: Facts): FailedWorkload {
+function followWarning(
+  context: StartContext,
+  before: FailedWorkload,
+  { isExposed }: Facts,
+): FailedWorkload {
   const followed = { ...before, accused: followAccused(context, before, [], isExposed) };
-  return hasLaterVersion(context, followed) ? followed : { ...followed, stands: true, lapsedAt: undefined };
+  return hasLaterVersion(context, followed)
+    ? followed
+    : { ...followed, stands: true, lapsedAt: undefined };
 }
 
-function followFailure(context: StartContext, before: FailedWorkload, evidence: Evidence, facts: Facts): FailedWorkload {
+function followFailure(
+  context: StartContext,
+  before: FailedWorkload,
+  evidence: Evidence,
+  facts: Facts,
+): FailedWorkload {
   const { time, now } = context;
   const failing = evidence.sightings.filter(isFailing);
   const wellSince = seemsWell(before, evidence, facts) ? (before.wellSince ?? now) : undefined;
   const failedFor = failureTime(before, time);
-  const stands = before.stands === true || failing.some(({ stage }) => stage === 'failed' || failedFor >= startupAllowance);
-  const hasNewTarget = before.hasNewTarget === true && !failing.some(({ node }) => node.state === 'done');
+  const stands =
+    before.stands === true ||
+    failing.some(({ stage }) => stage === 'failed' || failedFor >= startupAllowance);
+  const hasNewTarget =
+    before.hasNewTarget === true && !failing.some(({ node }) => node.state === 'done');
   const { kind, name, lastingName, witness, trouble, nodes, seen, seenAt } = before;
-  const common = { kind, name, lastingName, witness, trouble, nodes, seen, seenAt, wellSince, hasNewTarget: hasNewTarget || undefined };
+  const common = {
+    kind,
+    name,
+    lastingName,
+    witness,
+    trouble,
+    nodes,
+    seen,
+    seenAt,
+    wellSince,
+    hasNewTarget: hasNewTarget || undefined,
+  };
   if (!stands && failing.length === 0) return { ...common, failedFor };
-  if (!stands) return { ...common, failedFor: before.failedFor, failingSince: before.failingSince ?? now };
+  if (!stands)
+    return { ...common, failedFor: before.failedFor, failingSince: before.failingSince ?? now };
 
   const culprits = failing.map(({ node }) => node);
   const accused = followAccused(context, { ...before, hasNewTarget }, culprits, facts.isExposed);
   const { unattendedSince = now, notified, goneSince = now } = before;
   // Any host that has been updated since may have the fix.
-  const isSameUpdate = before.accused === undefined || (before.accused.until === accused.until && before.accused.isLeft === accused.isLeft);
+  const isSameUpdate =
+    before.accused === undefined ||
+    (before.accused.until === accused.until && before.accused.isLeft === accused.isLeft);
   const trials = isSameUpdate ? before.trials : undefined;
-  const unattended = isBeingFixed(context, common, evidence, facts.roles) ? {} : { unattendedSince, trials, notified };
+  const unattended = isBeingFixed(context, common, evidence, facts.roles)
+    ? {}
+    : { unattendedSince, trials, notified };
   const isOld = ({ spec }: Pod): boolean => facts.witnesses.isOld(spec?.nodeName ?? '');
-  const onOtherNodes = evidence.all.filter((pod) => pod.spec?.nodeName !== undefined && !isOld(pod));
+  const onOtherNodes = evidence.all.filter(
+    (pod) => pod.spec?.nodeName !== undefined && !isOld(pod),
+  );
   const failingPods = failing.map(({ pod }) => pod);
   return {
     ...common,
@@ -197,18 +306,35 @@ function followFailure(context: StartContext, before: FailedWorkload, evidence: 
 }
 
 /** A pod that restarts where the workload failed has proved nothing. One that still fails counts, although an outage may excuse it now. */
-function seemsWell(workload: FailedWorkload, { sightings, pods }: Evidence, { updated }: Facts): boolean {
+function seemsWell(
+  workload: FailedWorkload,
+  { sightings, pods }: Evidence,
+  { updated }: Facts,
+): boolean {
   const stillFails = (pod: Pod): boolean =>
-    !isReady(pod) && hasFailed(workload, pod) && updated.some(({ name }) => name === pod.spec?.nodeName);
-  const isSeen = sightings.some((each) => isFailing(each) || workload.nodes.includes(each.node.name));
+    !isReady(pod) &&
+    hasFailed(workload, pod) &&
+    updated.some(({ name }) => name === pod.spec?.nodeName);
+  const isSeen = sightings.some(
+    (each) => isFailing(each) || workload.nodes.includes(each.node.name),
+  );
   return pods.some(isReady) && !isSeen && !pods.some(stillFails);
 }
 
 /** Whether a node is taking a fix, or the workload is starting on one that has a new target. */
-function isBeingFixed(context: StartContext, { hasNewTarget, nodes }: FailedWorkload, { pods }: Evidence, { retried }: Roles): boolean {
+function isBeingFixed(
+  context: StartContext,
+  { hasNewTarget, nodes }: FailedWorkload,
+  { pods }: Evidence,
+  { retried }: Roles,
+): boolean {
   const { nodeNamed, time } = context;
-  const isUpdating = (each: RolloutNode | undefined): boolean => each?.state === 'updating' && each.name !== retried;
+  const isUpdating = (each: RolloutNode | undefined): boolean =>
+    each?.state === 'updating' && each.name !== retried;
   if (hasNewTarget !== true) return nodes.map(nodeNamed).some(isUpdating);
   const symptoms = pods.map((pod) => symptomOf(pod, time, undefined));
-  return context.nodes.some(isUpdating) || symptoms.some((each) => each === undefined || !isFailing(each));
+  return (
+    context.nodes.some(isUpdating) ||
+    symptoms.some((each) => each === undefined || !isFailing(each))
+  );
 }

@@ -25,7 +25,9 @@ const keyOf = ({ node = '', subject = '' }: Sign): string => `${node} ${subject}
 
 function signsIn({ node, pod, subjects = [] }: Finding): readonly Sign[] {
   if (pod !== undefined) return [{ node: node.name, subject: namedWorkloadOf(pod).name }];
-  return subjects.length === 0 ? [{ node: node.name }] : subjects.map((subject) => ({ node: node.name, subject }));
+  return subjects.length === 0
+    ? [{ node: node.name }]
+    : subjects.map((subject) => ({ node: node.name, subject }));
 }
 
 interface Facts {
@@ -36,33 +38,62 @@ interface Facts {
 }
 
 /** The canaries that have failed a check for five minutes. */
-function failingChecks({ time }: StartContext, { checks = [], tracked = [] }: RolloutProgress): readonly Sign[] {
-  const isUnhealthy = (node: string | undefined): boolean => tracked.some(({ name, state }) => name === node && state === 'unhealthy');
-  const hasLasted = (since: string | undefined): boolean => time - (timeOf(since) ?? time) >= startupAllowance;
+function failingChecks(
+  { time }: StartContext,
+  { checks = [], tracked = [] }: RolloutProgress,
+): readonly Sign[] {
+  const isUnhealthy = (node: string | undefined): boolean =>
+    tracked.some(({ name, state }) => name === node && state === 'unhealthy');
+  const hasLasted = (since: string | undefined): boolean =>
+    time - (timeOf(since) ?? time) >= startupAllowance;
   const failing = checks.filter(({ when, isOk }) => when === 'after' && isOk === false);
-  return failing.filter(({ node, since }) => isUnhealthy(node) && hasLasted(since)).map(({ node }) => ({ node }));
+  return failing
+    .filter(({ node, since }) => isUnhealthy(node) && hasLasted(since))
+    .map(({ node }) => ({ node }));
 }
 
 /** No pod has cleared the version for which a verdict lapses. So it begins with a canary, and so does each rollout under the warning. */
-function lapses({ isNewRollout }: StartContext, before: readonly FailedWorkload[], after: readonly FailedWorkload[]): readonly Sign[] {
+function lapses(
+  { isNewRollout }: StartContext,
+  before: readonly FailedWorkload[],
+  after: readonly FailedWorkload[],
+): readonly Sign[] {
   const known = isNewRollout === true ? [] : before.map(({ lapsedAt }) => lapsedAt);
-  return after.filter((each) => hasLapsed(each) && !known.includes(each.lapsedAt)).map(({ name }) => ({ subject: name }));
+  return after
+    .filter((each) => hasLapsed(each) && !known.includes(each.lapsedAt))
+    .map(({ name }) => ({ subject: name }));
 }
 
 /** The harm that the pool's target shows at the moment. */
-export function signsOfHarm(context: StartContext, progress: RolloutProgress, facts: Facts): readonly Sign[] {
+export function signsOfHarm(
+  context: StartContext,
+  progress: RolloutProgress,
+  facts: Facts,
+): readonly Sign[] {
   const { rules, nodeNamed, time } = context;
   const { canaries, tracked = [], failedWorkloads = [], ill } = progress;
   const isStarting = (each: RolloutNode): boolean =>
-    isJustBack(each, time) && tracked.some(({ name, state }) => name === each.name && (state === 'updating' || state === 'worse'));
-  const isCompared = ({ name }: RolloutNode): boolean => rules.isCompared || canaries.includes(name);
+    isJustBack(each, time) &&
+    tracked.some(
+      ({ name, state }) => name === each.name && (state === 'updating' || state === 'worse'),
+    );
+  const isCompared = ({ name }: RolloutNode): boolean =>
+    rules.isCompared || canaries.includes(name);
   // A node with a baseline is ill only after five minutes, which is time enough to boot the old kernel.
-  const down = facts.updated.filter((each) => isNodeDown(context, each) && isCompared(each) && !isStarting(each));
+  const down = facts.updated.filter(
+    (each) => isNodeDown(context, each) && isCompared(each) && !isStarting(each),
+  );
   // A failure that ended while no controller was running may have lasted until now.
-  const lasting = failedWorkloads.filter((each) => each.failingSince !== undefined && failureTime(each, time) >= startupAllowance);
-  const ofThisTarget = [...facts.verdicts, ...lasting].filter(({ hasNewTarget }) => hasNewTarget !== true);
+  const lasting = failedWorkloads.filter(
+    (each) => each.failingSince !== undefined && failureTime(each, time) >= startupAllowance,
+  );
+  const ofThisTarget = [...facts.verdicts, ...lasting].filter(
+    ({ hasNewTarget }) => hasNewTarget !== true,
+  );
   const signs = [
-    ...facts.findings.filter(({ node, stage }) => stage === 'failed' && node.state !== 'waiting').flatMap(signsIn),
+    ...facts.findings
+      .filter(({ node, stage }) => stage === 'failed' && node.state !== 'waiting')
+      .flatMap(signsIn),
     ...down.map(({ name }) => ({ node: name })),
     ...failingChecks(context, progress),
     ...lapses(context, failedWorkloads, facts.failedWorkloads),
@@ -81,7 +112,11 @@ function updateTimeOf({ nodeNamed }: StartContext, name = ''): number {
 }
 
 /** A host's clock may be ahead, and harm must not look older than the updates of its nodes. */
-function afterUpdates(context: StartContext, seenAt: string, nodes: readonly (string | undefined)[]): string {
+function afterUpdates(
+  context: StartContext,
+  seenAt: string,
+  nodes: readonly (string | undefined)[],
+): string {
   const latest = Math.max(...nodes.map((name) => updateTimeOf(context, name)));
   return latest > Date.parse(seenAt) ? timestamp(latest) : seenAt;
 }
@@ -90,11 +125,20 @@ function afterUpdates(context: StartContext, seenAt: string, nodes: readonly (st
  * A failure of a few minutes costs no canary. But a quick downgrade may have ended it, so the time that follows must not clear the version
  * for the nodes that still wait.
  */
-function briefFailures(context: StartContext, workloads: readonly FailedWorkload[]): readonly Harm[] {
-  const brief = workloads.filter(({ failedFor = 0, hasNewTarget }) => failedFor >= minute && hasNewTarget !== true);
+function briefFailures(
+  context: StartContext,
+  workloads: readonly FailedWorkload[],
+): readonly Harm[] {
+  const brief = workloads.filter(
+    ({ failedFor = 0, hasNewTarget }) => failedFor >= minute && hasNewTarget !== true,
+  );
   const isOpen = brief.length > 0 && context.nodes.some(({ state }) => state === 'waiting');
   if (!isOpen) return [];
-  return brief.map(({ name, seenAt, nodes }) => ({ subject: name, seenAt: afterUpdates(context, seenAt, nodes), isAnswered: true }));
+  return brief.map(({ name, seenAt, nodes }) => ({
+    subject: name,
+    seenAt: afterUpdates(context, seenAt, nodes),
+    isAnswered: true,
+  }));
 }
 
 /** Adds what shows now to the stored harm, and takes out what has been explained. */
@@ -105,19 +149,28 @@ export function followHarms(
   witnesses: Witnesses,
 ): RolloutProgress['harms'] {
   const { rules, now } = context;
-  const cleared = failedWorkloads.filter((each) => isAllowed(context, each) || isExplainedByOldNodes(witnesses, each));
+  const cleared = failedWorkloads.filter(
+    (each) => isAllowed(context, each) || isExplainedByOldNodes(witnesses, each),
+  );
   const isExplained = ({ subject }: Sign): boolean =>
-    subject !== undefined && (rules.mayChange(subject) || cleared.some(({ name }) => name === subject));
+    subject !== undefined &&
+    (rules.mayChange(subject) || cleared.some(({ name }) => name === subject));
   const isOfAccepted = ({ node }: Sign): boolean => node !== undefined && isAccepted(context, node);
-  const isOfLastUpdate = ({ node, seenAt }: Harm): boolean => updateTimeOf(context, node) <= Date.parse(seenAt);
-  const dated = (sign: Sign): Harm => ({ ...sign, seenAt: afterUpdates(context, now, [sign.node]) });
+  const isOfLastUpdate = ({ node, seenAt }: Harm): boolean =>
+    updateTimeOf(context, node) <= Date.parse(seenAt);
+  const dated = (sign: Sign): Harm => ({
+    ...sign,
+    seenAt: afterUpdates(context, now, [sign.node]),
+  });
   const open = unanswered(harms);
   if (open.some(isAboutAll)) return harms;
   const known = new Set(open.filter(isOfLastUpdate).map(keyOf));
   const added = signs.filter((sign) => !known.has(keyOf(sign)) && !isOfAccepted(sign)).map(dated);
   // Accepting a node spares the new canary. But that can be undone, and the node must not vouch then.
   const stored = harms.map((harm) => (isOfAccepted(harm) ? { ...harm, isAnswered: true } : harm));
-  const unexplained = [...stored, ...briefFailures(context, failedWorkloads), ...added].filter((each) => !isExplained(each));
+  const unexplained = [...stored, ...briefFailures(context, failedWorkloads), ...added].filter(
+    (each) => !isExplained(each),
+  );
   const latest = new Map(unexplained.map((each) => [keyOf(each), each]));
   const all = [...latest.values()].sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
   if (all.length === 0) return undefined;
@@ -129,9 +182,14 @@ export function followHarms(
  * A new target is another version, and has its own canary. But a standing pool's next round may bring the same version, and a downgraded
  * host may not ask for a new target.
  */
-export function harmsInNewRollout(context: StartContext, { harms }: RolloutProgress): RolloutProgress['harms'] {
+export function harmsInNewRollout(
+  context: StartContext,
+  { harms }: RolloutProgress,
+): RolloutProgress['harms'] {
   const { isNewRollout, isNewRound, isStanding, time } = context;
-  const recent = harms?.filter(({ isAnswered, seenAt }) => isAnswered !== true || time - Date.parse(seenAt) < day);
+  const recent = harms?.filter(
+    ({ isAnswered, seenAt }) => isAnswered !== true || time - Date.parse(seenAt) < day,
+  );
   if (isNewRollout !== true || isNewRound === true) return recent;
   return isStanding === true ? answered(recent) : undefined;
 }

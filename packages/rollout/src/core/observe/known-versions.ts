@@ -15,11 +15,18 @@ import type { KnownVersions } from './witnesses.js';
 export function isRecent(context: StartContext, each: RolloutNode): boolean {
   const { progress, memory, isNewRollout } = context;
   const isRolling = progress !== undefined && isNewRollout !== true;
-  return (isRolling && each.isOfThisRollout === true) || isOfLastDay(context, progress ?? memory, successTime(each.marks));
+  return (
+    (isRolling && each.isOfThisRollout === true) ||
+    isOfLastDay(context, progress ?? memory, successTime(each.marks))
+  );
 }
 
 /** Whether an update lies in the last 24 hours. While a verdict stands, no update grows old. */
-export function isOfLastDay(context: StartContext, memory: PoolMemory | undefined, updatedAt: number | undefined): boolean {
+export function isOfLastDay(
+  context: StartContext,
+  memory: PoolMemory | undefined,
+  updatedAt: number | undefined,
+): boolean {
   if (updatedAt === undefined) return false;
   const [oldest] = verdictsAmong(context, memory?.failedWorkloads);
   return (oldest === undefined ? context.time : Date.parse(oldest.seenAt)) - updatedAt < day;
@@ -29,7 +36,11 @@ export const isNodeDown = ({ heartbeats }: StartContext, { name, node }: Rollout
   !isReady(node) || isDead(heartbeats, name);
 
 /** Whether the node went down more than 24 hours after its update. The controller may see that much later. */
-export function wentDownLate(context: StartContext, memory: PoolMemory, each: RolloutNode): boolean {
+export function wentDownLate(
+  context: StartContext,
+  memory: PoolMemory,
+  each: RolloutNode,
+): boolean {
   const updatedAt = isNodeDown(context, each) ? successTime(each.marks) : undefined;
   if (updatedAt === undefined || isOfLastDay(context, memory, updatedAt)) return false;
   return wasUpForADay(each.node, updatedAt) ?? true;
@@ -37,18 +48,28 @@ export function wentDownLate(context: StartContext, memory: PoolMemory, each: Ro
 
 /** Whether a node that is not ready had lasted for 24 hours after its update. Undefined if the Node does not show when it went down. */
 export function wasUpForADay(node: Node, updatedAt: number | undefined): boolean | undefined {
-  const downAt = isReady(node) ? undefined : timeOf(findCondition(node, 'Ready')?.lastTransitionTime);
+  const downAt = isReady(node)
+    ? undefined
+    : timeOf(findCondition(node, 'Ready')?.lastTransitionTime);
   return downAt === undefined || updatedAt === undefined ? undefined : downAt - updatedAt >= day;
 }
 
 const createdAt = ({ node }: RolloutNode): number => timeOf(node.metadata?.creationTimestamp) ?? 0;
 
-export function knownVersions(context: StartContext, progress: RolloutProgress, tracks: readonly Track[]): KnownVersions {
+export function knownVersions(
+  context: StartContext,
+  progress: RolloutProgress,
+  tracks: readonly Track[],
+): KnownVersions {
   const { members = context.nodes, isStanding = false, statedVersion } = context;
   const isExposed = exposedIn(progress);
-  const touched = new Set(tracks.filter(({ state }) => state !== 'updating').map(({ name }) => name));
+  const touched = new Set(
+    tracks.filter(({ state }) => state !== 'updating').map(({ name }) => name),
+  );
   const byName = lazy(() => new Map(members.map((each) => [each.name, each])));
-  const newKernels = lazy(() => new Set(members.filter((each) => each.isOfThisRollout === true).map(kernelOf)));
+  const newKernels = lazy(
+    () => new Set(members.filter((each) => each.isOfThisRollout === true).map(kernelOf)),
+  );
   const oldKernels = lazy(() => new Set(members.filter(awaitsVersion).map(kernelOf)));
   const needsNone = ({ state }: RolloutNode): boolean => state === 'done' || state === 'leaving';
   /** The creation of the oldest node that has needed the update. A node that is no younger cannot have joined with it. */
@@ -61,14 +82,19 @@ export function knownVersions(context: StartContext, progress: RolloutProgress, 
   /** Where no version is stated, a host that says it is up to date may only not have asked yet. */
   function hasYetToAsk(each: RolloutNode): boolean {
     if (!isStanding || statedVersion !== undefined || isRecent(context, each)) return false;
-    const mayHaveJoinedWithIt = successTime(each.marks) === undefined && createdAt(each) > beforeVersion();
+    const mayHaveJoinedWithIt =
+      successTime(each.marks) === undefined && createdAt(each) > beforeVersion();
     const kernel = kernelOf(each);
-    const showsNewKernel = kernel !== undefined && newKernels().has(kernel) && !oldKernels().has(kernel);
+    const showsNewKernel =
+      kernel !== undefined && newKernels().has(kernel) && !oldKernels().has(kernel);
     return !mayHaveJoinedWithIt && !showsNewKernel;
   }
 
   const isUnsuspected = ({ name, node }: RolloutNode): boolean =>
-    isReady(node) && !touched.has(name) && own(progress.ill, name) === undefined && !isExposed(name);
+    isReady(node) &&
+    !touched.has(name) &&
+    own(progress.ill, name) === undefined &&
+    !isExposed(name);
 
   function isOld(name: string): boolean {
     const each = byName().get(name);
@@ -80,13 +106,19 @@ export function knownVersions(context: StartContext, progress: RolloutProgress, 
   const isUnknown = (each: RolloutNode): boolean =>
     each.state === 'done' && isUnsuspected(each) && !isRecent(context, each) && !hasYetToAsk(each);
 
-  const hasNewVersion = lazy(() => members.some((each) => each.state === 'done' && each.isOnRequest !== true && isRecent(context, each)));
+  const hasNewVersion = lazy(() =>
+    members.some(
+      (each) => each.state === 'done' && each.isOnRequest !== true && isRecent(context, each),
+    ),
+  );
   const mayLackVersion = (each: RolloutNode): boolean =>
-    isUnknown(each) || (each.isOnRequest === true && each.isOfThisRollout !== true && hasNewVersion());
+    isUnknown(each) ||
+    (each.isOnRequest === true && each.isOfThisRollout !== true && hasNewVersion());
 
   return {
     isOld,
-    isNew: (each) => each.state === 'done' && !isOld(each.name) && !(isStanding && mayLackVersion(each)),
+    isNew: (each) =>
+      each.state === 'done' && !isOld(each.name) && !(isStanding && mayLackVersion(each)),
     mayBeNew: (each) => isUnknown(each) && newKernels().has(kernelOf(each)),
   };
 }

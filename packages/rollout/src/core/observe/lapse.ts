@@ -13,7 +13,8 @@ import { witnessKey } from './witnesses.js';
 export const week = 7 * day;
 
 /** From when the verdict holds back no later version, in milliseconds. */
-export const lapsesAt = ({ goneSince }: FailedWorkload): number => (timeOf(goneSince) ?? Infinity) + week;
+export const lapsesAt = ({ goneSince }: FailedWorkload): number =>
+  (timeOf(goneSince) ?? Infinity) + week;
 
 /** Whether the workload has no pod, or half of its pods on old nodes fail. The release that has failed counts, as long as it is there. */
 export function cannotClearVersion(
@@ -28,7 +29,9 @@ export function cannotClearVersion(
   if (compared.length === 0) return pods.length === 0;
   // Some pods that are not ready may be standbys, but not all.
   const isNoneReady = compared.every((pod) => isTroubled(pod, 'unready', time));
-  return isNoneReady || 2 * countOf(compared, (pod) => isTroubled(pod, trouble, time)) >= compared.length;
+  return (
+    isNoneReady || 2 * countOf(compared, (pod) => isTroubled(pod, trouble, time)) >= compared.length
+  );
 }
 
 /** Turns a verdict into a warning. */
@@ -42,7 +45,14 @@ export const lapsed = (verdict: FailedWorkload, now: string): FailedWorkload => 
 });
 
 /** The warning lasts for a week, and until the later version has had its canary and its rollout. */
-export function isWarningOver({ time, progress, nodes }: StartContext, workload: FailedWorkload, harms: readonly Harm[]): boolean {
+export function isWarningOver(
+  { time, progress, nodes }: StartContext,
+  workload: FailedWorkload,
+  harms: readonly Harm[],
+): boolean {
   if (time < (timeOf(workload.lapsedAt) ?? Infinity) + week || progress !== undefined) return false;
-  return nodes.every(({ state }) => state === 'done') && !unanswered(harms).some(({ subject }) => subject === workload.name);
+  return (
+    nodes.every(({ state }) => state === 'done') &&
+    !unanswered(harms).some(({ subject }) => subject === workload.name)
+  );
 }

@@ -14,18 +14,26 @@ type Version = string | undefined;
 
 function including(known: readonly string[], versions: readonly Version[]): readonly string[] {
   const added = versions.flatMap((each) => (each ? shortHash(each) : []));
-  return [...new Set([...known, ...added.sort().slice(0, maximumVersions)])].slice(-maximumVersions);
+  return [...new Set([...known, ...added.sort().slice(0, maximumVersions)])].slice(
+    -maximumVersions,
+  );
 }
 
-const isAmong = (known: readonly string[], version: Version): boolean => version !== undefined && known.includes(shortHash(version));
+const isAmong = (known: readonly string[], version: Version): boolean =>
+  version !== undefined && known.includes(shortHash(version));
 
-function targetOf({ isStanding, statedVersion, isTargetKnown }: StartContext, { target, state, node }: RolloutNode): Version {
+function targetOf(
+  { isStanding, statedVersion, isTargetKnown }: StartContext,
+  { target, state, node }: RolloutNode,
+): Version {
   // The target of such a pool's nodes changes with each round, and with each edit of a command.
   if (isStanding === true) return statedVersion;
   if (isTargetKnown !== false) return target;
   // A conductor learns what the Shoot asks for only from the nodes that have it.
   const { kernelVersion, osImage, kubeletVersion } = node.status?.nodeInfo ?? {};
-  return state === 'done' && kernelVersion ? [kernelVersion, osImage, kubeletVersion].join() : undefined;
+  return state === 'done' && kernelVersion
+    ? [kernelVersion, osImage, kubeletVersion].join()
+    : undefined;
 }
 
 /** When the node's last update began, which is not by the host's clock. 0 unless it has succeeded, and its host had asked for it. */
@@ -34,25 +42,38 @@ function lastUpdateOf({ marks }: RolloutNode): number {
   return lastUpdateTimes(marks)?.begun ?? 0;
 }
 
-const latestUpdateOf = (nodes: readonly RolloutNode[]): number => nodes.reduce((latest, each) => Math.max(latest, lastUpdateOf(each)), 0);
+const latestUpdateOf = (nodes: readonly RolloutNode[]): number =>
+  nodes.reduce((latest, each) => Math.max(latest, lastUpdateOf(each)), 0);
 
 /** A pod can fail on a node whose update is not over yet. */
 const latestClaimOf = (nodes: readonly RolloutNode[]): number =>
-  nodes.reduce((latest, each) => Math.max(latest, timeOf(each.marks.claim?.since) ?? lastUpdateOf(each)), 0);
+  nodes.reduce(
+    (latest, each) => Math.max(latest, timeOf(each.marks.claim?.since) ?? lastUpdateOf(each)),
+    0,
+  );
 
 /** A Node that has stopped reporting its kernel may still have the accused one. */
 const hasOtherKernel = ({ kernels }: Accused, each: RolloutNode): boolean =>
   kernels.length === 0 || (Boolean(kernelOf(each)) && !isAmong(kernels, kernelOf(each)));
 
 export const mayHaveAccusedKernel = ({ accused }: FailedWorkload, each: RolloutNode): boolean =>
-  accused !== undefined && (accused.kernels.length === 0 || isAmong(accused.kernels, kernelOf(each)));
+  accused !== undefined &&
+  (accused.kernels.length === 0 || isAmong(accused.kernels, kernelOf(each)));
 
 /** @param culprits nodes that have a version on which the workload has failed */
-function accuse(context: StartContext, { accused, hasNewTarget }: FailedWorkload, culprits: readonly RolloutNode[]): Accused {
-  const asked = hasNewTarget === true ? [] : culprits.filter(({ state }) => state !== 'waiting').map((each) => targetOf(context, each));
+function accuse(
+  context: StartContext,
+  { accused, hasNewTarget }: FailedWorkload,
+  culprits: readonly RolloutNode[],
+): Accused {
+  const asked =
+    hasNewTarget === true
+      ? []
+      : culprits.filter(({ state }) => state !== 'waiting').map((each) => targetOf(context, each));
   const targets = including(accused?.targets ?? [], asked);
   const kernels = including(accused?.kernels ?? [], culprits.map(kernelOf));
-  if (accused !== undefined && latestClaimOf(culprits) <= accused.until) return { ...accused, targets, kernels };
+  if (accused !== undefined && latestClaimOf(culprits) <= accused.until)
+    return { ...accused, targets, kernels };
   return { targets, kernels, until: latestClaimOf(context.nodes) };
 }
 
@@ -70,22 +91,40 @@ export function followAccused(
 ): Accused {
   const exposed = context.nodes.filter(({ name }) => wasExposed(name));
   // Earlier releases stored no versions with a verdict.
-  const accused = accuse(context, workload, workload.accused === undefined && failing.length === 0 ? exposed : failing);
+  const accused = accuse(
+    context,
+    workload,
+    workload.accused === undefined && failing.length === 0 ? exposed : failing,
+  );
   const updated = context.nodes.filter((each) => each.isOfThisRollout === true);
   const lastAccused = latestUpdateOf(updated.filter((each) => !hasOtherKernel(accused, each)));
   // Each host has its own version waiting, so an accused one can come back. That update stays open, since its kubelet may report late.
-  if (accused.isLeft === true) return lastAccused > accused.until ? { ...accused, until: lastAccused - 1, isLeft: undefined } : accused;
+  if (accused.isLeft === true)
+    return lastAccused > accused.until
+      ? { ...accused, until: lastAccused - 1, isLeft: undefined }
+      : accused;
 
   // A node that gets the version only now has not been updated again.
-  const until = Math.max(accused.until, latestUpdateOf(context.nodes.filter(({ name }) => !wasExposed(name))));
+  const until = Math.max(
+    accused.until,
+    latestUpdateOf(context.nodes.filter(({ name }) => !wasExposed(name))),
+  );
   const last = Math.max(until, lastAccused);
-  return latestUpdateOf(updated) > last ? { ...accused, until: last, isLeft: true } : { ...accused, until };
+  return latestUpdateOf(updated) > last
+    ? { ...accused, until: last, isLeft: true }
+    : { ...accused, until };
 }
 
 /** Whether the pool's updates now bring a version that the verdict is not about. */
-export function hasLaterVersion(context: StartContext, { accused, hasNewTarget }: FailedWorkload): boolean {
+export function hasLaterVersion(
+  context: StartContext,
+  { accused, hasNewTarget }: FailedWorkload,
+): boolean {
   const { nodes, isStanding, statedVersion } = context;
   if (accused === undefined) return false;
   if (isStanding === true && statedVersion === undefined) return accused.isLeft === true;
-  return hasNewTarget === true && !nodes.some((each) => isAmong(accused.targets, targetOf(context, each)));
+  return (
+    hasNewTarget === true &&
+    !nodes.some((each) => isAmong(accused.targets, targetOf(context, each)))
+  );
 }

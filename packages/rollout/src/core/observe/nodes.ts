@@ -10,26 +10,37 @@ import { minute, timestamp } from '../../objects/time.js';
 import type { NodeFacts, RolloutNode, UpdateState } from '../node.js';
 import type { Pool, Removal } from '../types.js';
 
-export const hasSlot = ({ slots }: Pick<Pool, 'slots'>, { name }: NodeFacts): boolean => slots.has(name);
+export const hasSlot = ({ slots }: Pick<Pool, 'slots'>, { name }: NodeFacts): boolean =>
+  slots.has(name);
 
 /** Without a target, a pause would leave the node waiting with its slot. */
 export const needsSlot = (pool: Pool, each: RolloutNode): boolean =>
-  each.target !== undefined && !each.isUpdated && !each.isGoing && !each.isLeaving && !hasSlot(pool, each);
+  each.target !== undefined &&
+  !each.isUpdated &&
+  !each.isGoing &&
+  !each.isLeaving &&
+  !hasSlot(pool, each);
 
 /** Whether no update is at work on the node. A drain after an attempt is that of a retry. */
-const isUntouched = ({ phase, marks: found }: NodeState): boolean => (phase === 'Draining' ? !isRunOver(found) : !holdsSlot(phase));
+const isUntouched = ({ phase, marks: found }: NodeState): boolean =>
+  phase === 'Draining' ? !isRunOver(found) : !holdsSlot(phase);
 
 /** A node that leaves was removed on purpose only if it is the tracked one, is ready, and no update is at work on it. */
 export const removalOfLeaving = (node: Node, state: NodeState, uid: string): Removal =>
-  (node.metadata?.uid ?? '') === uid && isReady(node) && isUntouched(state) ? 'intended' : 'unexplained';
+  (node.metadata?.uid ?? '') === uid && isReady(node) && isUntouched(state)
+    ? 'intended'
+    : 'unexplained';
 
 /** Whether the node is compared with a baseline after its uncordon. */
 export const isCompared = ({ record }: Pick<Pool, 'record'>, { name }: NodeFacts): boolean =>
-  record?.progress?.baselines?.[record.progress.tracked?.find((track) => track.name === name)?.baseline ?? -1]?.node !== undefined;
+  record?.progress?.baselines?.[
+    record.progress.tracked?.find((track) => track.name === name)?.baseline ?? -1
+  ]?.node !== undefined;
 
 /** Whether an updated node may be uncordoned. Only the comparison can tell whether a problem is new. */
 export const isFitForRelease = (pool: Pick<Pool, 'record'>, each: NodeFacts): boolean =>
-  isHealthyNode(each.node, each.settings.problemConditions) || (each.isReady && isCompared(pool, each));
+  isHealthyNode(each.node, each.settings.problemConditions) ||
+  (each.isReady && isCompared(pool, each));
 
 export const isTracked = ({ record }: Pick<Pool, 'record'>, { name }: NodeFacts): boolean =>
   record?.progress?.tracked?.some((track) => track.name === name) === true;
@@ -55,21 +66,33 @@ function updateStateOf(pool: Pick<Pool, 'slots' | 'record'>, each: NodeFacts): U
   if (phase === 'Failed') return { state: 'failed' };
   // A node that has registered again does not inherit the slot of its namesake.
   if (pool.slots.get(name)?.uid === (node.metadata?.uid ?? ''))
-    return { state: 'updating', isUntouched: isUntouched(each), isReturning: phase === 'Succeeded' && !isFitForRelease(pool, each) };
+    return {
+      state: 'updating',
+      isUntouched: isUntouched(each),
+      isReturning: phase === 'Succeeded' && !isFitForRelease(pool, each),
+    };
   if (!each.isUpdated) return { state: each.isLeaving ? 'leaving' : 'waiting' };
   // It was given back, and has the version by other means. The record must see it wait, or it would count as a canary or as a success.
   const isGivenBack =
-    phase === 'Candidate' && pool.record?.progress?.tracked?.some((track) => track.name === name && track.state === 'updating');
+    phase === 'Candidate' &&
+    pool.record?.progress?.tracked?.some(
+      (track) => track.name === name && track.state === 'updating',
+    );
   if (isGivenBack === true) return { state: 'waiting' };
   const isRunning = pool.record?.progress?.running.some((entry) => entry.name === name) === true;
-  if (isRunning && startingTaint(node) !== undefined) return { state: 'updating', isReturning: true };
+  if (isRunning && startingTaint(node) !== undefined)
+    return { state: 'updating', isReturning: true };
   const times = isRunning ? lastUpdateTimes(found) : undefined;
-  const isEndKnown = times !== undefined && times.ended > times.begun && times.ended < Date.UTC(9999, 0);
+  const isEndKnown =
+    times !== undefined && times.ended > times.begun && times.ended < Date.UTC(9999, 0);
   const endedAt = isEndKnown ? timestamp(times.ended + returnAllowance) : undefined;
-  const isOfThisRollout = each.wasOnlyDrained !== true && found.lastUpdate?.startsWith(`${each.target}@`);
+  const isOfThisRollout =
+    each.wasOnlyDrained !== true && found.lastUpdate?.startsWith(`${each.target}@`);
   return { state: 'done', hasSuccess: true, isOfThisRollout, endedAt };
 }
 
 /** Completes the facts that a driver has just read. It takes the object over. */
-export const withUpdateState = <F extends NodeFacts>(pool: Pick<Pool, 'slots' | 'record'>, facts: F): F & UpdateState =>
-  Object.assign(facts, updateStateOf(pool, facts));
+export const withUpdateState = <F extends NodeFacts>(
+  pool: Pick<Pool, 'slots' | 'record'>,
+  facts: F,
+): F & UpdateState => Object.assign(facts, updateStateOf(pool, facts));

@@ -32,11 +32,15 @@ export const isOfDaemonSet = (pod: Pod): boolean => controllerOf(pod)?.kind === 
 /** A name that a pod's replacement has too, as `namespace/name`: that of its controller, unless the pod's own name comes back. */
 export function lastingNameOf(pod: Pod): string {
   const { kind, name } = controllerOf(pod) ?? {};
-  return name === undefined || kind === 'StatefulSet' || kind === 'Node' ? podName(pod) : `${pod.metadata?.namespace ?? ''}/${name}`;
+  return name === undefined || kind === 'StatefulSet' || kind === 'Node'
+    ? podName(pod)
+    : `${pod.metadata?.namespace ?? ''}/${name}`;
 }
 
 export const isActive = ({ metadata, status }: Pod): boolean =>
-  metadata?.deletionTimestamp === undefined && status?.phase !== 'Succeeded' && status?.phase !== 'Failed';
+  metadata?.deletionTimestamp === undefined &&
+  status?.phase !== 'Succeeded' &&
+  status?.phase !== 'Failed';
 
 export const isServing = (pod: Pod): boolean => isActive(pod) && isReady(pod);
 
@@ -46,7 +50,8 @@ export const containersOf = ({ status }: Pod): readonly ContainerStatus[] => [
 ];
 
 /** A Job's pod may wait in a queue or never become ready, and still be fine. */
-export const shouldBeReady = (pod: Pod): boolean => isActive(pod) && controllerOf(pod)?.kind !== 'Job';
+export const shouldBeReady = (pod: Pod): boolean =>
+  isActive(pod) && controllerOf(pod)?.kind !== 'Job';
 
 /** Not ready, and not merely because containers have finished their work. */
 export function isUnready(pod: Pod): boolean {
@@ -56,11 +61,14 @@ export function isUnready(pod: Pod): boolean {
 }
 
 export const isCrashLooping = (pod: Pod): boolean =>
-  isActive(pod) && containersOf(pod).some((status) => isBackedOff(status) && !hasExitedCleanly(status));
+  isActive(pod) &&
+  containersOf(pod).some((status) => isBackedOff(status) && !hasExitedCleanly(status));
 
 export const crashedWithin = (pod: Pod, milliseconds: number, time: number): boolean =>
   containersOf(pod).some((status) => {
-    const crashedAt = wasEndedByReboot(status.lastState?.terminated) ? undefined : timeOf(lastCrashOf(status));
+    const crashedAt = wasEndedByReboot(status.lastState?.terminated)
+      ? undefined
+      : timeOf(lastCrashOf(status));
     return crashedAt !== undefined && Math.abs(time - crashedAt) < milliseconds;
   });
 
@@ -79,14 +87,24 @@ export interface Symptom {
 const usualWaits = ['ContainerCreating', 'PodInitializing', 'CrashLoopBackOff'];
 
 /** The kubelet's reasons for an image that it cannot get (pkg/kubelet/images/types.go). */
-const imageErrors = ['ErrImagePull', 'ImagePullBackOff', 'ErrImageNeverPull', 'ImageInspectError', 'InvalidImageName'];
+const imageErrors = [
+  'ErrImagePull',
+  'ImagePullBackOff',
+  'ErrImageNeverPull',
+  'ImageInspectError',
+  'InvalidImageName',
+];
 
-export const lacksImage = (pod: Pod): boolean => containersOf(pod).some(({ state }) => imageErrors.includes(state?.waiting?.reason ?? ''));
+export const lacksImage = (pod: Pod): boolean =>
+  containersOf(pod).some(({ state }) => imageErrors.includes(state?.waiting?.reason ?? ''));
 
 /** Why a container does not run, unless it is merely starting. */
 function errorOf({ state: { waiting, terminated } = {} }: ContainerStatus): string | undefined {
-  if (waiting?.reason !== undefined && !usualWaits.includes(waiting.reason)) return waiting.reason.slice(0, 60);
-  return terminated?.exitCode && !wasEndedByReboot(terminated) ? `exit code ${terminated.exitCode}` : undefined;
+  if (waiting?.reason !== undefined && !usualWaits.includes(waiting.reason))
+    return waiting.reason.slice(0, 60);
+  return terminated?.exitCode && !wasEndedByReboot(terminated)
+    ? `exit code ${terminated.exitCode}`
+    : undefined;
 }
 
 function textOf(pod: Pod, error: string | undefined): string {
@@ -99,25 +117,45 @@ export function symptomOf(pod: Pod, time: number, node: Node | undefined): Sympt
   if (isReady(pod) || !isActive(pod)) return undefined;
   const ready = findCondition(pod, 'Ready');
   const cannotRun = isCrashLooping(pod) || pod.status?.phase === 'Pending';
-  if (!cannotRun && (ready === undefined || !shouldBeReady(pod) || !isUnready(pod))) return undefined;
+  if (!cannotRun && (ready === undefined || !shouldBeReady(pod) || !isUnready(pod)))
+    return undefined;
   const error = containersOf(pod).map(errorOf).find(Boolean);
   const hasError = error !== undefined || isCrashLooping(pod);
   // The API server dates the creation. The other times are the host's, whose clock may be ahead.
   const created = timeOf(pod.metadata?.creationTimestamp);
-  const isLoading = !hasError && created !== undefined && time - created < loadingAllowance && staysBecause(pod) === undefined;
-  const changes = [ready, findCondition(node, 'Ready')].map((each) => timeOf(each?.lastTransitionTime) ?? 0);
-  const latest = Math.max(created ?? 0, ...changes.filter((each) => each < time + startupAllowance));
+  const isLoading =
+    !hasError &&
+    created !== undefined &&
+    time - created < loadingAllowance &&
+    staysBecause(pod) === undefined;
+  const changes = [ready, findCondition(node, 'Ready')].map(
+    (each) => timeOf(each?.lastTransitionTime) ?? 0,
+  );
+  const latest = Math.max(
+    created ?? 0,
+    ...changes.filter((each) => each < time + startupAllowance),
+  );
   const since = isLoading ? created : latest || (changes[0] ? 0 : time);
   const until = since + (isLoading ? loadingAllowance : startupAllowance);
-  const stage = time >= until ? 'failed' : hasError || time - since > startupAllowance ? 'slow' : 'starting';
-  return { kind: cannotRun || hasError ? 'fails' : 'unready', stage, hasError, text: textOf(pod, error), until };
+  const stage =
+    time >= until ? 'failed' : hasError || time - since > startupAllowance ? 'slow' : 'starting';
+  return {
+    kind: cannotRun || hasError ? 'fails' : 'unready',
+    stage,
+    hasError,
+    text: textOf(pod, error),
+    until,
+  };
 }
 
 /** Whether the pod has such trouble, and more than a start explains. A crash loop shows as ready between two crashes. */
 export function isTroubled(pod: Pod, trouble: Symptom['kind'], time: number): boolean {
   const found = symptomOf(pod, time, undefined);
   // A standby is never ready, and that is no sign of a version that crashes pods.
-  const hasTrouble = found !== undefined && found.stage !== 'starting' && (trouble === 'unready' || found.kind === 'fails');
+  const hasTrouble =
+    found !== undefined &&
+    found.stage !== 'starting' &&
+    (trouble === 'unready' || found.kind === 'fails');
   return hasTrouble || crashedWithin(pod, longestBackoff, time);
 }
 
@@ -135,22 +173,33 @@ export function nothingStarts(pods: readonly Pod[], workloads: number): boolean 
   return landed.every(isDown) && new Set(telling.map(familyOf)).size >= workloads;
 }
 
-export const problemOf = (pod: Pod): string => `pod ${podName(pod)} is ${isCrashLooping(pod) ? 'crash-looping' : 'not ready'}`;
+export const problemOf = (pod: Pod): string =>
+  `pod ${podName(pod)} is ${isCrashLooping(pod) ? 'crash-looping' : 'not ready'}`;
 
-const arrivalOf = ({ metadata, status }: Pod): number => Math.max(timeOf(metadata?.creationTimestamp) ?? 0, timeOf(status?.startTime) ?? 0);
+const arrivalOf = ({ metadata, status }: Pod): number =>
+  Math.max(timeOf(metadata?.creationTimestamp) ?? 0, timeOf(status?.startTime) ?? 0);
 
 const rejectedPods = (pods: readonly Pod[], startedAt: number): readonly Pod[] =>
-  pods.filter((pod) => isRejected(pod) && arrivalOf(pod) >= startedAt).sort((a, b) => arrivalOf(a) - arrivalOf(b));
+  pods
+    .filter((pod) => isRejected(pod) && arrivalOf(pod) >= startedAt)
+    .sort((a, b) => arrivalOf(a) - arrivalOf(b));
 
-const rejectionOf = (pod: Pod): string => `the kubelet rejected pod ${podName(pod)} (${pod.status?.reason ?? 'no reason'})`;
+const rejectionOf = (pod: Pod): string =>
+  `the kubelet rejected pod ${podName(pod)} (${pod.status?.reason ?? 'no reason'})`;
 
 /** Rejected pods stay for ever. They count while they are fresh, or while several are the last thing that the kubelet was given. */
-export function rejectionProblem(pods: readonly Pod[], startedAt: number, time: number): string | undefined {
+export function rejectionProblem(
+  pods: readonly Pod[],
+  startedAt: number,
+  time: number,
+): string | undefined {
   const rejected = rejectedPods(pods, startedAt);
   const last = rejected.at(-1);
   if (last === undefined) return undefined;
   const isAdmittedSince = (pod: Pod): boolean =>
-    isActive(pod) && isReady(pod) && (timeOf(pod.metadata?.creationTimestamp) ?? 0) > arrivalOf(last);
+    isActive(pod) &&
+    isReady(pod) &&
+    (timeOf(pod.metadata?.creationTimestamp) ?? 0) > arrivalOf(last);
   if (rejected.length >= lastingRejections && !pods.some(isAdmittedSince))
     return `${rejectionOf(last)} and ${rejected.length - 1} before it, which count until they are deleted or a newer pod runs there`;
   return time - arrivalOf(last) < startupAllowance ? rejectionOf(last) : undefined;
@@ -167,12 +216,23 @@ export interface Trouble {
  *
  * @param counts whether a crash of the pod is the version's fault
  */
-export function troublesOf(node: Node, pods: readonly Pod[], startedAt: number, counts: (pod: Pod) => boolean) {
+export function troublesOf(
+  node: Node,
+  pods: readonly Pod[],
+  startedAt: number,
+  counts: (pod: Pod) => boolean,
+) {
   const crashes = pods.filter(isActive).flatMap((pod) => {
-    const time = Math.max(0, ...containersOf(pod).map((status) => timeOf(lastCrashOf(status)) ?? 0));
+    const time = Math.max(
+      0,
+      ...containersOf(pod).map((status) => timeOf(lastCrashOf(status)) ?? 0),
+    );
     return time > 0 && counts(pod) ? { time, cause: `pod ${podName(pod)} crashed` } : [];
   });
-  const rejections = rejectedPods(pods, startedAt).map((pod) => ({ time: arrivalOf(pod), cause: rejectionOf(pod) }));
+  const rejections = rejectedPods(pods, startedAt).map((pod) => ({
+    time: arrivalOf(pod),
+    cause: rejectionOf(pod),
+  }));
   const outage: Trouble = {
     time: timeOf(findCondition(node, 'Ready')?.lastTransitionTime) ?? 0,
     cause: 'the node was not ready',

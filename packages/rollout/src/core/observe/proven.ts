@@ -31,12 +31,14 @@ interface Update {
 function recentUpdates(context: StartContext): readonly Update[] {
   const { members = [], isStanding = false } = context;
   const found = members.flatMap((node) => {
-    const endedAt = isStanding || node.isOfThisRollout === true ? successTime(node.marks) : undefined;
+    const endedAt =
+      isStanding || node.isOfThisRollout === true ? successTime(node.marks) : undefined;
     return endedAt !== undefined && isRecent(context, node) ? { node, endedAt } : [];
   });
   const lastByKernel = new Map<string | undefined, number>();
   for (const { node, endedAt } of found)
-    if (node.isOfThisRollout === true) lastByKernel.set(kernelOf(node), Math.max(endedAt, lastByKernel.get(kernelOf(node)) ?? 0));
+    if (node.isOfThisRollout === true)
+      lastByKernel.set(kernelOf(node), Math.max(endedAt, lastByKernel.get(kernelOf(node)) ?? 0));
   return found.map(({ node, endedAt }) => ({
     node,
     endedAt,
@@ -47,7 +49,8 @@ function recentUpdates(context: StartContext): readonly Update[] {
 /** The last time at which the pod is known to have been well. */
 function lastWell(pod: Pod, time: number): number | undefined {
   if (isReady(pod)) return crashedWithin(pod, longestBackoff, time) ? undefined : time;
-  if (containersOf(pod).some(({ restartCount = 0 }) => restartCount >= restartsOfLongLoop)) return undefined;
+  if (containersOf(pod).some(({ restartCount = 0 }) => restartCount >= restartsOfLongLoop))
+    return undefined;
   const unreadyAt = timeOf(findCondition(pod, 'Ready')?.lastTransitionTime);
   return unreadyAt === undefined ? undefined : Math.min(time, unreadyAt);
 }
@@ -57,7 +60,11 @@ function lastWell(pod: Pod, time: number): number | undefined {
  *
  * @param soaking these canaries prove nothing yet: a crash has to restart their soak, however long that has taken
  */
-export function provenWorkloads(context: StartContext, progress: RolloutProgress, soaking: readonly string[]): RolloutProgress['proven'] {
+export function provenWorkloads(
+  context: StartContext,
+  progress: RolloutProgress,
+  soaking: readonly string[],
+): RolloutProgress['proven'] {
   const { members = [], podsOn, rules, setAside, time } = context;
   const { proven = {}, failedWorkloads = [], harms = [], ill } = progress;
   if (members.length === 0) return progress.proven;
@@ -68,13 +75,23 @@ export function provenWorkloads(context: StartContext, progress: RolloutProgress
   const found = new Map(lasting.map(([key, covered]) => [key, coverOf.get(covered) ?? covered]));
   for (const { witness } of verdictsAmong(context, failedWorkloads)) found.delete(witness);
   // The record does not say where a workload has proved itself. If that was on another node, it is added again below.
-  for (const pod of unanswered(harms).flatMap(({ node }) => (node === undefined ? [] : podsOn(node)))) found.delete(witnessKey(pod));
+  for (const pod of unanswered(harms).flatMap(({ node }) =>
+    node === undefined ? [] : podsOn(node),
+  ))
+    found.delete(witnessKey(pod));
 
-  const failing = new Set(failedWorkloads.filter((each) => each.stands === true || each.failingSince).map(({ witness }) => witness));
+  const failing = new Set(
+    failedWorkloads
+      .filter((each) => each.stands === true || each.failingSince)
+      .map(({ witness }) => witness),
+  );
   const needed = provingTime(rules);
   // A node that is set aside is not watched, so its harm would not show.
   const vouches = (each: RolloutNode): boolean =>
-    !soaking.includes(each.name) && !setAside?.has(each.name) && own(ill, each.name) === undefined && !hasShownHarm(harms, each);
+    !soaking.includes(each.name) &&
+    !setAside?.has(each.name) &&
+    own(ill, each.name) === undefined &&
+    !hasShownHarm(harms, each);
   const hasNewVersion = updates.some(({ node }) => !wasUpdatedOnRequest(node.marks));
   for (const { node, endedAt, covers } of updates) {
     // A node that was updated on request may not have the version of the others.
@@ -84,10 +101,20 @@ export function provenWorkloads(context: StartContext, progress: RolloutProgress
     const harmed = harmsSince(harms, node).map(({ subject }) => subject);
     for (const pod of podsOn(node.name).filter(shouldBeReady)) {
       const key = witnessKey(pod);
-      if ((found.get(key) ?? 0) >= covers || failing.has(key) || harmed.includes(namedWorkloadOf(pod).name)) continue;
+      if (
+        (found.get(key) ?? 0) >= covers ||
+        failing.has(key) ||
+        harmed.includes(namedWorkloadOf(pod).name)
+      )
+        continue;
       const wellUntil = lastWell(pod, time);
       const landed = landedAt(pod);
-      if (wellUntil !== undefined && landed !== undefined && wellUntil - Math.max(landed, endedAt) >= needed) found.set(key, covers);
+      if (
+        wellUntil !== undefined &&
+        landed !== undefined &&
+        wellUntil - Math.max(landed, endedAt) >= needed
+      )
+        found.set(key, covers);
     }
   }
   const kept = [...found].sort(([a], [b]) => (a < b ? -1 : 1)).slice(0, maximumProven);

@@ -39,5 +39,9 @@ function relevantPart(node: Node): string {
 /** As in machine-controller-manager, the values of these labels do not matter. */
 const presenceCounts: readonly string[] = [marks.candidate, marks.selected];
 
-const marksOf = (texts: Readonly<Record<string, string>> | undefined): readonly (string | boolean | undefined)[] =>
-  Object.values(marks).map((mark) => (presenceCounts.includes(mark) ? texts?.[mark] !== undefined : texts?.[mark]));
+const marksOf = (
+  texts: Readonly<Record<string, string>> | undefined,
+): readonly (string | boolean | undefined)[] =>
+  Object.values(marks).map((mark) =>
+    presenceCounts.includes(mark) ? texts?.[mark] !== undefined : texts?.[mark],
+  );

@@ -16,26 +16,41 @@ export const shortestRun = minute;
  *
  * @param pods those that can show that the workload runs on the version
  */
-export function endOf(context: StartContext, workload: FailedWorkload, pods: readonly Pod[]): 'runs' | 'allowed' | 'lapses' | undefined {
+export function endOf(
+  context: StartContext,
+  workload: FailedWorkload,
+  pods: readonly Pod[],
+): 'runs' | 'allowed' | 'lapses' | undefined {
   if (runsOnVersion(context, workload, pods)) return 'runs';
   if (isAllowed(context, workload) || areNodesAccepted(context, workload)) return 'allowed';
   if (context.time >= lapsesAt(workload) && hasLaterVersion(context, workload)) return 'lapses';
   return undefined;
 }
 
-function runsOnVersion({ time }: StartContext, { wellSince }: FailedWorkload, pods: readonly Pod[]): boolean {
+function runsOnVersion(
+  { time }: StartContext,
+  { wellSince }: FailedWorkload,
+  pods: readonly Pod[],
+): boolean {
   // One that runs out of memory is ready for minutes between two crashes.
-  const hasRecovered = pods.some((pod) => isReady(pod) && !crashedWithin(pod, longestBackoff, time));
+  const hasRecovered = pods.some(
+    (pod) => isReady(pod) && !crashedWithin(pod, longestBackoff, time),
+  );
   return hasRecovered && time >= (timeOf(wellSince) ?? Infinity) + shortestRun;
 }
 
-export const isAccepted = ({ setAside }: Pick<StartContext, 'setAside'>, name: string): boolean => setAside?.get(name)?.as === 'accepted';
+export const isAccepted = ({ setAside }: Pick<StartContext, 'setAside'>, name: string): boolean =>
+  setAside?.get(name)?.as === 'accepted';
 
 /** Whether a person has accepted the workload's failure, or the policy lets it fail. */
 export function isAllowed(context: StartContext, workload: FailedWorkload): boolean {
   const { rules } = context;
   const mayChange = rules.mayChange(workload.name) || rules.mayChange(workload.lastingName);
-  return isAccepted(context, workload.name) || mayChange || !rules.countsWorkloadsIn(namespaceOf(workload));
+  return (
+    isAccepted(context, workload.name) ||
+    mayChange ||
+    !rules.countsWorkloadsIn(namespaceOf(workload))
+  );
 }
 
 const areNodesAccepted = (context: StartContext, { nodes }: FailedWorkload): boolean =>

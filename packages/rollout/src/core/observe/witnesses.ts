@@ -4,7 +4,16 @@ import type { Pod } from '@gardener-inplace/api';
 import { fnv32a } from '@gardener-inplace/api/helpers';
 import { staysBecause } from '../../drain/pods.js';
 import { successTime } from '../../node/history.js';
-import { controllerOf, countOf, groupBy, isReady, lazy, memoized, own, podName } from '../../objects/helpers.js';
+import {
+  controllerOf,
+  countOf,
+  groupBy,
+  isReady,
+  lazy,
+  memoized,
+  own,
+  podName,
+} from '../../objects/helpers.js';
 import { isRejected } from '../../objects/pod-status.js';
 import { day } from '../../objects/time.js';
 import { hasShownHarm, type RolloutNode } from '../node.js';
@@ -38,7 +47,8 @@ export interface Testimony extends Symptom {
 }
 
 /** What is held against a recently updated node. Only the stage `failed` is an illness. */
-export interface Finding extends Partial<Omit<Testimony, 'stage' | 'cause'>>, Pick<Testimony, 'stage' | 'cause'> {
+export interface Finding
+  extends Partial<Omit<Testimony, 'stage' | 'cause'>>, Pick<Testimony, 'stage' | 'cause'> {
   readonly node: RolloutNode;
   /** What has got worse, if it is not a pod. */
   readonly subjects?: readonly string[] | undefined;
@@ -78,21 +88,26 @@ export interface Witnesses extends KnownVersions {
 const maximumWorkloads = 1000;
 const maximumCharacters = 10_000;
 
-export const belongsToNode = (pod: Pod): boolean => ['daemon-set', 'mirror'].includes(staysBecause(pod) ?? '');
+export const belongsToNode = (pod: Pod): boolean =>
+  ['daemon-set', 'mirror'].includes(staysBecause(pod) ?? '');
 
-const revisionOf = ({ metadata }: Pod): string => metadata?.labels?.['controller-revision-hash'] ?? '';
+const revisionOf = ({ metadata }: Pod): string =>
+  metadata?.labels?.['controller-revision-hash'] ?? '';
 
 /** A StatefulSet keeps its name when its template changes, but another template is another witness. */
 function templateName(pod: Pod): string {
   const { kind, name = '' } = controllerOf(pod) ?? {};
-  return kind === 'StatefulSet' ? `${pod.metadata?.namespace ?? ''}/${name}@${revisionOf(pod)}` : lastingNameOf(pod);
+  return kind === 'StatefulSet'
+    ? `${pod.metadata?.namespace ?? ''}/${name}@${revisionOf(pod)}`
+    : lastingNameOf(pod);
 }
 
 /** Letters first, so that no key is an integer and the order of the keys is kept. */
 export const witnessKey = (pod: Pod): string => `w${fnv32a(templateName(pod)).toString(36)}`;
 
 /** The entries of `broken`: one for a pod and its replacement, and one for each kind of trouble that a whole workload has. */
-const podEntry = (pod: Pod): string => (belongsToNode(pod) ? `${lastingNameOf(pod)} on ${pod.spec?.nodeName}` : lastingNameOf(pod));
+const podEntry = (pod: Pod): string =>
+  belongsToNode(pod) ? `${lastingNameOf(pod)} on ${pod.spec?.nodeName}` : lastingNameOf(pod);
 const workloadEntry = (pod: Pod, kind: Kind): string => `${templateName(pod)} ${kind}`;
 
 /** The entry of a workload ends with the number of its pods that were well on old nodes meanwhile, if any were. */
@@ -101,25 +116,38 @@ function splitEntry(entry: string): readonly [entry: string, well: number] {
   return [trouble, Number(well)];
 }
 
-const joinEntry = ([entry, well]: readonly [string, number]): string => (well === 0 ? entry : `${entry} ${well}`);
+const joinEntry = ([entry, well]: readonly [string, number]): string =>
+  well === 0 ? entry : `${entry} ${well}`;
 
 const kinds: readonly Kind[] = ['fails', 'unready', 'restarts'];
 
 const seriousness = { failed: 0, slow: 1, starting: 2 } as const;
 
-export function witnessesOf(context: StartContext, memory: PoolMemory, versions: KnownVersions): Witnesses {
+export function witnessesOf(
+  context: StartContext,
+  memory: PoolMemory,
+  versions: KnownVersions,
+): Witnesses {
   const { wasReady, broken = [], proven, ill, harms = [] } = memory;
   const { isOld } = versions;
   const { members = context.nodes, pods = [], nodeNamed, podsOn, rules, setAside, time } = context;
   const nodeOf = ({ spec }: Pod): string => spec?.nodeName ?? '';
-  const symptom = (pod: Pod): Symptom | undefined => symptomOf(pod, time, nodeNamed(nodeOf(pod))?.node);
+  const symptom = (pod: Pod): Symptom | undefined =>
+    symptomOf(pod, time, nodeNamed(nodeOf(pod))?.node);
   const byOwner = lazy(() => groupBy(pods.filter(isActive), workloadOf));
-  const revisionsOf = memoized((owner: string) => groupBy(byOwner().get(owner) ?? [], templateName));
-  const peersOf = (pod: Pod): readonly Pod[] => revisionsOf(workloadOf(pod) ?? '').get(templateName(pod)) ?? [pod];
+  const revisionsOf = memoized((owner: string) =>
+    groupBy(byOwner().get(owner) ?? [], templateName),
+  );
+  const peersOf = (pod: Pod): readonly Pod[] =>
+    revisionsOf(workloadOf(pod) ?? '').get(templateName(pod)) ?? [pod];
   const has = (pod: Pod, kind: Kind): boolean => {
     if (kind === 'restarts') return crashedWithin(pod, day, time);
     const found = symptom(pod);
-    return found !== undefined && found.stage !== 'starting' && (kind === 'unready' || found.kind === 'fails');
+    return (
+      found !== undefined &&
+      found.stage !== 'starting' &&
+      (kind === 'unready' || found.kind === 'fails')
+    );
   };
   const isOnNewNode = (pod: Pod): boolean => {
     const each = nodeNamed(nodeOf(pod));
@@ -129,11 +157,22 @@ export function witnessesOf(context: StartContext, memory: PoolMemory, versions:
     const old = peers.filter((pod) => isOld(nodeOf(pod)));
     // A crash loop shows as ready between two crashes.
     const well = old.filter((pod) => isReady(pod) && !crashedWithin(pod, longestBackoff, time));
-    const areLooping = old.every((pod) => has(pod, 'fails') || crashedWithin(pod, longestBackoff, time));
+    const areLooping = old.every(
+      (pod) => has(pod, 'fails') || crashedWithin(pod, longestBackoff, time),
+    );
     // One broken replica must not excuse the others.
-    const troubles = kinds.filter((kind) => old.length > 0 && (areLooping || 2 * countOf(old, (pod) => has(pod, kind)) >= old.length));
+    const troubles = kinds.filter(
+      (kind) =>
+        old.length > 0 && (areLooping || 2 * countOf(old, (pod) => has(pod, kind)) >= old.length),
+    );
     const hasRun = peers.some((pod) => isReady(pod) && isOnNewNode(pod));
-    return { troubles, well, hasRun, ready: countOf(peers, isServing), revisions: new Set(old.map(revisionOf)) };
+    return {
+      troubles,
+      well,
+      hasRun,
+      ready: countOf(peers, isServing),
+      revisions: new Set(old.map(revisionOf)),
+    };
   });
   const known = new Map(broken.map(splitEntry));
 
@@ -147,23 +186,36 @@ export function witnessesOf(context: StartContext, memory: PoolMemory, versions:
   function isUntested(name: string): boolean {
     const each = nodeNamed(name);
     const updatedAt = each?.state === 'updating' ? time : each && successTime(each.marks);
-    return own(ill, name) !== undefined || (updatedAt !== undefined && time - updatedAt < provingTime(rules));
+    return (
+      own(ill, name) !== undefined ||
+      (updatedAt !== undefined && time - updatedAt < provingTime(rules))
+    );
   }
 
   function isProven(pod: Pod): boolean {
     const covered = proven && own(proven, witnessKey(pod));
     const each = covered === undefined ? undefined : nodeNamed(nodeOf(pod));
-    if (covered === undefined || each === undefined || (belongsToNode(pod) && isUntested(each.name))) return false;
-    return covered >= (versions.mayBeNew(each) ? lastUpdate() : (successTime(each.marks) ?? Infinity));
+    if (
+      covered === undefined ||
+      each === undefined ||
+      (belongsToNode(pod) && isUntested(each.name))
+    )
+      return false;
+    return (
+      covered >= (versions.mayBeNew(each) ? lastUpdate() : (successTime(each.marks) ?? Infinity))
+    );
   }
 
-  const lastUpdate = lazy(() => members.reduce((last, { marks }) => Math.max(last, successTime(marks) ?? 0), 0));
+  const lastUpdate = lazy(() =>
+    members.reduce((last, { marks }) => Math.max(last, successTime(marks) ?? 0), 0),
+  );
 
   /** Whether any application runs on the version of this rollout, or of an earlier one. */
   const carriesPods = memoized((isOfThisRollout: boolean) => {
     const hasVersion = (each: RolloutNode): boolean =>
       each.isOfThisRollout === true || (!isOfThisRollout && successTime(each.marks) !== undefined);
-    const runsPods = ({ name }: RolloutNode): boolean => podsOn(name).some((pod) => isServing(pod) && !belongsToNode(pod));
+    const runsPods = ({ name }: RolloutNode): boolean =>
+      podsOn(name).some((pod) => isServing(pod) && !belongsToNode(pod));
     return members.some((each) => hasVersion(each) && !hasShownHarm(harms, each) && runsPods(each));
   });
 
@@ -176,49 +228,73 @@ export function witnessesOf(context: StartContext, memory: PoolMemory, versions:
 
   function failsOnOldNodes(key: string, kind: Symptom['kind']): boolean {
     const old = oldPods().get(key) ?? [];
-    return old.length > 0 && 2 * countOf(old, (pod) => has(pod, kind) && symptom(pod)?.stage === 'failed') >= old.length;
+    return (
+      old.length > 0 &&
+      2 * countOf(old, (pod) => has(pod, kind) && symptom(pod)?.stage === 'failed') >= old.length
+    );
   }
 
-  const mayTestify = (pod: Pod): boolean => rules.countsWorkloadsIn(pod.metadata?.namespace) || belongsToNode(pod);
-  const isExcused = (pod: Pod, kind: Kind, track?: Track): boolean => isProven(pod) || isUnrelated(pod, kind, track);
+  const mayTestify = (pod: Pod): boolean =>
+    rules.countsWorkloadsIn(pod.metadata?.namespace) || belongsToNode(pod);
+  const isExcused = (pod: Pod, kind: Kind, track?: Track): boolean =>
+    isProven(pod) || isUnrelated(pod, kind, track);
 
   /** A pod that the kubelet rejects or never sets up may show a fault of the node, so it counts in any namespace. */
   function speaksOfNode(pod: Pod): boolean {
-    const isNotSetUp = nodeOf(pod) !== '' && pod.status?.phase === 'Pending' && symptom(pod)?.hasError === false;
+    const isNotSetUp =
+      nodeOf(pod) !== '' && pod.status?.phase === 'Pending' && symptom(pod)?.hasError === false;
     return isRejected(pod) || isNotSetUp;
   }
 
   function isUnrelated(pod: Pod, kind: Kind, track?: Track): boolean {
     if (!mayTestify(pod) && !speaksOfNode(pod)) return true;
-    if (mayChange(rules, pod) || setAside?.get(namedWorkloadOf(pod).name)?.as === 'accepted') return true;
-    return failedBefore(pod, kind, track) || factsOf(peersOf(pod)).troubles.includes(kind) || hasWrongTag(pod);
+    if (mayChange(rules, pod) || setAside?.get(namedWorkloadOf(pod).name)?.as === 'accepted')
+      return true;
+    return (
+      failedBefore(pod, kind, track) ||
+      factsOf(peersOf(pod)).troubles.includes(kind) ||
+      hasWrongTag(pod)
+    );
   }
 
   /** Trouble of a whole workload is over once more of its pods are well on old nodes. Between two restarts, any pod is well. */
   function failedBefore(pod: Pod, kind: Kind, track?: Track): boolean {
     const wellThen = (trouble: Kind): number | undefined => known.get(workloadEntry(pod, trouble));
-    const isOver = (trouble: Kind): boolean => factsOf(peersOf(pod)).well.length > (wellThen(trouble) ?? Infinity);
+    const isOver = (trouble: Kind): boolean =>
+      factsOf(peersOf(pod)).well.length > (wellThen(trouble) ?? Infinity);
     if (wellThen(kind) !== undefined && (kind === 'restarts' || !isOver(kind))) return true;
     // A pod that was down with all the others had no trouble of its own.
     if (isOver('unready')) return false;
     return (
-      known.has(podEntry(pod)) || known.has(`${podName(pod)} ${kind}`) || track?.baseline?.unready.includes(lastingNameOf(pod)) === true
+      known.has(podEntry(pod)) ||
+      known.has(`${podName(pod)} ${kind}`) ||
+      track?.baseline?.unready.includes(lastingNameOf(pod)) === true
     );
   }
 
-  const isMissed = (pod: Pod): boolean => factsOf(peersOf(pod)).ready < (own(wasReady, witnessKey(pod)) ?? 0);
+  const isMissed = (pod: Pod): boolean =>
+    factsOf(peersOf(pod)).ready < (own(wasReady, witnessKey(pod)) ?? 0);
   const hasFewerReady = (pod: Pod): boolean => belongsToNode(pod) || isMissed(pod);
 
   function comparison(pod: Pod, kind: Kind, track?: Track): string | undefined {
     if (!mayTestify(pod)) return undefined;
     // Jobs fail for many reasons, and are over before they can be compared.
-    if (controllerOf(pod)?.kind === 'Job' || isExcused(pod, kind, track) || (kind === 'unready' && !hasFewerReady(pod))) return undefined;
+    if (
+      controllerOf(pod)?.kind === 'Job' ||
+      isExcused(pod, kind, track) ||
+      (kind === 'unready' && !hasFewerReady(pod))
+    )
+      return undefined;
     const { ready, well } = factsOf(peersOf(pod));
     const before = own(wasReady, witnessKey(pod));
     const workload = titleOf(namedWorkloadOf(pod));
-    if (well.length > 0 && well[0] !== pod) return `${workload} is healthy on nodes without the update`;
-    if (before !== undefined) return `${workload} had ${before} ready pods before the update, and has ${ready}`;
-    return belongsToNode(pod) ? `${workload} does not fail on any node without the update` : undefined;
+    if (well.length > 0 && well[0] !== pod)
+      return `${workload} is healthy on nodes without the update`;
+    if (before !== undefined)
+      return `${workload} had ${before} ready pods before the update, and has ${ready}`;
+    return belongsToNode(pod)
+      ? `${workload} does not fail on any node without the update`
+      : undefined;
   }
 
   /** Whether a pod that does not start shows that nothing starts on its node. One that has never worked does so only on a new version. */
@@ -226,7 +302,10 @@ export function witnessesOf(context: StartContext, memory: PoolMemory, versions:
     const { hasRun, ready } = factsOf(peersOf(pod));
     if (isProven(pod)) return hasRun && isUntested(nodeOf(pod));
     const hasWorked = ready > 0 || own(wasReady, witnessKey(pod)) !== undefined;
-    return hasWorked || (mayTestify(pod) && !carriesPods(nodeNamed(nodeOf(pod))?.isOfThisRollout === true));
+    return (
+      hasWorked ||
+      (mayTestify(pod) && !carriesPods(nodeNamed(nodeOf(pod))?.isOfThisRollout === true))
+    );
   }
 
   function against(name: string, track?: Track): readonly Testimony[] {
@@ -243,13 +322,26 @@ export function witnessesOf(context: StartContext, memory: PoolMemory, versions:
         const isStuck = isDead && !belongsToNode(pod);
         const compared = comparison(pod, found.kind, track);
         const isOneOfSeveral = isStuck && areSeveral && telling.includes(pod);
-        const why = compared ?? (isOneOfSeveral ? 'no other workload starts there either' : undefined);
+        const why =
+          compared ?? (isOneOfSeveral ? 'no other workload starts there either' : undefined);
         // Pods come and go all the time, so a slow one holds nodes back only if its workload misses it.
-        const isSlow = (isStuck && !factsOf(peersOf(pod)).hasRun) || found.hasError || (found.stage === 'slow' && hasFewerReady(pod));
+        const isSlow =
+          (isStuck && !factsOf(peersOf(pod)).hasRun) ||
+          found.hasError ||
+          (found.stage === 'slow' && hasFewerReady(pod));
         const stage = found.stage === 'failed' ? found.stage : isSlow ? 'slow' : 'starting';
         const sighting = `pod ${podName(pod)} ${found.text}`;
         const wasWell = compared !== undefined;
-        return why === undefined ? [] : ({ ...found, pod, stage, sighting, cause: `${sighting}, while ${why}`, wasWell } as const);
+        return why === undefined
+          ? []
+          : ({
+              ...found,
+              pod,
+              stage,
+              sighting,
+              cause: `${sighting}, while ${why}`,
+              wasWell,
+            } as const);
       })
       .sort((a, b) => seriousness[a.stage] - seriousness[b.stage] || (a.cause < b.cause ? -1 : 1));
   }
@@ -260,36 +352,57 @@ export function witnessesOf(context: StartContext, memory: PoolMemory, versions:
     const onNodes = nodes.flatMap(podsOn).filter(isActive);
     for (const [pod, ...others] of groupBy(onNodes, templateName).values()) {
       const [here, peers, key] = [[pod!, ...others], peersOf(pod!), witnessKey(pod!)];
-      const isWitness = here.some(isReady) && !belongsToNode(pod!) && controllerOf(pod!)?.kind !== 'Job';
-      const count = Math.max(peers.every(isServing) ? 0 : (counts.get(key) ?? 0), factsOf(peers).ready);
+      const isWitness =
+        here.some(isReady) && !belongsToNode(pod!) && controllerOf(pod!)?.kind !== 'Job';
+      const count = Math.max(
+        peers.every(isServing) ? 0 : (counts.get(key) ?? 0),
+        factsOf(peers).ready,
+      );
       if (isWitness) counts.delete(key);
       if (isWitness) counts.set(key, count);
-      for (const kind of kinds) if (!peers.some((peer) => has(peer, kind) || has(peer, 'fails'))) entries.delete(workloadEntry(pod!, kind));
+      for (const kind of kinds)
+        if (!peers.some((peer) => has(peer, kind) || has(peer, 'fails')))
+          entries.delete(workloadEntry(pod!, kind));
       // What an earlier version has broken excuses nothing.
       const old = here.filter((each) => isOld(nodeOf(each)));
       for (const each of old) {
-        const isDown = belongsToNode(each) ? symptom(each) !== undefined : lastingNameOf(each) === podName(each) && has(each, 'unready');
+        const isDown = belongsToNode(each)
+          ? symptom(each) !== undefined
+          : lastingNameOf(each) === podName(each) && has(each, 'unready');
         if (isDown) entries.set(podEntry(each), 0);
         else entries.delete(podEntry(each));
         if (has(each, 'restarts')) entries.set(workloadEntry(each, 'restarts'), 0);
       }
       // This drain lowers the number of ready pods, which must not make a standby testify.
       for (const peer of isWitness && old.length > 0 ? peers : [])
-        if (symptom(peer)?.kind === 'unready' && symptom(peer)?.stage === 'failed') entries.set(`${podName(peer)} unready`, 0);
+        if (symptom(peer)?.kind === 'unready' && symptom(peer)?.stage === 'failed')
+          entries.set(`${podName(peer)} unready`, 0);
     }
     const isTroubled = (pod: Pod): boolean => has(pod, 'unready') || has(pod, 'restarts');
     for (const pod of members.flatMap(({ name }) => podsOn(name)).filter(isTroubled)) {
       if (hasWrongTag(pod)) entries.set(podEntry(pod), 0);
       const { troubles, well } = factsOf(peersOf(pod));
-      for (const kind of troubles) entries.set(workloadEntry(pod, kind), kind === 'restarts' ? 0 : well.length);
+      for (const kind of troubles)
+        entries.set(workloadEntry(pod, kind), kind === 'restarts' ? 0 : well.length);
     }
     const newest = bounded([...entries].map(joinEntry).reverse(), maximumCharacters).toReversed();
     return {
-      wasReady: counts.size > 0 ? Object.fromEntries([...counts].slice(-maximumWorkloads)) : undefined,
+      wasReady:
+        counts.size > 0 ? Object.fromEntries([...counts].slice(-maximumWorkloads)) : undefined,
       broken: newest.length > 0 ? newest : undefined,
     };
   }
 
-  const judged = (name: string, track?: Track) => podsOn(name).filter((pod) => !isRejected(pod) || !isExcused(pod, 'fails', track));
-  return { ...versions, isExcused, failsOnOldNodes, isMissed, comparison, against, judged, remember };
+  const judged = (name: string, track?: Track) =>
+    podsOn(name).filter((pod) => !isRejected(pod) || !isExcused(pod, 'fails', track));
+  return {
+    ...versions,
+    isExcused,
+    failsOnOldNodes,
+    isMissed,
+    comparison,
+    against,
+    judged,
+    remember,
+  };
 }

@@ -36,4 +36,5 @@ export const isPodOf = (workload: NamedWorkload, pod: Pod | undefined): boolean 
 
 /** Whether the policy names the pod's workload, its ReplicaSet or, in a StatefulSet, the pod itself. */
 export const mayChange = (rules: Rules, pod: Pod): boolean =>
-  rules.policy.mayChange !== undefined && (rules.mayChange(namedWorkloadOf(pod).name) || rules.mayChange(lastingNameOf(pod)));
+  rules.policy.mayChange !== undefined &&
+  (rules.mayChange(namedWorkloadOf(pod).name) || rules.mayChange(lastingNameOf(pod)));

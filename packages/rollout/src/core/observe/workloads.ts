@@ -5,7 +5,15 @@ import { inOrder } from '../../objects/read.js';
 import type { RolloutProgress, WorkloadFacts } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import { bounded } from './baseline.js';
-import { isActive, isCrashLooping, isServing, isUnready, problemOf, shouldBeReady, workloadOf } from './pods.js';
+import {
+  isActive,
+  isCrashLooping,
+  isServing,
+  isUnready,
+  problemOf,
+  shouldBeReady,
+  workloadOf,
+} from './pods.js';
 import { templateHashSuffix } from './workload-names.js';
 
 /** These keep the stored progress well below the 256 KiB that annotations may take. */
@@ -31,33 +39,62 @@ export function ownerOf(pod: Pod): string {
 /** The object that `ownerOf` names. Its resource is undefined unless it is a built-in one. */
 export function workloadNamed(owner: string) {
   const [kind, namespace = '', name = ''] = owner.split('/');
-  return { resource: workloadResources.find((each) => each.kind === kind), object: { namespace, name } };
+  return {
+    resource: workloadResources.find((each) => each.kind === kind),
+    object: { namespace, name },
+  };
 }
 
 type Workloads = Pick<RolloutProgress, 'workloads' | 'workloadFacts'>;
 
 /** The workloads that lose a pod when nodes with the pods `onNodes` are drained, after those that are still waited for. */
-export function workloadsOf(onNodes: readonly Pod[], all: readonly Pod[], earlier: Workloads): Workloads {
+export function workloadsOf(
+  onNodes: readonly Pod[],
+  all: readonly Pod[],
+  earlier: Workloads,
+): Workloads {
   const known = new Set<string | undefined>(earlier.workloads.map(([uid]) => uid));
-  const evicted = onNodes.filter((pod) => shouldBeReady(pod) && staysBecause(pod) === undefined && !known.has(workloadOf(pod)));
+  const evicted = onNodes.filter(
+    (pod) => shouldBeReady(pod) && staysBecause(pod) === undefined && !known.has(workloadOf(pod)),
+  );
   const byWorkload = groupBy(all, workloadOf);
-  const added = [...groupBy(evicted, workloadOf)].slice(0, maximumWorkloads - known.size).map(([uid, [pod]]) => {
-    const pods = byWorkload.get(uid) ?? [];
-    const isFinite = (pod!.spec?.restartPolicy ?? 'Always') !== 'Always' || undefined;
-    const facts: WorkloadFacts = { owner: ownerOf(pod!), crashing: countOf(pods, isCrashLooping) || undefined, isFinite };
-    return { counted: [uid, countOf(pods, isServing)] as const, facts };
-  });
-  const found = [...earlier.workloads.map((counted, index) => ({ counted, facts: earlier.workloadFacts?.[index] ?? {} })), ...added];
+  const added = [...groupBy(evicted, workloadOf)]
+    .slice(0, maximumWorkloads - known.size)
+    .map(([uid, [pod]]) => {
+      const pods = byWorkload.get(uid) ?? [];
+      const isFinite = (pod!.spec?.restartPolicy ?? 'Always') !== 'Always' || undefined;
+      const facts: WorkloadFacts = {
+        owner: ownerOf(pod!),
+        crashing: countOf(pods, isCrashLooping) || undefined,
+        isFinite,
+      };
+      return { counted: [uid, countOf(pods, isServing)] as const, facts };
+    });
+  const found = [
+    ...earlier.workloads.map((counted, index) => ({
+      counted,
+      facts: earlier.workloadFacts?.[index] ?? {},
+    })),
+    ...added,
+  ];
   const facts = bounded(
     found.map((each) => each.facts),
     maximumFactCharacters,
   );
-  return { workloads: found.map(({ counted }) => counted), workloadFacts: facts.length > 0 ? facts : undefined };
+  return {
+    workloads: found.map(({ counted }) => counted),
+    workloadFacts: facts.length > 0 ? facts : undefined,
+  };
 }
 
 function evictedWorkloads({ workloads, workloadFacts = [] }: RolloutProgress, all: readonly Pod[]) {
   const byWorkload = groupBy(workloads.length === 0 ? [] : all.filter(isActive), workloadOf);
-  return workloads.map(([uid, before], index) => ({ uid, before, pods: inOrder(byWorkload.get(uid) ?? []), ...workloadFacts[index] }));
+  return workloads.map(([uid, before], index) => ({
+    uid,
+    before,
+    pods: inOrder(byWorkload.get(uid) ?? []),
+    ...workloadFacts[index],
+  }));
 }
 
 /** A workload whose desired number of replicas a plan needs. */
@@ -68,7 +105,10 @@ export interface AwaitedWorkload {
 }
 
 /** Those with fewer pods than were ready before. Only the workload itself tells a scale-down from pods that cannot be created. */
-export const workloadsToRead = (progress: RolloutProgress, all: readonly Pod[]): readonly AwaitedWorkload[] =>
+export const workloadsToRead = (
+  progress: RolloutProgress,
+  all: readonly Pod[],
+): readonly AwaitedWorkload[] =>
   evictedWorkloads(progress, all)
     .filter(({ pods, before }) => pods.length < before)
     .flatMap(({ uid, owner = '' }) => {
@@ -97,8 +137,12 @@ export function recoveryProblem(
   onNodes: readonly Pod[],
 ): RecoveryProblem | undefined {
   let unseen: RecoveryProblem | undefined;
-  for (const { uid, before, pods, owner, crashing = 0, isFinite } of evictedWorkloads(progress, all)) {
-    const namespace = owner === undefined ? pods[0]?.metadata?.namespace : workloadNamed(owner).object.namespace;
+  for (const { uid, before, pods, owner, crashing = 0, isFinite } of evictedWorkloads(
+    progress,
+    all,
+  )) {
+    const namespace =
+      owner === undefined ? pods[0]?.metadata?.namespace : workloadNamed(owner).object.namespace;
     if (namespace !== undefined && !rules.countsWorkloadsIn(namespace)) continue;
     const crashes = pods.filter(isCrashLooping);
     if (crashes.length > crashing) return { cause: problemOf(crashes[0]!) };
@@ -114,6 +158,7 @@ export function recoveryProblem(
   }
   const evicted = new Set<string | undefined>(progress.workloads.map(([uid]) => uid));
   const others = onNodes.filter((pod) => !evicted.has(workloadOf(pod)));
-  const pod = others.find(isCrashLooping) ?? others.find((each) => shouldBeReady(each) && isUnready(each));
+  const pod =
+    others.find(isCrashLooping) ?? others.find((each) => shouldBeReady(each) && isUnready(each));
   return pod === undefined ? unseen : { cause: problemOf(pod) };
 }

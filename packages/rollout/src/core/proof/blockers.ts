@@ -26,41 +26,71 @@ export function canariesUnproven(seen: ProofFacts): BlockerOfPolicy | undefined 
   if (problem !== undefined) return problem;
   const end = soakingSince === undefined ? Infinity : Date.parse(soakingSince) + rules.soak;
   const starting = startingPods(seen, end).find(
-    ({ node, pod }) => canaries.includes(node.name) && (belongsToNode(pod!) || (!isOver && context.time >= end)),
+    ({ node, pod }) =>
+      canaries.includes(node.name) && (belongsToNode(pod!) || (!isOver && context.time >= end)),
   );
   if (starting !== undefined) return illnessBlocker(starting, true);
   if (isOver || areMoreDue(context, canaries) || canaries.length === 0) return undefined;
-  if (soakingSince === undefined) return blocked('CANARY_UPDATING', `waiting for the canary update of ${listed(canaries, 3)}`);
+  if (soakingSince === undefined)
+    return blocked('CANARY_UPDATING', `waiting for the canary update of ${listed(canaries, 3)}`);
   const until = timestamp(end);
-  const unanswered = context.time < Date.parse(until) ? undefined : firstUnpassed(canaryProbes(context, progress, seen));
+  const unanswered =
+    context.time < Date.parse(until)
+      ? undefined
+      : firstUnpassed(canaryProbes(context, progress, seen));
   if (unanswered !== undefined) return checkBlocker(unanswered);
-  const harmed = new Set(seen.harms?.flatMap(({ node, isAnswered }) => (isAnswered === true ? (node ?? []) : [])));
+  const harmed = new Set(
+    seen.harms?.flatMap(({ node, isAnswered }) => (isAnswered === true ? (node ?? []) : [])),
+  );
   const afterHarm = harmed.size === 0 ? '' : ` (after trouble on ${listed([...harmed], 3)})`;
   const restart = restartedBy === undefined ? afterHarm : ` (it started again: ${restartedBy})`;
-  const isAboutPods = restartedBy !== undefined && traces.some(([, lastOfPods = 0]) => lastOfPods > 0);
-  return blocked('SOAKING', `the soak of ${listed(canaries, 3)} lasts until ${timeText(until, rules.policy.timeZone)}${restart}`, {
-    help: isAboutPods ? 'if the failure of a pod is unrelated to the version, name its workload under mayChange' : undefined,
-    until,
-  });
+  const isAboutPods =
+    restartedBy !== undefined && traces.some(([, lastOfPods = 0]) => lastOfPods > 0);
+  return blocked(
+    'SOAKING',
+    `the soak of ${listed(canaries, 3)} lasts until ${timeText(until, rules.policy.timeZone)}${restart}`,
+    {
+      help: isAboutPods
+        ? 'if the failure of a pod is unrelated to the version, name its workload under mayChange'
+        : undefined,
+      until,
+    },
+  );
 }
 
-export function trialsSpent({ progress: { failedTrials = 0, canaries } }: ProofFacts): BlockerOfPolicy | undefined {
+export function trialsSpent({
+  progress: { failedTrials = 0, canaries },
+}: ProofFacts): BlockerOfPolicy | undefined {
   const [node] = canaries;
   if (failedTrials < mostTrials || node === undefined) return undefined;
-  const wayOut = advice({ type: 'accept', node, intro: 'give the pool a fixed version; to try another canary,' });
-  return blocked('CANARY_UNHEALTHY', `canary ${node} has failed each of ${failedTrials} times that pods were moved to it`, wayOut);
+  const wayOut = advice({
+    type: 'accept',
+    node,
+    intro: 'give the pool a fixed version; to try another canary,',
+  });
+  return blocked(
+    'CANARY_UNHEALTHY',
+    `canary ${node} has failed each of ${failedTrials} times that pods were moved to it`,
+    wayOut,
+  );
 }
 
 export function trialRunning(seen: ProofFacts): BlockerOfPolicy | undefined {
   const trial = runningTrial(seen.progress);
   if (trial === undefined) return undefined;
   const found = objections(seen.progress, seen);
-  const blocker: Blocker = blockerOf({ ...trialBlocker(trial, found), help: outlookOf(seen, found) });
+  const blocker: Blocker = blockerOf({
+    ...trialBlocker(trial, found),
+    help: outlookOf(seen, found),
+  });
   return blocker as BlockerOfPolicy;
 }
 
 /** What follows from a failure during a trial. Undefined while pods are only slow to start. */
-function outlookOf({ context, failedWorkloads, isHarmed }: ProofFacts, found: readonly Finding[]): string | undefined {
+function outlookOf(
+  { context, failedWorkloads, isHarmed }: ProofFacts,
+  found: readonly Finding[],
+): string | undefined {
   const { time, rules } = context;
   const troubles = found.filter(isFailing);
   if (troubles.length === 0) return undefined;
@@ -69,13 +99,16 @@ function outlookOf({ context, failedWorkloads, isHarmed }: ProofFacts, found: re
   const failing = failedWorkloads.filter(({ failingSince }) => failingSince !== undefined);
   const ofWorkloads = failing.map((each) => time + startupAllowance - failureTime(each, time));
   const end = Math.min(...troubles.map(({ until = Infinity }) => until), ...ofWorkloads);
-  const when = end > time && end < Infinity ? ` at ${timeText(timestamp(end), rules.policy.timeZone)}` : '';
+  const when =
+    end > time && end < Infinity ? ` at ${timeText(timestamp(end), rules.policy.timeZone)}` : '';
   return `if this lasts, the rollout stops${when}`;
 }
 
 /** After harm, one node goes alone. */
 export function successorAlone(seen: ProofFacts): BlockerOfPolicy | undefined {
-  const running = needsSuccessor(seen) ? seen.context.nodes.filter(({ state }) => state === 'updating').map(({ name }) => name) : [];
+  const running = needsSuccessor(seen)
+    ? seen.context.nodes.filter(({ state }) => state === 'updating').map(({ name }) => name)
+    : [];
   if (running.length === 0) return undefined;
   const [{ node = 'an updated node' } = {}] = unanswered(seen.harms);
   return blocked(

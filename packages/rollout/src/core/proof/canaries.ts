@@ -10,13 +10,29 @@ import { answered, unanswered } from '../record/harm.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import { followSoak } from './soak.js';
-import { beginAgain, hasSoaked, type ProofFacts, retrialNode, runningTrial, untriedCanaries } from './state.js';
+import {
+  beginAgain,
+  hasSoaked,
+  type ProofFacts,
+  retrialNode,
+  runningTrial,
+  untriedCanaries,
+} from './state.js';
 import { dueTrial, observeTrials } from './trial.js';
 
 /** Brings the canaries, their soak and their trial up to date. */
-export function followProof(given: StartContext, context: StartContext, before: RolloutProgress, seen: Tracking & Health): RolloutProgress {
+export function followProof(
+  given: StartContext,
+  context: StartContext,
+  before: RolloutProgress,
+  seen: Tracking & Health,
+): RolloutProgress {
   const { rules, nodeNamed, setAside, isTargetKnown } = context;
-  const tried = followSuccessor(context, { ...before, ...observeTrials(given, before, seen) }, seen);
+  const tried = followSuccessor(
+    context,
+    { ...before, ...observeTrials(given, before, seen) },
+    seen,
+  );
   // A canary that was removed or given back has proved nothing. A node that someone else started serves as well as one of ours.
   const serves = (name: string): boolean =>
     seen.tracks.has(name) &&
@@ -27,22 +43,40 @@ export function followProof(given: StartContext, context: StartContext, before: 
     nodeNamed(name)?.selection !== 'by-person';
   const kept = tried.canaries.filter(serves);
   const gone = tried.canaries.filter((name) => !kept.includes(name));
-  const isVoid = gone.some((name) => wasUnwell(context, name) || wasNeededForTrial(context, seen, name));
+  const isVoid = gone.some(
+    (name) => wasUnwell(context, name) || wasNeededForTrial(context, seen, name),
+  );
   const progress = isVoid ? beginAgain(tried, kept, tried.restartedBy) : tried;
-  if (hasSoaked(progress, rules) && (isTargetKnown === true || kept.length > 0)) return { ...progress, canaries: kept };
+  if (hasSoaked(progress, rules) && (isTargetKnown === true || kept.length > 0))
+    return { ...progress, canaries: kept };
   // A failure that the policy has tolerated must not come back as a failed canary.
-  const isOldFailure = (name: string): boolean => progress.harms !== undefined && nodeNamed(name)?.state === 'failed';
+  const isOldFailure = (name: string): boolean =>
+    progress.harms !== undefined && nodeNamed(name)?.state === 'failed';
   // Nothing shows whether a node that has disappeared was getting the version, or only a requested update.
   const isPresent = (name: string): boolean => given.nodeNamed(name) !== undefined;
-  const running = progress.running.map(({ name }) => name).filter((name) => serves(name) && isPresent(name) && !isOldFailure(name));
-  return followSoak(context, progress, [...new Set([...kept, ...running])].slice(0, rules.canary), seen);
+  const running = progress.running
+    .map(({ name }) => name)
+    .filter((name) => serves(name) && isPresent(name) && !isOldFailure(name));
+  return followSoak(
+    context,
+    progress,
+    [...new Set([...kept, ...running])].slice(0, rules.canary),
+    seen,
+  );
 }
 
 /** How the record last saw a canary. What such a one had passed before does not vouch for the version. */
 function wasUnwell({ progress }: StartContext, name: string): boolean {
   const { ill, tracked = [], failedWorkloads = [], failedTrials = 0 } = progress ?? {};
-  const isWorse = tracked.some((each) => each.name === name && each.state !== 'back' && each.state !== 'updating');
-  return isWorse || failedTrials > 0 || own(ill, name) !== undefined || failedWorkloads.some(({ nodes }) => nodes.includes(name));
+  const isWorse = tracked.some(
+    (each) => each.name === name && each.state !== 'back' && each.state !== 'updating',
+  );
+  return (
+    isWorse ||
+    failedTrials > 0 ||
+    own(ill, name) !== undefined ||
+    failedWorkloads.some(({ nodes }) => nodes.includes(name))
+  );
 }
 
 /** Whether no drain could try the version without this canary: after harm, or if it was the only updated node and has gone down. */
@@ -54,49 +88,74 @@ function wasNeededForTrial(context: StartContext, { updated }: Health, name: str
 }
 
 /** Whether harm is over, and no node has answered it yet. The next node then goes alone, as the successor of the canaries. */
-export const needsSuccessor = ({ harms, isHarmed }: Health): boolean => !isHarmed && unanswered(harms).length > 0;
+export const needsSuccessor = ({ harms, isHarmed }: Health): boolean =>
+  !isHarmed && unanswered(harms).length > 0;
 
 /**
  * The successor takes the place of the canaries only once its own drain has tried them. Otherwise a version that kills nodes under load
  * would get a new canary after each death. Without canaries, the successor has answered the harm when it is back and well.
  */
-function followSuccessor({ rules, nodes, nodeNamed }: StartContext, progress: RolloutProgress, health: Health): RolloutProgress {
+function followSuccessor(
+  { rules, nodes, nodeNamed }: StartContext,
+  progress: RolloutProgress,
+  health: Health,
+): RolloutProgress {
   if (progress.successor === undefined) return progress;
   const each = nodeNamed(progress.successor);
   const isGivenBack = each?.state === 'waiting' && each.isPending !== true;
-  if (each === undefined || isGivenBack || !needsSuccessor(health)) return { ...progress, successor: undefined };
+  if (each === undefined || isGivenBack || !needsSuccessor(health))
+    return { ...progress, successor: undefined };
   const after = { ...progress, successor: undefined, harms: answered(progress.harms) };
   const areOnlyPeopleLeft = isByPerson(each) && !automatic(nodes).some(awaitsVersion);
   if (rules.canary === 0 || areOnlyPeopleLeft) return each.state === 'done' ? after : progress;
-  const isDue = each.state !== 'waiting' && !isByPerson(each) && runningTrial(progress) === undefined;
+  const isDue =
+    each.state !== 'waiting' && !isByPerson(each) && runningTrial(progress) === undefined;
   return isDue ? beginAgain(after, [each.name]) : progress;
 }
 
-const isWorker = ({ nodeNamed }: StartContext, name: string): boolean => !isControlPlaneNode(nodeNamed(name)?.node ?? {});
+const isWorker = ({ nodeNamed }: StartContext, name: string): boolean =>
+  !isControlPlaneNode(nodeNamed(name)?.node ?? {});
 
 /** Undefined if the rollout is past its canaries or has none. */
-export function missingCanaries(context: StartContext, progress: RolloutProgress): number | undefined {
+export function missingCanaries(
+  context: StartContext,
+  progress: RolloutProgress,
+): number | undefined {
   const { rules, nodes } = context;
   const { canaries } = progress;
   if (rules.canary === 0) return undefined;
   if (!hasSoaked(progress, rules)) return rules.canary - canaries.length;
   // A control plane node runs none of the workers' pods and often has other hardware, so the workers get canaries of their own.
   const areControlPlane = canaries.length > 0 && !canaries.some((name) => isWorker(context, name));
-  return areControlPlane && nodes.some((each) => awaitsVersion(each) && !isControlPlaneNode(each.node)) ? rules.canary : undefined;
+  return areControlPlane &&
+    nodes.some((each) => awaitsVersion(each) && !isControlPlaneNode(each.node))
+    ? rules.canary
+    : undefined;
 }
 
 export const isCanaryNext = (seen: ProofFacts): boolean =>
-  seen.context.rules.canary > 0 && (needsSuccessor(seen) || (missingCanaries(seen.context, seen.progress) ?? 0) > 0);
+  seen.context.rules.canary > 0 &&
+  (needsSuccessor(seen) || (missingCanaries(seen.context, seen.progress) ?? 0) > 0);
 
-function withCanaries(context: StartContext, progress: RolloutProgress, started: readonly string[]): RolloutProgress {
+function withCanaries(
+  context: StartContext,
+  progress: RolloutProgress,
+  started: readonly string[],
+): RolloutProgress {
   if (missingCanaries(context, progress) === undefined) return progress;
-  if (!hasSoaked(progress, context.rules)) return { ...progress, canaries: [...progress.canaries, ...started] };
+  if (!hasSoaked(progress, context.rules))
+    return { ...progress, canaries: [...progress.canaries, ...started] };
   const workers = started.filter((name) => isWorker(context, name));
   return workers.length > 0 ? beginAgain(progress, workers) : progress;
 }
 
 /** Gives the nodes that start now their roles. A person's node is no canary, and tries none. A requested update proves nothing. */
-export function withRoles(seen: ProofFacts, progress: RolloutProgress, started: readonly string[], isRetrial: boolean): RolloutProgress {
+export function withRoles(
+  seen: ProofFacts,
+  progress: RolloutProgress,
+  started: readonly string[],
+  isRetrial: boolean,
+): RolloutProgress {
   const { context } = seen;
   const ours = started.filter((name) => !isByPerson(context.nodeNamed(name)!));
   if (isRetrial && ours[0] !== undefined) return withRetrial(seen, progress, ours[0]);
@@ -110,9 +169,14 @@ export function withRoles(seen: ProofFacts, progress: RolloutProgress, started: 
   };
 }
 
-function withRetrial({ verdicts }: Health, progress: RolloutProgress, node: string): RolloutProgress {
+function withRetrial(
+  { verdicts }: Health,
+  progress: RolloutProgress,
+  node: string,
+): RolloutProgress {
   const trial = { node, givesBack: true };
   if (verdicts.length === 0) return { ...progress, trial, hasTriedRelease: true };
-  const counted = (each: FailedWorkload): FailedWorkload => (each.unattendedSince ? { ...each, trials: (each.trials ?? 0) + 1 } : each);
+  const counted = (each: FailedWorkload): FailedWorkload =>
+    each.unattendedSince ? { ...each, trials: (each.trials ?? 0) + 1 } : each;
   return { ...progress, trial, failedWorkloads: progress.failedWorkloads?.map(counted) };
 }

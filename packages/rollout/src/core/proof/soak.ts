@@ -17,7 +17,8 @@ const longestCause = 500;
 /** A check leaves no trace of a failure that was not seen. So after this long without answers, the soak starts again. */
 const longestGap = 5 * minute;
 
-const isBack = (each: RolloutNode | undefined): boolean => each?.state === 'done' && each.isLent !== true;
+const isBack = (each: RolloutNode | undefined): boolean =>
+  each?.state === 'done' && each.isLent !== true;
 
 /** Brings the soak of these canaries up to date. */
 export function followSoak(
@@ -27,26 +28,51 @@ export function followSoak(
   tracking: Tracking & Health,
 ): RolloutProgress {
   const { rules, nodeNamed, time, now } = context;
-  const areBack = canaries.length > 0 && !areMoreDue(context, canaries) && canaries.every((name) => isBack(nodeNamed(name)));
-  const problem = canaries.length === 0 ? undefined : unhealthyCanary(context, { ...progress, canaries }, tracking)?.cause;
+  const areBack =
+    canaries.length > 0 &&
+    !areMoreDue(context, canaries) &&
+    canaries.every((name) => isBack(nodeNamed(name)));
+  const problem =
+    canaries.length === 0
+      ? undefined
+      : unhealthyCanary(context, { ...progress, canaries }, tracking)?.cause;
   if (!areBack || problem !== undefined) {
     const left = progress.canaries.find((name) => !canaries.includes(name));
-    const cause = problem ?? (left === undefined ? 'another canary was added' : `${left} is no longer a canary`);
-    const restartedBy = progress.soakingSince === undefined ? progress.restartedBy : cause.slice(0, longestCause);
+    const cause =
+      problem ??
+      (left === undefined ? 'another canary was added' : `${left} is no longer a canary`);
+    const restartedBy =
+      progress.soakingSince === undefined ? progress.restartedBy : cause.slice(0, longestCause);
     return withoutSoak(progress, canaries, restartedBy);
   }
-  const traces = progress.soakingSince !== undefined && canaries.join() === progress.canaries.join() ? progress.traces : undefined;
-  const followed = { ...progress, canaries, ...followTroubles(context, { ...progress, canaries, traces }, tracking) };
+  const traces =
+    progress.soakingSince !== undefined && canaries.join() === progress.canaries.join()
+      ? progress.traces
+      : undefined;
+  const followed = {
+    ...progress,
+    canaries,
+    ...followTroubles(context, { ...progress, canaries, traces }, tracking),
+  };
   const probes = canaryProbes(context, followed, tracking);
   const soaking = { ...followed, ...followChecks(context, followed, probes) };
   const end = Date.parse(soaking.soakingSince) + rules.soak;
-  const isOver = time >= end && !startingPods(tracking, end).some(({ node }) => canaries.includes(node.name));
+  const isOver =
+    time >= end && !startingPods(tracking, end).some(({ node }) => canaries.includes(node.name));
   return isOver && firstUnpassed(probes) === undefined ? { ...soaking, soakedAt: now } : soaking;
 }
 
 /** The checks of the canaries that are back. They go on for as long as the rollout does. */
-export const canaryProbes = (context: StartContext, { canaries }: RolloutProgress, { tracks }: Tracking): readonly Probe[] =>
-  canaries.flatMap((name) => (isBack(context.nodeNamed(name)) && tracks.has(name) ? probesAfter(context, tracks.get(name)!) : []));
+export const canaryProbes = (
+  context: StartContext,
+  { canaries }: RolloutProgress,
+  { tracks }: Tracking,
+): readonly Probe[] =>
+  canaries.flatMap((name) =>
+    isBack(context.nodeNamed(name)) && tracks.has(name)
+      ? probesAfter(context, tracks.get(name)!)
+      : [],
+  );
 
 function followChecks(
   { time, now }: StartContext,
@@ -56,35 +82,65 @@ function followChecks(
   if (probes.length === 0) return { checkedAt: undefined };
   const gap = time - Math.max(Date.parse(checkedAt), Date.parse(soakingSince));
   if (gap > longestGap)
-    return { soakingSince: now, soakedAt: undefined, checkedAt: now, restartedBy: 'its checks were not made for 5 minutes' };
+    return {
+      soakingSince: now,
+      soakedAt: undefined,
+      checkedAt: now,
+      restartedBy: 'its checks were not made for 5 minutes',
+    };
   return gap >= minute && firstUnpassed(probes) === undefined ? { checkedAt: now } : {};
 }
 
 /** Whether the policy asks for more canaries, and a node is left that could be one. */
-export const areMoreDue = ({ rules, nodes, setAside }: StartContext, canaries: readonly string[]): boolean =>
-  canaries.length < rules.canary && automatic(nodes).some((each) => awaitsVersion(each) && !setAside?.has(each.name));
+export const areMoreDue = (
+  { rules, nodes, setAside }: StartContext,
+  canaries: readonly string[],
+): boolean =>
+  canaries.length < rules.canary &&
+  automatic(nodes).some((each) => awaitsVersion(each) && !setAside?.has(each.name));
 
 /** Pods whose outcome a soak that ends at this time waits for. Later ones are left out, or it would never come on a busy node. */
 export const startingPods = ({ findings }: Health, time: number): readonly Finding[] =>
-  findings.filter(({ pod }) => pod !== undefined && (belongsToNode(pod) || (timeOf(pod.metadata?.creationTimestamp) ?? 0) <= time));
+  findings.filter(
+    ({ pod }) =>
+      pod !== undefined &&
+      (belongsToNode(pod) || (timeOf(pod.metadata?.creationTimestamp) ?? 0) <= time),
+  );
 
 /**
  * Moves the start of the soak past any trouble that was missed. Its time comes from the node's clock, so trouble that is new but lies
  * outside the soak counts from now.
  */
-function followTroubles(context: StartContext, progress: RolloutProgress, { tracks, witnesses }: Tracking) {
+function followTroubles(
+  context: StartContext,
+  progress: RolloutProgress,
+  { tracks, witnesses }: Tracking,
+) {
   const { time, now, nodeNamed } = context;
   const { canaries, soakingSince = now, traces: before } = progress;
   const isWithin = ({ time: at }: Trouble): boolean => at > Date.parse(soakingSince) && at <= time;
   const found = canaries.map((name) => {
     const track = tracks.get(name)!;
-    const counts = (pod: Pod): boolean => !witnesses.isExcused(pod, 'fails') && witnesses.comparison(pod, 'restarts', track) !== undefined;
-    return { name, ...troublesOf(nodeNamed(name)!.node, witnesses.judged(name, track), Date.parse(track.startedAt), counts) };
+    const counts = (pod: Pod): boolean =>
+      !witnesses.isExcused(pod, 'fails') &&
+      witnesses.comparison(pod, 'restarts', track) !== undefined;
+    return {
+      name,
+      ...troublesOf(
+        nodeNamed(name)!.node,
+        witnesses.judged(name, track),
+        Date.parse(track.startedAt),
+        counts,
+      ),
+    };
   });
   const [missed] = found
     .flatMap(({ name, outage, others }, index) => {
       const [readyAt = outage.time, latest = Infinity] = before?.[index] ?? [];
-      const unknown = [...(outage.time === readyAt ? [] : [outage]), ...others.filter((each) => each.time > latest)];
+      const unknown = [
+        ...(outage.time === readyAt ? [] : [outage]),
+        ...others.filter((each) => each.time > latest),
+      ];
       const dated = [
         ...[outage, ...others].filter(isWithin),
         ...unknown.filter((each) => !isWithin(each)).map((each) => ({ ...each, time })),
@@ -97,7 +153,12 @@ function followTroubles(context: StartContext, progress: RolloutProgress, { trac
     Math.max(before?.[index]?.[1] ?? 0, ...others.map((each) => each.time)),
   ]);
   if (missed === undefined) return { soakingSince, traces };
-  return { soakingSince: timestamp(missed.time), traces, soakedAt: undefined, restartedBy: missed.cause.slice(0, longestCause) };
+  return {
+    soakingSince: timestamp(missed.time),
+    traces,
+    soakedAt: undefined,
+    restartedBy: missed.cause.slice(0, longestCause),
+  };
 }
 
 /** Names the first updated canary that is not healthy, and why. */
@@ -108,7 +169,11 @@ export function unhealthyCanary(
 ): BlockerOfPolicy | undefined {
   const help = `${hasSoaked(progress, context.rules) ? 'the rollout goes on' : 'the soak starts again'} once that is fixed`;
   for (const name of progress.canaries) {
-    const [found, track, keptSlot] = [context.nodeNamed(name), tracks.get(name), keptSlots.get(name)];
+    const [found, track, keptSlot] = [
+      context.nodeNamed(name),
+      tracks.get(name),
+      keptSlots.get(name),
+    ];
     if (keptSlot !== undefined)
       return blocked(
         'CANARY_UNHEALTHY',
@@ -119,8 +184,12 @@ export function unhealthyCanary(
     const illness = findings.find(({ node, stage }) => node.name === name && stage === 'failed');
     if (illness !== undefined) return illnessBlocker(illness, true);
     const failed = probesAfter(context, track).find(({ state }) => state === 'failed');
-    const problem = found.node.spec?.unschedulable === true ? 'the node is cordoned' : failed && `it fails ${failureText(failed)}`;
-    if (problem !== undefined) return blocked('CANARY_UNHEALTHY', `canary ${name} is unhealthy: ${problem}`, { help });
+    const problem =
+      found.node.spec?.unschedulable === true
+        ? 'the node is cordoned'
+        : failed && `it fails ${failureText(failed)}`;
+    if (problem !== undefined)
+      return blocked('CANARY_UNHEALTHY', `canary ${name} is unhealthy: ${problem}`, { help });
   }
   return undefined;
 }

@@ -19,11 +19,19 @@ export interface ProofFacts extends Tracking, Health {
 type Stored = Partial<RolloutProgress>;
 
 /** Each policy measures its own soak from the stored start. */
-export const hasSoaked = ({ soakingSince, soakedAt }: Stored, { soak }: Pick<Rules, 'soak'>): boolean =>
-  soakingSince !== undefined && soakedAt !== undefined && Date.parse(soakedAt) - Date.parse(soakingSince) >= soak;
+export const hasSoaked = (
+  { soakingSince, soakedAt }: Stored,
+  { soak }: Pick<Rules, 'soak'>,
+): boolean =>
+  soakingSince !== undefined &&
+  soakedAt !== undefined &&
+  Date.parse(soakedAt) - Date.parse(soakingSince) >= soak;
 
 /** How far the soak had come under the policy that stored it. */
-export function stageOfSoak({ soakingSince, soakedAt }: Stored = {}): 'not begun' | 'running' | 'passed' {
+export function stageOfSoak({ soakingSince, soakedAt }: Stored = {}):
+  | 'not begun'
+  | 'running'
+  | 'passed' {
   if (soakedAt !== undefined) return 'passed';
   return soakingSince === undefined ? 'not begun' : 'running';
 }
@@ -31,16 +39,20 @@ export function stageOfSoak({ soakingSince, soakedAt }: Stored = {}): 'not begun
 export const spanOfSoak = ({ soakingSince, soakedAt }: Stored, now: string): Interval | undefined =>
   soakingSince === undefined ? undefined : { from: soakingSince, to: soakedAt ?? now };
 
-export const wasSoakRestarted = ({ restartedBy }: Stored = {}): boolean => restartedBy !== undefined;
+export const wasSoakRestarted = ({ restartedBy }: Stored = {}): boolean =>
+  restartedBy !== undefined;
 
 /** The trial or retrial, unless it has ended. */
-export const runningTrial = ({ trial }: Stored = {}): Trial | undefined => (trial?.outcome === undefined ? trial : undefined);
+export const runningTrial = ({ trial }: Stored = {}): Trial | undefined =>
+  trial?.outcome === undefined ? trial : undefined;
 
 /** The node that is drained only to try a workload. It is not updated, even after that has ended. */
-export const retrialNode = ({ trial }: Stored = {}): string | undefined => (trial?.givesBack === true ? trial.node : undefined);
+export const retrialNode = ({ trial }: Stored = {}): string | undefined =>
+  trial?.givesBack === true ? trial.node : undefined;
 
 /** The canaries, until a trial has ended. */
-export const untriedCanaries = ({ canaries = [], trial }: Stored = {}): readonly string[] => (trial?.outcome === undefined ? canaries : []);
+export const untriedCanaries = ({ canaries = [], trial }: Stored = {}): readonly string[] =>
+  trial?.outcome === undefined ? canaries : [];
 
 /** Whether the drain of another node has tried the canaries. */
 export const wereCanariesTried = ({ canaries = [], trial }: Stored): boolean =>
@@ -59,7 +71,11 @@ export function rolesOf(progress: RolloutProgress, rules: Rules): Roles {
 }
 
 /** The soak begins once the canaries are back and well. */
-export const withoutSoak = (progress: RolloutProgress, canaries: readonly string[], why: string | undefined): RolloutProgress => ({
+export const withoutSoak = (
+  progress: RolloutProgress,
+  canaries: readonly string[],
+  why: string | undefined,
+): RolloutProgress => ({
   ...progress,
   canaries,
   restartedBy: why,
@@ -74,7 +90,11 @@ export const withoutSoak = (progress: RolloutProgress, canaries: readonly string
  *
  * @param why shown with the next soak, which then no longer counts as a planned wait
  */
-export const beginAgain = (progress: RolloutProgress, canaries: readonly string[], why?: string): RolloutProgress => ({
+export const beginAgain = (
+  progress: RolloutProgress,
+  canaries: readonly string[],
+  why?: string,
+): RolloutProgress => ({
   ...withoutSoak(progress, canaries, why),
   trial: retrialNode(progress) === undefined ? runningTrial(progress) : progress.trial,
   awaitsFirstPod: undefined,
@@ -83,7 +103,10 @@ export const beginAgain = (progress: RolloutProgress, canaries: readonly string[
 });
 
 /** What has to be stored even under a policy without canaries. */
-export const proofWithoutCanaries = ({ trial, successor }: Stored): Stored => ({ trial, successor });
+export const proofWithoutCanaries = ({ trial, successor }: Stored): Stored => ({
+  trial,
+  successor,
+});
 
 /** A forecast judges the soak on simulated pods, so a stored start stays. It expects the next trial to pass. */
 export const proofInForecast = (observed: Stored, stored: Stored | undefined): Stored => ({

@@ -18,7 +18,14 @@ import type { Trial } from '../record/trial.js';
 import type { StartContext } from '../types.js';
 import type { Health } from '../observe/illness.js';
 import { drainStartOf, evictionStartOf } from '../observe/nodes.js';
-import { isActive, isCrashLooping, isServing, loadingAllowance, shouldBeReady, startupAllowance } from '../observe/pods.js';
+import {
+  isActive,
+  isCrashLooping,
+  isServing,
+  loadingAllowance,
+  shouldBeReady,
+  startupAllowance,
+} from '../observe/pods.js';
 import type { Tracking } from '../observe/tracks.js';
 import { belongsToNode, type Finding, witnessKey } from '../observe/witnesses.js';
 import { isPodOf, type NamedWorkload, namedWorkloadOf } from '../observe/workload-names.js';
@@ -33,14 +40,25 @@ export const mostTrials = 3;
 
 /** The ready pods that a drain moves to other nodes. */
 const witnessesOn = ({ podsOn, podSelector }: StartContext, name: string): readonly Pod[] =>
-  podsToDrain(selectedPods(podsOn(name), podSelector)).filter((pod) => shouldBeReady(pod) && isReady(pod) && controllerOf(pod));
+  podsToDrain(selectedPods(podsOn(name), podSelector)).filter(
+    (pod) => shouldBeReady(pod) && isReady(pod) && controllerOf(pod),
+  );
 
 /** After harm, only the canaries are known to have the version. */
-function provingNodes({ canaries }: RolloutProgress, { updated, harms }: Health): readonly RolloutNode[] {
-  return updated.filter(({ name, isOnRequest }) => (harms === undefined ? isOnRequest !== true : canaries.includes(name)));
+function provingNodes(
+  { canaries }: RolloutProgress,
+  { updated, harms }: Health,
+): readonly RolloutNode[] {
+  return updated.filter(({ name, isOnRequest }) =>
+    harms === undefined ? isOnRequest !== true : canaries.includes(name),
+  );
 }
 
-const triedWorkloads = (context: StartContext, progress: RolloutProgress, health: Health): ReadonlySet<string> =>
+const triedWorkloads = (
+  context: StartContext,
+  progress: RolloutProgress,
+  health: Health,
+): ReadonlySet<string> =>
   new Set(
     provingNodes(progress, health)
       .flatMap(({ name }) => witnessesOn(context, name))
@@ -51,17 +69,27 @@ const triedWorkloads = (context: StartContext, progress: RolloutProgress, health
  * What pods that have moved to an updated node hold against it. During a trial, any other illness may be their doing too, and a canary that
  * takes no pods can prove nothing.
  */
-export function objections({ trial, canaries }: RolloutProgress, { findings, updated }: Health): readonly Finding[] {
+export function objections(
+  { trial, canaries }: RolloutProgress,
+  { findings, updated }: Health,
+): readonly Finding[] {
   const isRunning = trial !== undefined && trial.outcome === undefined;
   const counts = ({ node, pod, stage }: Finding): boolean =>
-    node.state === 'done' && ((pod !== undefined && !belongsToNode(pod)) || (isRunning && stage === 'failed'));
-  const away = updated.filter((each) => isRunning && canaries.includes(each.name) && (each.marks.cordoned || !each.isReady));
+    node.state === 'done' &&
+    ((pod !== undefined && !belongsToNode(pod)) || (isRunning && stage === 'failed'));
+  const away = updated.filter(
+    (each) => isRunning && canaries.includes(each.name) && (each.marks.cordoned || !each.isReady),
+  );
   const tried = updated.find(({ name }) => canaries.includes(name)) ?? updated[0];
   const cause = 'pods were scheduled there, and none has ever started';
   return [
     ...findings.filter(counts),
-    ...(trial?.hasFailed === true && tried !== undefined ? [{ node: tried, stage: 'failed', cause } as const] : []),
-    ...away.map((node) => ({ node, stage: 'failed', cause: `the node is ${outageOf(node.node)}` }) as const),
+    ...(trial?.hasFailed === true && tried !== undefined
+      ? [{ node: tried, stage: 'failed', cause } as const]
+      : []),
+    ...away.map(
+      (node) => ({ node, stage: 'failed', cause: `the node is ${outageOf(node.node)}` }) as const,
+    ),
   ];
 }
 
@@ -70,16 +98,28 @@ export function dueTrial(context: StartContext, progress: RolloutProgress, healt
   const { trial, canaries } = progress;
   const hasWorker = health.updated.some(({ node }) => !isControlPlaneNode(node));
   // A canary's own drain tries the nodes of an earlier round, and a control plane node has none of the workers' pods.
-  const isTelling = (name: string) => !canaries.includes(name) && !(hasWorker && isControlPlaneNode(context.nodeNamed(name)?.node ?? {}));
+  const isTelling = (name: string) =>
+    !canaries.includes(name) &&
+    !(hasWorker && isControlPlaneNode(context.nodeNamed(name)?.node ?? {}));
   const isOver = trial?.outcome !== undefined && isTelling(trial.node);
-  if (context.rules.canary === 0 || isOver || health.updated.every(({ isOnRequest }) => isOnRequest)) return undefined;
+  if (
+    context.rules.canary === 0 ||
+    isOver ||
+    health.updated.every(({ isOnRequest }) => isOnRequest)
+  )
+    return undefined;
   const tried = lazy(() => triedWorkloads(context, progress, health));
-  const untriedOn = (name: string): readonly Pod[] => witnessesOn(context, name).filter((pod) => !tried().has(witnessKey(pod)));
+  const untriedOn = (name: string): readonly Pod[] =>
+    witnessesOn(context, name).filter((pod) => !tried().has(witnessKey(pod)));
   // Pods that cannot stop the rollout only put load on the canary, so they must not use up the trial of those that can.
-  const mayObject = ({ metadata }: Pod): boolean => context.rules.countsWorkloadsIn(metadata?.namespace);
-  const hasObjectors = lazy(() => context.nodes.some(({ name, state }) => state === 'waiting' && untriedOn(name).some(mayObject)));
+  const mayObject = ({ metadata }: Pod): boolean =>
+    context.rules.countsWorkloadsIn(metadata?.namespace);
+  const hasObjectors = lazy(() =>
+    context.nodes.some(({ name, state }) => state === 'waiting' && untriedOn(name).some(mayObject)),
+  );
   // A requested drain before the soak would use up the trial of canaries that are yet to come.
-  const isEarly = (name: string): boolean => context.nodeNamed(name)!.isOnRequest === true && !hasSoaked(progress, context.rules);
+  const isEarly = (name: string): boolean =>
+    context.nodeNamed(name)!.isOnRequest === true && !hasSoaked(progress, context.rules);
   return (name: string): boolean =>
     !isEarly(name) &&
     (hasWorker || isControlPlaneNode(context.nodeNamed(name)!.node)) &&
@@ -87,29 +127,53 @@ export function dueTrial(context: StartContext, progress: RolloutProgress, healt
 }
 
 /** Whether a node's drain would move a workload that has shown harm. */
-export const movesHarmedPods = (context: StartContext, { harms = [] }: Health, name: string): boolean =>
-  harms.length > 0 && witnessesOn(context, name).some((pod) => harms.some(({ subject }) => subject === namedWorkloadOf(pod).name));
+export const movesHarmedPods = (
+  context: StartContext,
+  { harms = [] }: Health,
+  name: string,
+): boolean =>
+  harms.length > 0 &&
+  witnessesOn(context, name).some((pod) =>
+    harms.some(({ subject }) => subject === namedWorkloadOf(pod).name),
+  );
 
 /** A person who has cordoned an updated node wants the pods to stay where they are. */
 const arePodsToStay = ({ members = [] }: StartContext, { updated }: Health): boolean =>
   updated.some(({ marks }) => marks.cordoned) || members.some(hasWayBackCordon);
 
 /** Like `dueTrial`, for a trial that gives its node back. */
-export function dueRetrial(context: StartContext, progress: RolloutProgress, seen: Tracking & Health) {
+export function dueRetrial(
+  context: StartContext,
+  progress: RolloutProgress,
+  seen: Tracking & Health,
+) {
   const { verdicts, updated } = seen;
-  const isFree = context.canGiveBack === true && !context.nodes.some(({ state }) => state === 'updating');
+  const isFree =
+    context.canGiveBack === true && !context.nodes.some(({ state }) => state === 'updating');
   if (!isFree || updated.length === 0 || arePodsToStay(context, seen)) return undefined;
-  const wanted = verdicts.length > 0 ? absentWorkloads(context, seen) : crashingReleases(context, progress, seen);
+  const wanted =
+    verdicts.length > 0
+      ? absentWorkloads(context, seen)
+      : crashingReleases(context, progress, seen);
   if (wanted.length === 0) return undefined;
   const isSpared = lastReadyPods(context, verdicts);
-  return (name: string): boolean => !isSpared(name) && witnessesOn(context, name).some((pod) => wanted.some((each) => isPodOf(each, pod)));
+  return (name: string): boolean =>
+    !isSpared(name) &&
+    witnessesOn(context, name).some((pod) => wanted.some((each) => isPodOf(each, pod)));
 }
 
 /** Returns a function that says whether a node's drain would send the last ready pods of a workload to a version that breaks it. */
-function lastReadyPods(context: StartContext, verdicts: readonly FailedWorkload[]): (name: string) => boolean {
+function lastReadyPods(
+  context: StartContext,
+  verdicts: readonly FailedWorkload[],
+): (name: string) => boolean {
   const atRisk = verdicts.filter((each) => !hasLaterVersion(context, each));
   const nodesOf = (workload: FailedWorkload): ReadonlySet<string | undefined> =>
-    new Set(context.pods?.filter((pod) => isServing(pod) && isPodOf(workload, pod)).map(({ spec }) => spec?.nodeName));
+    new Set(
+      context.pods
+        ?.filter((pod) => isServing(pod) && isPodOf(workload, pod))
+        .map(({ spec }) => spec?.nodeName),
+    );
   const places = atRisk.map(nodesOf);
   return (name) => places.some((nodes) => nodes.size === 1 && nodes.has(name));
 }
@@ -118,9 +182,12 @@ function lastReadyPods(context: StartContext, verdicts: readonly FailedWorkload[
 function absentWorkloads(context: StartContext, { verdicts, updated, harms = [] }: Health) {
   // Beside a pod that the version has spared, one more that runs would prove nothing. But that pod does not try a later version.
   const isTrying = (pod: Pod, workload: FailedWorkload): boolean =>
-    isActive(pod) && isPodOf(workload, pod) && !(isBystander(workload, pod) && hasLaterVersion(context, workload));
+    isActive(pod) &&
+    isPodOf(workload, pod) &&
+    !(isBystander(workload, pod) && hasLaterVersion(context, workload));
   const isTriedOn = (node: RolloutNode, workload: FailedWorkload): boolean =>
-    context.podsOn(node.name).some((pod) => isTrying(pod, workload)) && !hasRecoveredThere(harms, workload, node);
+    context.podsOn(node.name).some((pod) => isTrying(pod, workload)) &&
+    !hasRecoveredThere(harms, workload, node);
   const isBeingTried = updated.some((node) => verdicts.some((each) => isTriedOn(node, each)));
   return isBeingTried ? [] : verdicts.filter(({ trials = 0 }) => trials < mostTrials);
 }
@@ -129,10 +196,21 @@ function absentWorkloads(context: StartContext, { verdicts, updated, harms = [] 
  * New releases land on a soaking canary. If one crashes there, only the release before it can show whether the version is at fault, and
  * that should not take the whole soak. It is tried once.
  */
-function crashingReleases({ podsOn, rules }: StartContext, progress: RolloutProgress, { witnesses }: Tracking): readonly NamedWorkload[] {
-  if (progress.soakingSince === undefined || hasSoaked(progress, rules) || progress.hasTriedRelease === true) return [];
+function crashingReleases(
+  { podsOn, rules }: StartContext,
+  progress: RolloutProgress,
+  { witnesses }: Tracking,
+): readonly NamedWorkload[] {
+  if (
+    progress.soakingSince === undefined ||
+    hasSoaked(progress, rules) ||
+    progress.hasTriedRelease === true
+  )
+    return [];
   const pods = progress.canaries.flatMap(podsOn);
-  const crashing = pods.filter((pod) => isCrashLooping(pod) && !witnesses.isExcused(pod, 'fails')).map(namedWorkloadOf);
+  const crashing = pods
+    .filter((pod) => isCrashLooping(pod) && !witnesses.isExcused(pod, 'fails'))
+    .map(namedWorkloadOf);
   return crashing.filter((workload) => !pods.some((pod) => isReady(pod) && isPodOf(workload, pod)));
 }
 
@@ -142,18 +220,35 @@ export function observeTrials(context: StartContext, progress: RolloutProgress, 
   const awaitsFirstPod = isFirstPodAwaited(context, progress, health) || undefined;
   const trial = observeTrial(context, { ...progress, awaitsFirstPod }, health);
   const isAboutNode = ({ stage, pod }: Finding): boolean => stage === 'failed' && pod === undefined;
-  const hasFailed = before !== undefined && trial === undefined && objections(progress, health).some(isAboutNode);
-  return { trial, awaitsFirstPod, failedTrials: trial?.outcome === undefined ? failedTrials + Number(hasFailed) || undefined : undefined };
+  const hasFailed =
+    before !== undefined && trial === undefined && objections(progress, health).some(isAboutNode);
+  return {
+    trial,
+    awaitsFirstPod,
+    failedTrials:
+      trial?.outcome === undefined ? failedTrials + Number(hasFailed) || undefined : undefined,
+  };
 }
 
 /** Whether a pod that has landed on one of these nodes is in this phase. */
-const hasPodIn = (phase: string, { podsOn }: StartContext, nodes: readonly RolloutNode[]): boolean =>
-  nodes.some(({ name }) => podsOn(name).some((pod) => pod.status?.phase === phase && isActive(pod) && !belongsToNode(pod)));
+const hasPodIn = (
+  phase: string,
+  { podsOn }: StartContext,
+  nodes: readonly RolloutNode[],
+): boolean =>
+  nodes.some(({ name }) =>
+    podsOn(name).some((pod) => pod.status?.phase === phase && isActive(pod) && !belongsToNode(pod)),
+  );
 
 /** A release or an autoscaler may delete pods that hang before their time is up. That must not pass for a canary on which none landed. */
-function isFirstPodAwaited(context: StartContext, progress: RolloutProgress, health: Health): boolean {
+function isFirstPodAwaited(
+  context: StartContext,
+  progress: RolloutProgress,
+  health: Health,
+): boolean {
   const { trial, awaitsFirstPod = false } = progress;
-  const triesCanary = trial !== undefined && trial.outcome === undefined && trial.givesBack !== true;
+  const triesCanary =
+    trial !== undefined && trial.outcome === undefined && trial.givesBack !== true;
   const proving = provingNodes(progress, health);
   const isPending = ({ node, pod, wasWell }: Finding): boolean =>
     wasWell === true && pod?.status?.phase === 'Pending' && proving.includes(node);
@@ -161,7 +256,11 @@ function isFirstPodAwaited(context: StartContext, progress: RolloutProgress, hea
   return (awaitsFirstPod || hasLanded) && !hasPodIn('Running', context, proving);
 }
 
-function observeTrial(context: StartContext, progress: RolloutProgress, health: Health): Trial | undefined {
+function observeTrial(
+  context: StartContext,
+  progress: RolloutProgress,
+  health: Health,
+): Trial | undefined {
   const { trial, wasReady, awaitsFirstPod = false } = progress;
   const { rules, nodeNamed, podsOn, podSelector, time, now } = context;
   if (trial === undefined || (rules.canary === 0 && trial.givesBack !== true)) return undefined;
@@ -175,17 +274,29 @@ function observeTrial(context: StartContext, progress: RolloutProgress, health: 
   if (each === undefined || each.state === 'failed') return undefined;
   const { node, givesBack, drainedAt = now, calmSince = now } = trial;
   if (each.state !== 'done') {
-    if (givesBack === true && arePodsToStay(context, health)) return { node, givesBack, outcome: 'idle' };
+    if (givesBack === true && arePodsToStay(context, health))
+      return { node, givesBack, outcome: 'idle' };
     if (trial.hasFailed === true && mayBeCalledOff(each)) return trial;
-    const isDrained = each.state !== 'waiting' && podsToDrain(selectedPods(podsOn(node), podSelector), drainStartOf(each)).length === 0;
-    const isTooSlow = givesBack === true && time >= evictionStartOf(each, drainStartOf(each) ?? now, time) + longestTrial;
+    const isDrained =
+      each.state !== 'waiting' &&
+      podsToDrain(selectedPods(podsOn(node), podSelector), drainStartOf(each)).length === 0;
+    const isTooSlow =
+      givesBack === true &&
+      time >= evictionStartOf(each, drainStartOf(each) ?? now, time) + longestTrial;
     if (!isDrained) return { node, givesBack, ...(isTooSlow && { outcome: 'idle' }) };
-    const isCalm = objections(progress, health).length === 0 && !(awaitsFirstPod && hasPodIn('Pending', context, health.updated));
-    const isOver = isCalm ? time >= Date.parse(calmSince) + calmMilliseconds : time >= Date.parse(drainedAt) + longestTrial;
+    const isCalm =
+      objections(progress, health).length === 0 &&
+      !(awaitsFirstPod && hasPodIn('Pending', context, health.updated));
+    const isOver = isCalm
+      ? time >= Date.parse(calmSince) + calmMilliseconds
+      : time >= Date.parse(drainedAt) + longestTrial;
     if (!isOver) return { node, givesBack, drainedAt, calmSince: isCalm ? calmSince : undefined };
-    if (awaitsFirstPod && givesBack !== true && mayBeCalledOff(each)) return { node, hasFailed: true };
+    if (awaitsFirstPod && givesBack !== true && mayBeCalledOff(each))
+      return { node, hasFailed: true };
   }
-  const hasRun = [...triedWorkloads(context, progress, health)].some((key) => own(wasReady, key) !== undefined);
+  const hasRun = [...triedWorkloads(context, progress, health)].some(
+    (key) => own(wasReady, key) !== undefined,
+  );
   return { node, givesBack, outcome: hasRun ? 'ran' : 'idle' };
 }
 

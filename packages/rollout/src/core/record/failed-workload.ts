@@ -73,7 +73,11 @@ export const failedWorkloadShape = object(
     unattendedSince: recent,
     trials: amount,
     notified: list(text),
-    accused: object({ targets: list(text), kernels: list(text), until: amount, isLeft: flag }, ['targets', 'kernels', 'until']),
+    accused: object({ targets: list(text), kernels: list(text), until: amount, isLeft: flag }, [
+      'targets',
+      'kernels',
+      'until',
+    ]),
     goneSince: recent,
     failedPods: list(text),
     bystandersUntil: amount,
@@ -87,6 +91,8 @@ export const hasLapsed = ({ lapsedAt }: FailedWorkload): boolean => lapsedAt !==
 export const namespaceOf = ({ name }: FailedWorkload): string => name.split('/')[0]!;
 
 /** Whether a workload is gone shows only in all pods of its namespace: a new release may run anywhere, or have no node. */
-export const namespacesWithVerdicts = (workloads: readonly FailedWorkload[] = []): readonly string[] => [
+export const namespacesWithVerdicts = (
+  workloads: readonly FailedWorkload[] = [],
+): readonly string[] => [
   ...new Set(workloads.filter(({ stands }) => stands === true).map(namespaceOf)),
 ];

@@ -15,12 +15,16 @@ export interface Harm {
   readonly isAnswered?: boolean | undefined;
 }
 
-export const harmShape = object({ node: text, subject: text, seenAt: moment, isAnswered: flag }, ['seenAt']);
+export const harmShape = object({ node: text, subject: text, seenAt: moment, isAnswered: flag }, [
+  'seenAt',
+]);
 
-export const unanswered = (harms: readonly Harm[] = []): readonly Harm[] => harms.filter(({ isAnswered }) => isAnswered !== true);
+export const unanswered = (harms: readonly Harm[] = []): readonly Harm[] =>
+  harms.filter(({ isAnswered }) => isAnswered !== true);
 
 export const answered = (harms: readonly Harm[] | undefined): readonly Harm[] | undefined =>
   harms?.map((harm) => ({ ...harm, isAnswered: true }));
 
 /** One such entry stands for more than the record can hold. */
-export const isAboutAll = ({ node, subject }: Harm): boolean => node === undefined && subject === undefined;
+export const isAboutAll = ({ node, subject }: Harm): boolean =>
+  node === undefined && subject === undefined;

@@ -1,4 +1,13 @@
-import { amount, flag, list, map, object, scalar, type Shape, text } from '@gardener-inplace/node-state/internal';
+import {
+  amount,
+  flag,
+  list,
+  map,
+  object,
+  scalar,
+  type Shape,
+  text,
+} from '@gardener-inplace/node-state/internal';
 import { parseJson } from '../../objects/helpers.js';
 import type { CheckResult, HookedNode } from './calls.js';
 import { type FailedWorkload, failedWorkloadShape } from './failed-workload.js';
@@ -25,7 +34,15 @@ export interface Baseline {
   readonly unready: readonly string[];
 }
 
-const trackStates = ['updating', 'worse', 'back', 'unhealthy', 'lost', 'lost-later', 'waiting'] as const;
+const trackStates = [
+  'updating',
+  'worse',
+  'back',
+  'unhealthy',
+  'lost',
+  'lost-later',
+  'waiting',
+] as const;
 
 /** A node whose update the rollout has to account for, even if the node disappears. */
 interface TrackedNode<BaselineType = number> {
@@ -139,7 +156,11 @@ export interface RolloutProgress {
   readonly hasTriedRelease?: boolean | undefined;
   /** @deprecated Earlier releases wrote it, and it is read as one of `failedWorkloads`. */
   readonly unproven?:
-    | { readonly witness: string; readonly missingSince?: string | undefined; readonly tries?: number | undefined }
+    | {
+        readonly witness: string;
+        readonly missingSince?: string | undefined;
+        readonly tries?: number | undefined;
+      }
     | undefined;
   /** Since when only a pod that has no node yet keeps the rollout from ending. */
   readonly unplacedSince?: string | undefined;
@@ -156,7 +177,13 @@ export interface RolloutProgress {
   readonly hooks?: readonly HookedNode[] | undefined;
 }
 
-export const noProgress: RolloutProgress = { running: [], lastWave: [], durations: [], canaries: [], workloads: [] };
+export const noProgress: RolloutProgress = {
+  running: [],
+  lastWave: [],
+  durations: [],
+  canaries: [],
+  workloads: [],
+};
 
 export type Track = TrackedNode<Baseline>;
 
@@ -164,7 +191,9 @@ export const tracksOf = ({ tracked = [], baselines = [] }: RolloutProgress): rea
   tracked.map((each) => ({ ...each, baseline: baselines[each.baseline ?? -1] }));
 
 /** The inverse of `tracksOf`. Equal tracks give equal JSON. */
-export function packTracks(tracks: readonly Track[]): Pick<RolloutProgress, 'tracked' | 'baselines'> {
+export function packTracks(
+  tracks: readonly Track[],
+): Pick<RolloutProgress, 'tracked' | 'baselines'> {
   const indexes = new Map<string, number>();
   const baselines: Baseline[] = [];
   const indexOf = (baseline: Baseline): number => {
@@ -175,20 +204,38 @@ export function packTracks(tracks: readonly Track[]): Pick<RolloutProgress, 'tra
   };
   const tracked = tracks
     .toSorted((a, b) => (a.name < b.name ? -1 : 1))
-    .map(({ name, uid, startedAt, state, since, hasFailed, hasFailedCheck, isControlPlane, baseline }) => {
-      const failures = { hasFailed: hasFailed || undefined, hasFailedCheck: (hasFailed && hasFailedCheck) || undefined };
-      return {
+    .map(
+      ({
         name,
         uid,
         startedAt,
         state,
         since,
-        ...failures,
-        ...(isControlPlane && { isControlPlane }),
-        baseline: baseline && indexOf(baseline),
-      };
-    });
-  return { tracked: tracked.length > 0 ? tracked : undefined, baselines: baselines.length > 0 ? baselines : undefined };
+        hasFailed,
+        hasFailedCheck,
+        isControlPlane,
+        baseline,
+      }) => {
+        const failures = {
+          hasFailed: hasFailed || undefined,
+          hasFailedCheck: (hasFailed && hasFailedCheck) || undefined,
+        };
+        return {
+          name,
+          uid,
+          startedAt,
+          state,
+          since,
+          ...failures,
+          ...(isControlPlane && { isControlPlane }),
+          baseline: baseline && indexOf(baseline),
+        };
+      },
+    );
+  return {
+    tracked: tracked.length > 0 ? tracked : undefined,
+    baselines: baselines.length > 0 ? baselines : undefined,
+  };
 }
 
 const trackedNode = object(
@@ -208,22 +255,37 @@ const trackedNode = object(
 
 const baselineShape = object(
   {
-    node: object({ devices: map(text), taints: list(text), conditions: map(flag), drivers: map(amount), untainted: map(amount) }, [
-      'devices',
-      'taints',
-      'conditions',
-    ]),
+    node: object(
+      {
+        devices: map(text),
+        taints: list(text),
+        conditions: map(flag),
+        drivers: map(amount),
+        untainted: map(amount),
+      },
+      ['devices', 'taints', 'conditions'],
+    ),
     unready: list(text),
   },
   ['unready'],
 );
 
 const hookedNode = object(
-  { node: text, target: text, event: oneOf('before', 'updated', 'failed', 'cancelled'), since: recent, due: list(text), failure: text },
+  {
+    node: text,
+    target: text,
+    event: oneOf('before', 'updated', 'failed', 'cancelled'),
+    since: recent,
+    due: list(text),
+    failure: text,
+  },
   ['node', 'event', 'since', 'due'],
 );
 
-const durations = scalar('at most 100 durations', (value) => Array.isArray(value) && value.length <= 100 && value.every(amount.fits));
+const durations = scalar(
+  'at most 100 durations',
+  (value) => Array.isArray(value) && value.length <= 100 && value.every(amount.fits),
+);
 
 const fields: Readonly<Record<keyof RolloutProgress, Shape>> = {
   running: list(object({ name: text, since: recent, grace: amount }, ['name'])),
@@ -241,7 +303,12 @@ const fields: Readonly<Record<keyof RolloutProgress, Shape>> = {
   zone: text,
   podHoldSince: recent,
   closed: list(object({ name: text, since: recent, stuckSince: recent }, ['name', 'since'])),
-  workloads: list(scalar('a UID and a count', (value) => Array.isArray(value) && text.fits(value[0]) && amount.fits(value[1]))),
+  workloads: list(
+    scalar(
+      'a UID and a count',
+      (value) => Array.isArray(value) && text.fits(value[0]) && amount.fits(value[1]),
+    ),
+  ),
   workloadFacts: list(object({ owner: text, crashing: amount, isFinite: flag })),
   unseenSince: recent,
   broken: list(text),
@@ -263,7 +330,17 @@ const fields: Readonly<Record<keyof RolloutProgress, Shape>> = {
   targets: map(text),
   changingSince: recent,
   checks: list(
-    object({ name: text, when: oneOf('before', 'after'), isOk: flag, detail: text, node: text, since: recent }, ['name', 'when']),
+    object(
+      {
+        name: text,
+        when: oneOf('before', 'after'),
+        isOk: flag,
+        detail: text,
+        node: text,
+        since: recent,
+      },
+      ['name', 'when'],
+    ),
   ),
   checkedAt: recent,
   hooks: list(hookedNode),
@@ -281,7 +358,8 @@ export function knownProgress(progress: RolloutProgress): object {
   return known;
 }
 
-export const formatProgress = (progress: RolloutProgress): string => JSON.stringify(knownProgress(progress));
+export const formatProgress = (progress: RolloutProgress): string =>
+  JSON.stringify(knownProgress(progress));
 
 /** Undefined if the text is damaged. */
 export const parseProgress = (stored: string | undefined): RolloutProgress | undefined =>

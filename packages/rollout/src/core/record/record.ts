@@ -49,15 +49,24 @@ export const formatRecord = ({ templateHash, selected, progress, stall }: PoolRe
 /** A manual InPlacePool stores it under a key of its own. Earlier releases would take the nodes that it follows for lost. */
 export const progressByHand = 'progressByHand';
 
-const storedProgress = (value: unknown): unknown => (isRecord(value) ? (value[progressByHand] ?? value['progress']) : undefined);
+const storedProgress = (value: unknown): unknown =>
+  isRecord(value) ? (value[progressByHand] ?? value['progress']) : undefined;
 
 /** Undefined if the value is not a record. A damaged slot or progress is left out. */
 export function recordOf(value: unknown): PoolRecord | undefined {
   const { templateHash, selected, stall: clock } = isRecord(value) ? value : {};
-  if (typeof templateHash !== 'string' || typeof selected !== 'object' || selected === null) return undefined;
-  const slots = Object.entries(selected).filter((entry): entry is [string, Slot] => isSlot(entry[1]));
+  if (typeof templateHash !== 'string' || typeof selected !== 'object' || selected === null)
+    return undefined;
+  const slots = Object.entries(selected).filter((entry): entry is [string, Slot] =>
+    isSlot(entry[1]),
+  );
   const [progress, stall] = [readProgress(storedProgress(value)), readStall(clock)];
-  return { templateHash, selected: Object.fromEntries(slots), ...(progress && { progress }), ...(stall && { stall }) };
+  return {
+    templateHash,
+    selected: Object.fromEntries(slots),
+    ...(progress && { progress }),
+    ...(stall && { stall }),
+  };
 }
 
 /** Undefined if any part is damaged: going on without it would forget a soak or a lost node. */
@@ -65,7 +74,8 @@ export function wholeRecordOf(value: unknown): PoolRecord | undefined {
   const record = recordOf(value);
   if (record === undefined || !isRecord(value)) return undefined;
   const [progress, selected] = [storedProgress(value), value['selected']];
-  const hasSlots = isRecord(selected) && Object.keys(selected).length === Object.keys(record.selected).length;
+  const hasSlots =
+    isRecord(selected) && Object.keys(selected).length === Object.keys(record.selected).length;
   return hasSlots && (progress === undefined || record.progress !== undefined) ? record : undefined;
 }
 
@@ -80,21 +90,35 @@ export function slotsOf(
   nodeNamed: (name: string) => Node | undefined,
   holders: readonly { readonly node: Node; readonly marks: NodeMarks; readonly target: string }[],
 ): ReadonlyMap<string, Slot> {
-  const isFinished = (name: string, slot: Slot): boolean => nodeNamed(name)?.metadata?.annotations?.[marks.lastUpdate] === slotId(slot);
-  const slots = new Map(Object.entries(record?.selected ?? {}).filter(([name, slot]) => !isFinished(name, slot)));
+  const isFinished = (name: string, slot: Slot): boolean =>
+    nodeNamed(name)?.metadata?.annotations?.[marks.lastUpdate] === slotId(slot);
+  const slots = new Map(
+    Object.entries(record?.selected ?? {}).filter(([name, slot]) => !isFinished(name, slot)),
+  );
   for (const {
     node,
     marks: { claim },
     target,
   } of holders) {
     const since = claim?.since ?? slots.get(nameOf(node))?.since ?? '';
-    slots.set(nameOf(node), { uid: node.metadata?.uid ?? '', target: claim?.target ?? target, since });
+    slots.set(nameOf(node), {
+      uid: node.metadata?.uid ?? '',
+      target: claim?.target ?? target,
+      since,
+    });
   }
   return slots;
 }
 
 /** The nodes whose state a plan looks at because of the progress. */
-export const followedNodes = ({ tracked = [], closed = [], running, canaries, lastWave, ill = {} }: RolloutProgress): readonly string[] => [
+export const followedNodes = ({
+  tracked = [],
+  closed = [],
+  running,
+  canaries,
+  lastWave,
+  ill = {},
+}: RolloutProgress): readonly string[] => [
   ...[...tracked, ...closed, ...running].map(({ name }) => name),
   ...canaries,
   ...lastWave,

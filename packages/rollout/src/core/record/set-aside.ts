@@ -10,7 +10,11 @@ import type { RolloutProgress } from './progress.js';
  */
 export const setAsideAnnotation = 'inplace.gardener.cloud/set-aside';
 
-export const setAsideKinds = { gone: 'gone for good', repair: 'waiting for repair', accepted: 'accepted as it is' } as const;
+export const setAsideKinds = {
+  gone: 'gone for good',
+  repair: 'waiting for repair',
+  accepted: 'accepted as it is',
+} as const;
 
 /** A person's decision that rollouts go on without a node, or in spite of a workload that has failed on updated nodes. */
 export interface SetAside {
@@ -39,27 +43,46 @@ const isStored = (value: unknown): value is StoredSetAside =>
   typeof value['at'] === 'string' &&
   ['reason', 'uid', 'updatedAt'].every((key) => typeof (value[key] ?? '') === 'string');
 
-const damaged: StoredSetAside = { as: 'repair', at: 'an unknown time', reason: 'its entry is damaged' };
+const damaged: StoredSetAside = {
+  as: 'repair',
+  at: 'an unknown time',
+  reason: 'its entry is damaged',
+};
 
 /** A node whose entry cannot be read stays set aside: someone wanted it left alone. */
-export function readSetAside(metadata: ObjectMeta | undefined): readonly (readonly [name: string, entry: StoredSetAside])[] {
+export function readSetAside(
+  metadata: ObjectMeta | undefined,
+): readonly (readonly [name: string, entry: StoredSetAside])[] {
   const text = metadata?.annotations?.[setAsideAnnotation];
   if (text === undefined) return [];
   try {
     const parsed: unknown = JSON.parse(text);
-    return Object.entries(isRecord(parsed) ? parsed : {}).map(([name, entry]) => [name, isStored(entry) ? entry : damaged] as const);
+    return Object.entries(isRecord(parsed) ? parsed : {}).map(
+      ([name, entry]) => [name, isStored(entry) ? entry : damaged] as const,
+    );
   } catch {
-    return [...text.matchAll(/"([\w.-]{1,253})": ?\{/g)].map(([, name = '']) => [name, damaged] as const);
+    return [...text.matchAll(/"([\w.-]{1,253})": ?\{/g)].map(
+      ([, name = '']) => [name, damaged] as const,
+    );
   }
 }
 
 /** The UID of the node with this name, or of the one that the rollout misses. */
-export const knownUid = (name: string, node: Node | undefined, progress: Partial<RolloutProgress> | undefined): string | undefined =>
+export const knownUid = (
+  name: string,
+  node: Node | undefined,
+  progress: Partial<RolloutProgress> | undefined,
+): string | undefined =>
   node?.metadata?.uid ?? progress?.tracked?.find((track) => track.name === name)?.uid;
 
 /** Whether the rollout tracks an earlier Node with this one's name. */
-export const isNamesake = (progress: Partial<RolloutProgress> | undefined, { metadata }: Node): boolean =>
-  progress?.tracked?.some(({ name, uid }) => name === metadata?.name && uid !== (metadata.uid ?? '')) === true;
+export const isNamesake = (
+  progress: Partial<RolloutProgress> | undefined,
+  { metadata }: Node,
+): boolean =>
+  progress?.tracked?.some(
+    ({ name, uid }) => name === metadata?.name && uid !== (metadata.uid ?? ''),
+  ) === true;
 
 /** A workload is named as `namespace/name`, and no node's name has a slash. */
 export const isWorkloadName = (name: string): boolean => name.includes('/');
@@ -78,11 +101,17 @@ export function setAsideNodes(
 ): ReadonlyMap<string, StoredSetAside> {
   const applies = ([name, { as, uid, updatedAt }]: readonly [string, StoredSetAside]): boolean => {
     if (isWorkloadName(name))
-      return as === 'accepted' && progress?.failedWorkloads?.some((each) => each.name === name && each.seenAt === updatedAt) === true;
+      return (
+        as === 'accepted' &&
+        progress?.failedWorkloads?.some(
+          (each) => each.name === name && each.seenAt === updatedAt,
+        ) === true
+      );
     if (as === 'repair') return true;
     const node = nodes.find(({ metadata }) => metadata?.name === name);
     const isStranger = node !== undefined && isNamesake(progress, node) && !isOfPool(node);
-    if (as === 'gone') return (knownUid(name, isStranger ? undefined : node, progress) ?? uid) === uid;
+    if (as === 'gone')
+      return (knownUid(name, isStranger ? undefined : node, progress) ?? uid) === uid;
     if (node === undefined || node.metadata?.uid !== uid) return false;
     const found = poolNodeOf(node);
     return found.phase === 'Idle' && found.updatedAt === updatedAt;
@@ -97,7 +126,10 @@ export const isLeftOut = (setAside: SetAsideNodes | undefined, name: string): bo
 export const setAsideText = ({ as, reason, at }: SetAside & { readonly at?: string }): string =>
   `${setAsideKinds[as]}${at === undefined ? '' : ` since ${shownTime(at)}`}${reason ? ` (${reason})` : ''}`;
 
-export function setAsideBlocker(setAside: SetAsideNodes | undefined, name: string): Blocker<'SET_ASIDE'> | undefined {
+export function setAsideBlocker(
+  setAside: SetAsideNodes | undefined,
+  name: string,
+): Blocker<'SET_ASIDE'> | undefined {
   const entry = setAside?.get(name);
   const undo = advice({ type: 'undo-set-aside', node: name, intro: 'to end that,' });
   return entry && blocked('SET_ASIDE', `set aside, ${setAsideText(entry)}`, undo);

@@ -2,6 +2,10 @@
 import { moment, scalar, type Shape } from '@gardener-inplace/node-state/internal';
 
 /** Sums with a time beyond the year 9999 could overflow a Date. */
-export const recent = scalar('a time', (value) => moment.fits(value) && /^\d{4}-/.test(String(value)));
+export const recent = scalar(
+  'a time',
+  (value) => moment.fits(value) && /^\d{4}-/.test(String(value)),
+);
 
-export const oneOf = (...names: readonly unknown[]): Shape => scalar(names.join(' or '), (value) => names.includes(value));
+export const oneOf = (...names: readonly unknown[]): Shape =>
+  scalar(names.join(' or '), (value) => names.includes(value));

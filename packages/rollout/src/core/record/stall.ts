@@ -19,10 +19,14 @@ export interface Stall {
   readonly unwritable?: Readonly<Record<string, string>> | undefined;
 }
 
-const stallShape = object({ at: moment, waited: amount, isPlanned: flag, pods: map(amount), unwritable: map(text) }, ['at', 'waited']);
+const stallShape = object(
+  { at: moment, waited: amount, isPlanned: flag, pods: map(amount), unwritable: map(text) },
+  ['at', 'waited'],
+);
 
 /** A damaged clock starts again. */
-export const readStall = (value: unknown): Stall | undefined => (stallShape.fits(value) ? (value as Stall) : undefined);
+export const readStall = (value: unknown): Stall | undefined =>
+  stallShape.fits(value) ? (value as Stall) : undefined;
 
 /** How long a pool may wait without progress before it needs a person. */
 export const stuckMilliseconds = 60 * minute;
@@ -51,25 +55,53 @@ export interface Clock {
 }
 
 /** @param activity undefined if the pool has no work */
-export function followStall(stored: Stall | undefined, activity: Activity | undefined, now: string): Clock {
+export function followStall(
+  stored: Stall | undefined,
+  activity: Activity | undefined,
+  now: string,
+): Clock {
   if (activity === undefined) return { stall: undefined, isDue: stored !== undefined };
   const { wait, progressAt, pods, unwritable, isEdited } = activity;
   const time = Date.parse(now);
   const at = Math.min(time, Date.parse(stored?.at ?? now));
   const wasPlanned = stored?.isPlanned === true;
-  const hasDrained = Object.entries(pods ?? {}).some(([name, left]) => left < (own(stored?.pods, name) ?? Infinity));
-  const sinceStored = (progressAt > at ? 0 : (stored?.waited ?? 0)) + (wasPlanned ? 0 : time - Math.max(at, progressAt));
-  const longest = wait === 'unplanned' && !isEdited ? Infinity : stuckMilliseconds - lagMilliseconds;
-  const waited = hasDrained || activity.isNewRollout || wait === 'updating' ? 0 : Math.min(longest, sinceStored);
-  const isPlanned = wait === 'planned' || (wait === 'updating' && (wasPlanned || sinceStored >= 2 * lagMilliseconds));
-  const isEmpty = isPlanned && waited < lagMilliseconds && pods === undefined && unwritable === undefined;
-  const stall = isEmpty ? undefined : { at: now, waited, isPlanned: isPlanned || undefined, pods, unwritable };
-  if (stored === undefined) return { stall, isDue: unwritable !== undefined || (wait === 'unplanned' && !activity.isBeginning) };
+  const hasDrained = Object.entries(pods ?? {}).some(
+    ([name, left]) => left < (own(stored?.pods, name) ?? Infinity),
+  );
+  const sinceStored =
+    (progressAt > at ? 0 : (stored?.waited ?? 0)) +
+    (wasPlanned ? 0 : time - Math.max(at, progressAt));
+  const longest =
+    wait === 'unplanned' && !isEdited ? Infinity : stuckMilliseconds - lagMilliseconds;
+  const waited =
+    hasDrained || activity.isNewRollout || wait === 'updating' ? 0 : Math.min(longest, sinceStored);
+  const isPlanned =
+    wait === 'planned' ||
+    (wait === 'updating' && (wasPlanned || sinceStored >= 2 * lagMilliseconds));
+  const isEmpty =
+    isPlanned && waited < lagMilliseconds && pods === undefined && unwritable === undefined;
+  const stall = isEmpty
+    ? undefined
+    : { at: now, waited, isPlanned: isPlanned || undefined, pods, unwritable };
+  if (stored === undefined)
+    return {
+      stall,
+      isDue: unwritable !== undefined || (wait === 'unplanned' && !activity.isBeginning),
+    };
   // Two replicas may disagree, and must not overwrite each other without a pause.
-  const hasChanged = (wasPlanned && !isPlanned) || JSON.stringify(unwritable) !== JSON.stringify(stored.unwritable);
-  const isNews = (isPlanned && !wasPlanned) || Object.keys(unwritable ?? {}).some((name) => own(stored.unwritable, name) === undefined);
+  const hasChanged =
+    (wasPlanned && !isPlanned) || JSON.stringify(unwritable) !== JSON.stringify(stored.unwritable);
+  const isNews =
+    (isPlanned && !wasPlanned) ||
+    Object.keys(unwritable ?? {}).some((name) => own(stored.unwritable, name) === undefined);
   const isBehind = hasDrained || (isEdited && waited < sinceStored);
-  const dueAt = isNews ? time : hasChanged ? at + minute : isBehind ? at + lagMilliseconds : Infinity;
+  const dueAt = isNews
+    ? time
+    : hasChanged
+      ? at + minute
+      : isBehind
+        ? at + lagMilliseconds
+        : Infinity;
   return { stall, isDue: dueAt <= time, dueAt };
 }
 

@@ -16,6 +16,13 @@ export interface Trial {
 }
 
 export const trialShape = object(
-  { node: text, drainedAt: recent, calmSince: recent, hasFailed: flag, outcome: oneOf('ran', 'idle'), givesBack: flag },
+  {
+    node: text,
+    drainedAt: recent,
+    calmSince: recent,
+    hasFailed: flag,
+    outcome: oneOf('ran', 'idle'),
+    givesBack: flag,
+  },
   ['node'],
 );

@@ -21,11 +21,17 @@ export const inTurn = {
 type Facts = Pick<RolloutContext, 'now' | 'unplaced'>;
 
 /** Whether the pod's budget has closed or opened during this drain, and so recently that a replacement may still be starting. */
-export function awaitsItsTurn(facts: Facts, { pod, budgets }: Pick<Eviction, 'pod' | 'budgets'>, drainStart: string | undefined): boolean {
+export function awaitsItsTurn(
+  facts: Facts,
+  { pod, budgets }: Pick<Eviction, 'pod' | 'budgets'>,
+  drainStart: string | undefined,
+): boolean {
   const [budget, another] = budgets;
   if (budget === undefined || another !== undefined) return false;
   if (isUnready(pod) || !isSound(facts, budget)) return false;
-  const changedAt = Date.parse(findCondition(budget, 'DisruptionAllowed')?.lastTransitionTime ?? '');
+  const changedAt = Date.parse(
+    findCondition(budget, 'DisruptionAllowed')?.lastTransitionTime ?? '',
+  );
   const isDuringDrain = changedAt >= Date.parse(drainStart ?? '') - clocksDifferByMilliseconds;
   return isDuringDrain && Math.abs(Date.parse(facts.now) - changedAt) <= startupAllowance;
 }
@@ -38,11 +44,20 @@ function isSound({ unplaced }: Facts, budget: PodDisruptionBudget): boolean {
 }
 
 /** Whether a drain of ours has moved recently, and every pod that it cannot evict awaits its turn. */
-export function allAwaitTheirTurn(rollout: RolloutContext, each: RolloutNode, { stuck, refusal, idleMilliseconds }: Drain): boolean {
+export function allAwaitTheirTurn(
+  rollout: RolloutContext,
+  each: RolloutNode,
+  { stuck, refusal, idleMilliseconds }: Drain,
+): boolean {
   if (idleMilliseconds > startupAllowance) return false;
   if (refusal !== undefined && isTelling(refusal)) return false;
-  const evictions = new Map(rollout.disruptions.on(each.name).map((eviction) => [podName(eviction.pod), eviction]));
-  const refused = [...stuck.map(({ pod }) => podName(pod)), ...(refusal === undefined ? [] : [refusal.pod])];
+  const evictions = new Map(
+    rollout.disruptions.on(each.name).map((eviction) => [podName(eviction.pod), eviction]),
+  );
+  const refused = [
+    ...stuck.map(({ pod }) => podName(pod)),
+    ...(refusal === undefined ? [] : [refusal.pod]),
+  ];
   return refused.every((name) => {
     const eviction = evictions.get(name);
     if (eviction === undefined || eviction.deadlock !== undefined) return false;

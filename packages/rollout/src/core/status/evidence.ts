@@ -1,4 +1,10 @@
-import { type Condition, isRecord, type Node, type Pod, type PodDisruptionBudget } from '@gardener-inplace/api';
+import {
+  type Condition,
+  isRecord,
+  type Node,
+  type Pod,
+  type PodDisruptionBudget,
+} from '@gardener-inplace/api';
 import { holdsSlot } from '@gardener-inplace/node-state';
 import { conductorPrefix, decodeNode } from '@gardener-inplace/node-state/internal';
 import { budgetName, evictionBlocker, indexBudgets, isServing } from '../../drain/budgets.js';
@@ -7,7 +13,16 @@ import { readyMarkSince } from '../../node/other-programs.js';
 import { problemConditionsOf } from '../../node/taints.js';
 import { blockerCodes } from '../../objects/blocker-codes.js';
 import { type Blocker, type BlockerCode, blockerOf, withFacts } from '../../objects/blocker.js';
-import { findCondition, groupBy, isReady, isTerminating, lazy, listed, nameOf, podName } from '../../objects/helpers.js';
+import {
+  findCondition,
+  groupBy,
+  isReady,
+  isTerminating,
+  lazy,
+  listed,
+  nameOf,
+  podName,
+} from '../../objects/helpers.js';
 import type { ContainerStatus } from '../../objects/pod-status.js';
 import { inOrder } from '../../objects/read.js';
 import { shownTime } from '../../objects/time.js';
@@ -52,26 +67,43 @@ const aboutBudgets: ReadonlySet<string> = new Set<BlockerCode>([
 ]);
 
 /** Nothing is indexed before a node with trouble needs it. */
-export function evidenceOf({ nodes, pods = [], otherPods = [], budgets = [] }: ClusterFacts): Evidence {
+export function evidenceOf({
+  nodes,
+  pods = [],
+  otherPods = [],
+  budgets = [],
+}: ClusterFacts): Evidence {
   const twinOf = indexTwins(nodes);
   const budgetsOf = lazy(() => indexBudgets(budgets));
   const unreadyPods = lazy(() => {
-    const covered = [...pods, ...otherPods].filter(isLacking).flatMap((pod) => budgetsOf()(pod).map((budget) => ({ budget, pod })));
+    const covered = [...pods, ...otherPods]
+      .filter(isLacking)
+      .flatMap((pod) => budgetsOf()(pod).map((budget) => ({ budget, pod })));
     return groupBy(covered, ({ budget }) => budgetName(budget));
   });
   const states = new Map<PodDisruptionBudget, BudgetState>();
 
   function aboutBudget({ pods: own }: Subject): BudgetState | undefined {
-    const lackingIn = (budget: PodDisruptionBudget): readonly Pod[] => (unreadyPods().get(budgetName(budget)) ?? []).map(({ pod }) => pod);
-    const usedUp = own.filter((pod) => evictionBlocker(pod, budgetsOf()(pod))?.code === 'BUDGET_USED_UP').flatMap(budgetsOf());
+    const lackingIn = (budget: PodDisruptionBudget): readonly Pod[] =>
+      (unreadyPods().get(budgetName(budget)) ?? []).map(({ pod }) => pod);
+    const usedUp = own
+      .filter((pod) => evictionBlocker(pod, budgetsOf()(pod))?.code === 'BUDGET_USED_UP')
+      .flatMap(budgetsOf());
     const budget = usedUp.find((each) => lackingIn(each).some(schedulingFailure)) ?? usedUp[0];
     if (budget === undefined) return undefined;
     const lacking = lackingIn(budget);
-    if (!states.has(budget)) states.set(budget, { facts: unhealthyPods(budget, lacking), lacksFailingPod: lacking.some(hasError) });
+    if (!states.has(budget))
+      states.set(budget, {
+        facts: unhealthyPods(budget, lacking),
+        lacksFailingPod: lacking.some(hasError),
+      });
     return states.get(budget);
   }
 
-  const about = ({ node, problemConditions }: Omit<Subject, 'pods'>, isUpdating = false): readonly string[] => [
+  const about = (
+    { node, problemConditions }: Omit<Subject, 'pods'>,
+    isUpdating = false,
+  ): readonly string[] => [
     ...badConditions(node, problemConditions, isUpdating),
     ...renaming(twinOf(node)),
     ...cordon(node),
@@ -80,23 +112,35 @@ export function evidenceOf({ nodes, pods = [], otherPods = [], budgets = [] }: C
   function explained(blocker: Blocker, subject: Subject): Blocker {
     const ofBudget = aboutBudgets.has(blocker.code) ? aboutBudget(subject) : undefined;
     const advised = ofBudget?.lacksFailingPod === true ? withoutReassurance(blocker) : blocker;
-    return withFacts(advised, [...(ofBudget?.facts ?? []), ...about(subject, blocker.shownAs === 'UPDATING')]);
+    return withFacts(advised, [
+      ...(ofBudget?.facts ?? []),
+      ...about(subject, blocker.shownAs === 'UPDATING'),
+    ]);
   }
   return { about, explained };
 }
 
 /** A budget that lacks a failing pod does not open by itself. */
 const withoutReassurance = (blocker: Blocker): Blocker =>
-  blocker.help === blockerCodes.QUEUED.help ? blockerOf({ ...blocker, help: 'check the events and logs of the failing pod' }) : blocker;
+  blocker.help === blockerCodes.QUEUED.help
+    ? blockerOf({ ...blocker, help: 'check the events and logs of the failing pod' })
+    : blocker;
 
 /** Text that a node or a controller wrote, of any length. */
-export const quoted = (text: string): string => (text.length > 200 ? `${text.slice(0, 200)}...` : text).replace(/\s+/g, ' ').trim();
+export const quoted = (text: string): string =>
+  (text.length > 200 ? `${text.slice(0, 200)}...` : text).replace(/\s+/g, ' ').trim();
 
-function badConditions(node: Node, stated: string | undefined, isUpdating: boolean): readonly string[] {
+function badConditions(
+  node: Node,
+  stated: string | undefined,
+  isUpdating: boolean,
+): readonly string[] {
   const problems = problemConditionsOf(stated);
   const isBad = ({ type, status, reason, lastTransitionTime }: Condition): boolean =>
     // Without a reason or a time, `Ready` says no more than the blocker does.
-    type === 'Ready' ? status !== 'True' && Boolean(reason || lastTransitionTime) : isTrouble(type, status, problems);
+    type === 'Ready'
+      ? status !== 'True' && Boolean(reason || lastTransitionTime)
+      : isTrouble(type, status, problems);
   const bad = node.status?.conditions?.filter(isBad) ?? [];
   // When a kubelet stops reporting, all its conditions turn Unknown together.
   const isSilent = bad.some(({ type, status }) => type === 'Ready' && status === 'Unknown');
@@ -129,7 +173,8 @@ interface Twin {
  * Cloned machines can share a system UUID, so it counts only if it is not in wider use and the provider IDs do not differ.
  */
 export function indexTwins(nodes: readonly Node[]): (node: Node) => Twin | undefined {
-  const uuidOf = ({ status }: Node): string | undefined => status?.nodeInfo?.systemUUID?.toLowerCase();
+  const uuidOf = ({ status }: Node): string | undefined =>
+    status?.nodeInfo?.systemUUID?.toLowerCase();
   const byProviderID = lazy(() => groupBy(inOrder(nodes), ({ spec }) => spec?.providerID));
   const byUUID = lazy(() => groupBy(nodes, uuidOf));
   return (node) => {
@@ -142,12 +187,18 @@ export function indexTwins(nodes: readonly Node[]): (node: Node) => Twin | undef
       byUUID()
         .get(uuidOf(node) ?? '')
         ?.filter(isOther) ?? [];
-    return other === undefined || more.length > 0 || (id && other.spec?.providerID) ? undefined : { node: other, by: 'system UUID' };
+    return other === undefined || more.length > 0 || (id && other.spec?.providerID)
+      ? undefined
+      : { node: other, by: 'system UUID' };
   };
 }
 
 const renaming = (twin: Twin | undefined): readonly string[] =>
-  twin === undefined ? [] : [`node ${nameOf(twin.node)} has the same ${twin.by}, so the machine is registered under two names`];
+  twin === undefined
+    ? []
+    : [
+        `node ${nameOf(twin.node)} has the same ${twin.by}, so the machine is registered under two names`,
+      ];
 
 /** The API server records who last set a field. Caches drop that, and then only our own annotation can tell. */
 function cordon(node: Node): readonly string[] {
@@ -155,17 +206,26 @@ function cordon(node: Node): readonly string[] {
   const { phase, marks: found } = decodeNode(node);
   if (holdsSlot(phase) || found.cordonOwner?.startsWith(conductorPrefix)) return [];
   const entries: unknown = node.metadata?.managedFields;
-  const entry: unknown = (Array.isArray(entries) ? entries : []).find((each) => fieldAt(each, 'fieldsV1', 'f:spec', 'f:unschedulable'));
+  const entry: unknown = (Array.isArray(entries) ? entries : []).find((each) =>
+    fieldAt(each, 'fieldsV1', 'f:spec', 'f:unschedulable'),
+  );
   const manager = fieldAt(entry, 'manager');
   const who = typeof manager === 'string' ? manager : found.cordonOwner;
-  const since = node.spec.taints?.find(({ key }) => key === 'node.kubernetes.io/unschedulable')?.timeAdded;
-  return who || since ? [`${nameOf(node)} was cordoned${who ? ` by ${quoted(who)}` : ''}${since ? ` at ${shownTime(since)}` : ''}`] : [];
+  const since = node.spec.taints?.find(
+    ({ key }) => key === 'node.kubernetes.io/unschedulable',
+  )?.timeAdded;
+  return who || since
+    ? [
+        `${nameOf(node)} was cordoned${who ? ` by ${quoted(who)}` : ''}${since ? ` at ${shownTime(since)}` : ''}`,
+      ]
+    : [];
 }
 
 const fieldAt = (value: unknown, ...path: readonly string[]): unknown =>
   path.reduce((found, key) => (isRecord(found) ? found[key] : undefined), value);
 
-const isLacking = (pod: Pod): boolean => !isServing(pod) && pod.status?.phase !== 'Succeeded' && pod.status?.phase !== 'Failed';
+const isLacking = (pod: Pod): boolean =>
+  !isServing(pod) && pod.status?.phase !== 'Succeeded' && pod.status?.phase !== 'Failed';
 
 /** Which pods a budget lacks. `pods` are those of its own that do not serve. */
 function unhealthyPods(budget: PodDisruptionBudget, pods: readonly Pod[]): readonly string[] {
@@ -175,13 +235,19 @@ function unhealthyPods(budget: PodDisruptionBudget, pods: readonly Pod[]): reado
   const absent = expectedPods - currentHealthy - unready.length;
   const lacking = [
     ...(unready.length > 0 ? [listed(unready.map(podState), 3)] : []),
-    ...(absent > 0 ? [absent === 1 ? '1 pod that was not found' : `${absent} pods that were not found`] : []),
+    ...(absent > 0
+      ? [absent === 1 ? '1 pod that was not found' : `${absent} pods that were not found`]
+      : []),
   ];
   const healthy = `${currentHealthy} of ${expectedPods} pods healthy`;
   const summary = `disruption budget ${budgetName(budget)} has ${healthy}, and lacks ${lacking.join(' and ')}`;
   // The part about preemption seldom helps.
-  const reason = unready.map((pod) => schedulingFailure(pod)?.message?.split('. preemption: ')[0]).find(Boolean);
-  return reason === undefined ? [summary] : [summary, `the scheduler says: ${reason.slice(0, longestSchedulerQuote)}`];
+  const reason = unready
+    .map((pod) => schedulingFailure(pod)?.message?.split('. preemption: ')[0])
+    .find(Boolean);
+  return reason === undefined
+    ? [summary]
+    : [summary, `the scheduler says: ${reason.slice(0, longestSchedulerQuote)}`];
 }
 
 const longestSchedulerQuote = 500;
@@ -189,7 +255,10 @@ const longestSchedulerQuote = 500;
 function podState(pod: Pod): string {
   const { spec, status } = pod;
   if (!spec?.nodeName) return `${podName(pod)} (not scheduled)`;
-  const containers: readonly ContainerStatus[] = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
+  const containers: readonly ContainerStatus[] = [
+    ...(status?.initContainerStatuses ?? []),
+    ...(status?.containerStatuses ?? []),
+  ];
   const waiting = containers.map(({ state }) => state?.waiting?.reason).find(Boolean);
   return `${podName(pod)} (${isTerminating(pod) ? 'terminating' : quoted(waiting ?? 'not ready')} on ${spec.nodeName})`;
 }

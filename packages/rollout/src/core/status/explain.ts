@@ -24,21 +24,42 @@ import { isDrainedElsewhere, type UpdateContext } from '../steps/driver.js';
 import { awaitedTaint } from '../steps/release.js';
 import type { Starts } from '../outcome.js';
 import type { RolloutContext } from '../types.js';
-import { doneReason, drainReason, notReadyReason, untilDrained, updateReasonIn, waitReason } from './reasons.js';
+import {
+  doneReason,
+  drainReason,
+  notReadyReason,
+  untilDrained,
+  updateReasonIn,
+  waitReason,
+} from './reasons.js';
 import { isAboutNodes, unwritableNodes } from './wait.js';
 
 /** Why the pool selects no node right now: the stable code of `PoolReport.selection`, and the blocker behind it. */
-export function selectionStop(rollout: RolloutContext): { readonly code: Blocker['code']; readonly blocker: Blocker } | undefined {
+export function selectionStop(
+  rollout: RolloutContext,
+): { readonly code: Blocker['code']; readonly blocker: Blocker } | undefined {
   const stop = rollout.halt();
   const found = stop && { code: stop.code, blocker: stop };
-  if (stop !== undefined && stop.code !== 'NO_FREE_SLOT' && stop.code !== 'NOTHING_TO_SELECT') return found;
+  if (stop !== undefined && stop.code !== 'NO_FREE_SLOT' && stop.code !== 'NOTHING_TO_SELECT')
+    return found;
   const { blocker, start, skipped } = rollout.starts();
   // A node that is still coming up counts as away anyway.
-  if (stop?.code === 'NO_FREE_SLOT' && blocker?.code === 'NODE_WORSE' && blocker.until !== undefined) return found;
+  if (
+    stop?.code === 'NO_FREE_SLOT' &&
+    blocker?.code === 'NODE_WORSE' &&
+    blocker.until !== undefined
+  )
+    return found;
   if (stop === undefined && (blocker as Blocker | undefined)?.code === 'PODS_NOT_STARTING')
     return { code: blocker!.code, blocker: blocker! };
-  if (blocker !== undefined && (stop?.code !== 'NOTHING_TO_SELECT' || isAboutHealth(blocker))) return { code: 'POLICY', blocker };
-  return found ?? (start.length === 0 && skipped.size > 0 ? { code: 'NOTHING_TO_SELECT', blocker: reasons.nothingToSelect } : undefined);
+  if (blocker !== undefined && (stop?.code !== 'NOTHING_TO_SELECT' || isAboutHealth(blocker)))
+    return { code: 'POLICY', blocker };
+  return (
+    found ??
+    (start.length === 0 && skipped.size > 0
+      ? { code: 'NOTHING_TO_SELECT', blocker: reasons.nothingToSelect }
+      : undefined)
+  );
 }
 
 /**
@@ -46,14 +67,28 @@ export function selectionStop(rollout: RolloutContext): { readonly code: Blocker
  *
  * @param each undefined if the node does not exist
  */
-export function recordedReason(rollout: RolloutContext, starts: Starts | undefined, name: string, each?: RolloutNode): Blocker | undefined {
+export function recordedReason(
+  rollout: RolloutContext,
+  starts: Starts | undefined,
+  name: string,
+  each?: RolloutNode,
+): Blocker | undefined {
   const keptSlot = starts?.keptSlots.get(name);
-  const refused = each?.phase === 'Failed' || keptSlot !== undefined ? undefined : refusedWrites(unwritableNodes(rollout), name);
-  if (keptSlot !== undefined && (keptSlot.isFailed || !holdsSlot(each?.phase ?? 'Idle')) && !starts?.start.includes(name))
+  const refused =
+    each?.phase === 'Failed' || keptSlot !== undefined
+      ? undefined
+      : refusedWrites(unwritableNodes(rollout), name);
+  if (
+    keptSlot !== undefined &&
+    (keptSlot.isFailed || !holdsSlot(each?.phase ?? 'Idle')) &&
+    !starts?.start.includes(name)
+  )
     return keptSlotBlocker(name, keptSlot);
-  const isJudged = each?.phase === 'Idle' && each.isUpdated && starts?.reliesOn.includes(name) === true;
+  const isJudged =
+    each?.phase === 'Idle' && each.isUpdated && starts?.reliesOn.includes(name) === true;
   // While nodes wait, their lines give the reason.
-  const isLast = isJudged && starts.keptSlots.size === 0 && rollout.nodes.every(({ isUpdated }) => isUpdated);
+  const isLast =
+    isJudged && starts.keptSlots.size === 0 && rollout.nodes.every(({ isUpdated }) => isUpdated);
   const isIll = each?.state === 'done' && starts?.blocker?.action?.node === name;
   const proof = (isLast || isIll) && isAboutHealth(starts?.blocker) ? starts?.blocker : undefined;
   return setAsideBlocker(rollout.setAside, name) ?? refused ?? proof;
@@ -64,7 +99,11 @@ export function recordedReason(rollout: RolloutContext, starts: Starts | undefin
  *
  * @param stop the blocker of `selectionStop`
  */
-export function phaseReason(rollout: UpdateContext, each: RolloutNode, stop: Blocker | undefined): Blocker {
+export function phaseReason(
+  rollout: UpdateContext,
+  each: RolloutNode,
+  stop: Blocker | undefined,
+): Blocker {
   const { node, phase } = each;
   if (isUpdatedByGardenlet(node)) return reasons.gardenlet;
   // No step of an update is taken on such a node.
@@ -73,18 +112,31 @@ export function phaseReason(rollout: UpdateContext, each: RolloutNode, stop: Blo
   if (wait !== undefined) return wait;
   if (phase === 'Idle' && each.isUpdated) return doneReason(rollout, each);
   if (phase === 'Draining')
-    return isDrainedElsewhere(rollout, each) ? untilDrained(rollout, each, reasons.machineController) : drainReason(rollout, each);
-  if (phase === 'Ready' || phase === 'Updating' || phase === 'Failed') return updateReasonIn(rollout, each);
-  return phase === 'Succeeded' ? releaseReason(rollout, each) : waitingReason(rollout, each, stop && waitReason(stop));
+    return isDrainedElsewhere(rollout, each)
+      ? untilDrained(rollout, each, reasons.machineController)
+      : drainReason(rollout, each);
+  if (phase === 'Ready' || phase === 'Updating' || phase === 'Failed')
+    return updateReasonIn(rollout, each);
+  return phase === 'Succeeded'
+    ? releaseReason(rollout, each)
+    : waitingReason(rollout, each, stop && waitReason(stop));
 }
 
-function waitingReason(rollout: UpdateContext, each: RolloutNode, stop: Blocker | undefined): Blocker {
+function waitingReason(
+  rollout: UpdateContext,
+  each: RolloutNode,
+  stop: Blocker | undefined,
+): Blocker {
   if (each.isLeaving) return blocked('DELETION', 'its deployment is being deleted');
   if (each.phase === 'Idle' && each.isPaused) return reasons.paused;
-  const isPassedOver = each.phase === 'Idle' || (!isByPerson(each) && (stop === undefined || isAboutNodes(stop)));
+  const isPassedOver =
+    each.phase === 'Idle' || (!isByPerson(each) && (stop === undefined || isAboutNodes(stop)));
   const skipped =
-    nodeBlocker(rollout, each) ?? rollout.starts().skipped.get(each.name) ?? (isPassedOver ? goesLast(rollout, each) : undefined);
-  if (each.phase === 'Idle' && skipped === undefined) return blocked('START', 'becomes a candidate next');
+    nodeBlocker(rollout, each) ??
+    rollout.starts().skipped.get(each.name) ??
+    (isPassedOver ? goesLast(rollout, each) : undefined);
+  if (each.phase === 'Idle' && skipped === undefined)
+    return blocked('START', 'becomes a candidate next');
   if (each.phase === 'Idle' && skipped !== undefined)
     return blocked('START', `becomes a candidate next, but will then wait: ${skipped.cause}`, {
       help: skipped.help,
@@ -99,28 +151,42 @@ function waitingReason(rollout: UpdateContext, each: RolloutNode, stop: Blocker 
 }
 
 /** The limit of the node's group is named unless something else stops the whole pool. */
-const slotReason = (rollout: RolloutContext, each: RolloutNode, stop: Blocker | undefined): Blocker | undefined =>
-  (stop === undefined || stop.code === 'NO_FREE_SLOT' ? groupOf(rollout, each).blocker : undefined) ?? stop;
+const slotReason = (
+  rollout: RolloutContext,
+  each: RolloutNode,
+  stop: Blocker | undefined,
+): Blocker | undefined =>
+  (stop === undefined || stop.code === 'NO_FREE_SLOT'
+    ? groupOf(rollout, each).blocker
+    : undefined) ?? stop;
 
 function manualReason(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
   const halt = poolBlocker(rollout, undefined);
-  if (each.phase === 'Candidate') return halt !== undefined && needsPerson(halt) ? halt : reasons.manual;
+  if (each.phase === 'Candidate')
+    return halt !== undefined && needsPerson(halt) ? halt : reasons.manual;
   const { start, keptSlots, blocker } = rollout.starts();
   if (halt !== undefined || start.includes(each.name)) return halt;
   const { manualMaximumParallel: most = Infinity } = rollout.policy;
   const holders = [...new Set([...slotHolders(rollout), ...keptSlots.keys(), ...start])].sort();
-  if (holders.length < most) return hasTrait(blocker, 'call') || blocker?.code === 'CHECK_FAILED' ? blocker : undefined;
-  const isMoving = keptSlots.size === 0 && holders.length > 0 && rollout.nodes.every(({ state }) => state !== 'failed');
+  if (holders.length < most)
+    return hasTrait(blocker, 'call') || blocker?.code === 'CHECK_FAILED' ? blocker : undefined;
+  const isMoving =
+    keptSlots.size === 0 &&
+    holders.length > 0 &&
+    rollout.nodes.every(({ state }) => state !== 'failed');
   const cause = `manualMaximumParallel is ${most}, and these nodes are being updated: ${holders.join(', ')}`;
   return blocked('NO_FREE_SLOT', cause, { shownAs: isMoving ? 'QUEUED' : undefined });
 }
 
 function releaseReason(rollout: UpdateContext, each: RolloutNode): Blocker {
-  if (rollout.driver.judgeSuccess(each).is !== 'confirmed') return rollout.driver.whyUnconfirmed(each);
+  if (rollout.driver.judgeSuccess(each).is !== 'confirmed')
+    return rollout.driver.whyUnconfirmed(each);
   if (!each.isReady) return notReadyReason(each, rollout.now);
   const shownAs = isJustBack(each, Date.parse(rollout.now)) ? 'STARTING' : undefined;
   if (!hasShownLife(rollout.cluster.heartbeats, each.node, each.marks))
-    return blocked('KUBELET_SILENT', 'updated, but its kubelet has not renewed its Lease since', { shownAs });
+    return blocked('KUBELET_SILENT', 'updated, but its kubelet has not renewed its Lease since', {
+      shownAs,
+    });
   if (!isFitForRelease(rollout, each))
     return blocked(
       'NODE_NOT_READY',
@@ -130,10 +196,14 @@ function releaseReason(rollout: UpdateContext, each: RolloutNode): Blocker {
   const taint = awaitedTaint(rollout, each);
   return taint === undefined
     ? reasons.move
-    : blocked('NODE_TAINTED', `updated, but its new taint ${taint} keeps pods off, so it counts as unavailable`, {
-        shownAs,
-        until: isoTime(taintWaitEnd(each.marks)),
-      });
+    : blocked(
+        'NODE_TAINTED',
+        `updated, but its new taint ${taint} keeps pods off, so it counts as unavailable`,
+        {
+          shownAs,
+          until: isoTime(taintWaitEnd(each.marks)),
+        },
+      );
 }
 
 /** What to know about a node's pods before or during its drain. */
@@ -146,7 +216,10 @@ export function notesOn(
   const pods = selectedPods(podsOn(name), policy.drainPodSelector);
   // The node's blocker covers budgets. Replicas and features cannot be judged from one pool.
   const risks = risksOf(podsToDrain(pods, claim?.since), {
-    drainTimeoutMilliseconds: longestGrace(isDrainedByManager ? { ...policy, onDrainTimeout: 'force' } : policy, settings),
+    drainTimeoutMilliseconds: longestGrace(
+      isDrainedByManager ? { ...policy, onDrainTimeout: 'force' } : policy,
+      settings,
+    ),
     now,
     budgetsOf: () => [],
     deadlockOf: () => undefined,
@@ -155,9 +228,14 @@ export function notesOn(
     localClaims: () => [],
     missingFeatures: () => [],
   });
-  const returned = pods.filter((pod) => staysBecause(pod, claim?.since) === 'returned').map(podName);
+  const returned = pods
+    .filter((pod) => staysBecause(pod, claim?.since) === 'returned')
+    .map(podName);
   return [
     ...notesOf(risks),
-    ...returned.map((pod) => `pod ${pod} tolerates the cordon (node.kubernetes.io/unschedulable) and came back, so it stays`),
+    ...returned.map(
+      (pod) =>
+        `pod ${pod} tolerates the cordon (node.kubernetes.io/unschedulable) and came back, so it stays`,
+    ),
   ];
 }

@@ -18,15 +18,24 @@ interface NodeReason {
 const mostUnavailable = 100;
 
 /** By the name of the node. Failed nodes are left out, because they have a reason in any case. */
-export function nodeReasons(rollout: RolloutContext, starts: Starts | undefined, lines: readonly Line[]): ReadonlyMap<string, NodeReason> {
+export function nodeReasons(
+  rollout: RolloutContext,
+  starts: Starts | undefined,
+  lines: readonly Line[],
+): ReadonlyMap<string, NodeReason> {
   const { ill } = starts?.progress ?? starts?.memory ?? {};
   const isIll = ({ name }: Line): boolean => own(ill, name) !== undefined;
   const others = lines.filter((line) => line.state !== 'failed' && !isIll(line));
-  const unavailable = [...others.filter(({ state }) => state === 'updating'), ...others.filter(isOutOfService)];
+  const unavailable = [
+    ...others.filter(({ state }) => state === 'updating'),
+    ...others.filter(isOutOfService),
+  ];
 
   const reasons = new Map<string, NodeReason>();
-  for (const line of lines.filter(isIll)) reasons.set(line.name, { reason: whyIll(rollout, starts, line), isIll: true });
-  for (const line of unavailable.slice(0, mostUnavailable)) reasons.set(line.name, { reason: whyUnavailable(rollout, line) });
+  for (const line of lines.filter(isIll))
+    reasons.set(line.name, { reason: whyIll(rollout, starts, line), isIll: true });
+  for (const line of unavailable.slice(0, mostUnavailable))
+    reasons.set(line.name, { reason: whyUnavailable(rollout, line) });
   return reasons;
 }
 
@@ -41,11 +50,17 @@ function isOutOfService({ state, member, doubt }: Line): boolean {
 const shownCode = ({ code, shownAs }: Blocker): Blocker['code'] => shownAs ?? code;
 
 /** The usual reason of a node that is not being updated is the pool's, or that it is up to date. Neither says why it is unavailable. */
-function whyUnavailable({ setAside }: RolloutContext, { name, state, member, isStarting, reason }: Line): Blocker['code'] {
+function whyUnavailable(
+  { setAside }: RolloutContext,
+  { name, state, member, isStarting, reason }: Line,
+): Blocker['code'] {
   if (isStarting === true) return 'SLOT';
-  if (state === 'updating' || member === undefined || isLeftOut(setAside, name)) return shownCode(reason());
+  if (state === 'updating' || member === undefined || isLeftOut(setAside, name))
+    return shownCode(reason());
   if (!member.isReady) return 'NOT_READY';
-  return member.marks.cordonOwner === undefined || hasWayBackCordon(member) ? 'FOREIGN_CORDON' : shownCode(reason());
+  return member.marks.cordonOwner === undefined || hasWayBackCordon(member)
+    ? 'FOREIGN_CORDON'
+    : shownCode(reason());
 }
 
 /** The pool's blocker names only one of its ill nodes. */

@@ -8,7 +8,14 @@ import { type EvictionAnswer, isLeftForLast } from '../../drain/plan.js';
 import { clocksDifferByMilliseconds, podsToDrain } from '../../drain/pods.js';
 import { readyMarkSince } from '../../node/other-programs.js';
 import { holdBlocker } from '../../node/hold.js';
-import { advice, because, blocked, type Blocker, type BlockerCode, retryAdvice } from '../../objects/blocker.js';
+import {
+  advice,
+  because,
+  blocked,
+  type Blocker,
+  type BlockerCode,
+  retryAdvice,
+} from '../../objects/blocker.js';
 import { listed, own, podName } from '../../objects/helpers.js';
 import { reasons } from '../../objects/reasons.js';
 import { shownTime, timeoutOf, timestamp } from '../../objects/time.js';
@@ -28,14 +35,22 @@ import { allAwaitTheirTurn, inTurn } from './budget-turns.js';
 // What a node waits for at the steps that look the same under every orchestrator.
 
 /** The end of a wait, unless it has passed or is not known. */
-export function deadlineOf(since: string | undefined, milliseconds: number, now: string): string | undefined {
+export function deadlineOf(
+  since: string | undefined,
+  milliseconds: number,
+  now: string,
+): string | undefined {
   const end = Date.parse(since ?? '') + milliseconds;
   return end > Date.parse(now) && end < Date.UTC(9999, 0) ? timestamp(end) : undefined;
 }
 
 /** A retry would wait for ever for a host that now has another Node. */
 const unreachableAdvice = (node: string) =>
-  advice({ type: 'give-up', node, intro: 'bring the node back and retry the update; if it is gone, or back under another name,' });
+  advice({
+    type: 'give-up',
+    node,
+    intro: 'bring the node back and retry the update; if it is gone, or back under another name,',
+  });
 
 /** What a node waits for from its ready mark until its agent succeeds. */
 export function updateReason(
@@ -47,16 +62,29 @@ export function updateReason(
   const { attempt, failureMessage, results, reason } = found;
   const isReported = results.includes('failed') || reason === 'UpdateFailed';
   if (phase === 'Failed') {
-    const failure = failureReason(name, failureMessage ?? (isReported ? `${updater} reported a failure` : undefined));
-    return isUnreachable(node) ? blocked('FAILED', failure.cause, unreachableAdvice(name)) : failure;
+    const failure = failureReason(
+      name,
+      failureMessage ?? (isReported ? `${updater} reported a failure` : undefined),
+    );
+    return isUnreachable(node)
+      ? blocked('FAILED', failure.cause, unreachableAdvice(name))
+      : failure;
   }
   // gardener-node-agent does not record when it starts, so a node in phase `Ready` may already be updating.
   const cause =
-    phase === 'Updating' && attempt ? `${updater} has been updating since ${shownTime(attempt.started)}` : `waiting for ${updater}`;
+    phase === 'Updating' && attempt
+      ? `${updater} has been updating since ${shownTime(attempt.started)}`
+      : `waiting for ${updater}`;
   const until = deadlineOf(readyMarkSince(found), timeoutMilliseconds, now);
   // Whatever obeys the ready label records its start within moments.
-  const isLate = phase === 'Ready' && reason !== 'ReadyForUpdate' && deadlineOf(found.readySince, startupAllowance, now) === undefined;
-  return blocked('AGENT', cause, { until, shownAs: until === undefined || isLate ? undefined : 'UPDATING' });
+  const isLate =
+    phase === 'Ready' &&
+    reason !== 'ReadyForUpdate' &&
+    deadlineOf(found.readySince, startupAllowance, now) === undefined;
+  return blocked('AGENT', cause, {
+    until,
+    shownAs: until === undefined || isLate ? undefined : 'UPDATING',
+  });
 }
 
 /** A node that has reported success and is not Ready. */
@@ -65,22 +93,37 @@ export const notReadyReason = (each: Pick<RolloutNode, 'marks'>, now: string): B
 
 /** The same where the driver knows the node's own timeout. */
 export const updateReasonIn = (rollout: RolloutContext, each: RolloutNode): Blocker =>
-  (each.phase === 'Updating' && rebootRequest(each) !== undefined ? rebootBlocker(rollout, each) : undefined) ??
-  updateReason(each, timeoutOf(each.settings.updateTimeout, rollout.policy.updateTimeoutMilliseconds), rollout.now, rollout.driver.updater);
+  (each.phase === 'Updating' && rebootRequest(each) !== undefined
+    ? rebootBlocker(rollout, each)
+    : undefined) ??
+  updateReason(
+    each,
+    timeoutOf(each.settings.updateTimeout, rollout.policy.updateTimeoutMilliseconds),
+    rollout.now,
+    rollout.driver.updater,
+  );
 
 /** A wait for a machine controller's drain, with the drain's deadline unless it has an end of its own. */
-export function untilDrained({ policy, now }: RolloutContext, { marks: found, settings }: RolloutNode, blocker: Blocker): Blocker {
+export function untilDrained(
+  { policy, now }: RolloutContext,
+  { marks: found, settings }: RolloutNode,
+  blocker: Blocker,
+): Blocker {
   const timeout = timeoutOf(settings.drainTimeout, policy.drainTimeoutMilliseconds);
   const until = blocker.until ?? deadlineOf(found.claim?.since ?? found.reasonSince, timeout, now);
   return until === undefined ? blocker : { ...blocker, until };
 }
 
-export const failureReason = (name: string, message = 'the update did not finish in time'): Blocker =>
-  blocked('FAILED', message, retryAdvice(name));
+export const failureReason = (
+  name: string,
+  message = 'the update did not finish in time',
+): Blocker => blocked('FAILED', message, retryAdvice(name));
 
 /** Why the pool starts no node, as the reason of one that waits. It is not the waiting node that is worse or lost. */
 export const waitReason = (blocker: Blocker): Blocker =>
-  blocker.code === 'NODE_WORSE' || blocker.code === 'NODE_LOST' ? { ...blocker, code: 'NO_FREE_SLOT' } : blocker;
+  blocker.code === 'NODE_WORSE' || blocker.code === 'NODE_LOST'
+    ? { ...blocker, code: 'NO_FREE_SLOT' }
+    : blocker;
 
 /** What a node waits for while we drain it. What does not move is named before what does. */
 export function drainReason(rollout: RolloutContext, each: RolloutNode): Blocker {
@@ -92,25 +135,39 @@ export function drainReason(rollout: RolloutContext, each: RolloutNode): Blocker
   if (loadBalancers !== undefined) return loadBalancerReason(rollout, loadBalancers.until);
   if (plan.isUnreachable && !isUnreachable(each.node)) return rollout.silenceOn(each.name)!;
   if (plan.isUnreachable)
-    return blocked('NODE_UNREACHABLE', 'the node is unreachable, and its pods may still be running', {
-      help: 'repair it, or power it off and add the taint node.kubernetes.io/out-of-service',
-    });
+    return blocked(
+      'NODE_UNREACHABLE',
+      'the node is unreachable, and its pods may still be running',
+      {
+        help: 'repair it, or power it off and add the taint node.kubernetes.io/out-of-service',
+      },
+    );
   if (plan.givenUp !== undefined) return blocked('DRAIN_GIVEN_UP', plan.givenUp);
   if (plan.isDrained && each.target === undefined && each.selection !== 'handed-over')
-    return each.isPaused ? reasons.paused : blocked('START', 'drained, and about to get the new target');
-  if (plan.isDrained) return quorumBlocker(rollout, each) ?? awaitedTrial(rollout, each) ?? reasons.drained;
+    return each.isPaused
+      ? reasons.paused
+      : blocked('START', 'drained, and about to get the new target');
+  if (plan.isDrained)
+    return quorumBlocker(rollout, each) ?? awaitedTrial(rollout, each) ?? reasons.drained;
   const until = deadlineOf(rollout.now, deadline - Date.parse(rollout.now), rollout.now);
   return { ...(until !== undefined && { until }), ...podsReason(rollout, each, drain) };
 }
 
 function loadBalancerReason({ policy }: RolloutContext, until: string | undefined): Blocker {
   if (until === undefined) return blocked('DRAIN', 'it leaves its load balancers next');
-  return blocked('LEAVING_LOAD_BALANCERS', `leaving its load balancers until ${timeText(until, policy.timeZone)}`, { until });
+  return blocked(
+    'LEAVING_LOAD_BALANCERS',
+    `leaving its load balancers until ${timeText(until, policy.timeZone)}`,
+    { until },
+  );
 }
 
 function podsReason(rollout: RolloutContext, each: RolloutNode, drain: Drain): Blocker {
   const { plan, stuck, refusal } = drain;
-  const force = rollout.policy.onDrainTimeout === 'force' ? '; without progress, the pod is deleted after the timeout' : '';
+  const force =
+    rollout.policy.onDrainTimeout === 'force'
+      ? '; without progress, the pod is deleted after the timeout'
+      : '';
   const ordinary = allAwaitTheirTurn(rollout, each, drain) ? inTurn : undefined;
   const end =
     plan.asksUntil === undefined || ordinary !== undefined
@@ -121,16 +178,26 @@ function podsReason(rollout: RolloutContext, each: RolloutNode, drain: Drain): B
   const blocker = plan.force === undefined ? blamed?.eviction?.blocker : undefined;
   if (blocker !== undefined) {
     const help = unplacedClause(rollout, blamed!.eviction) === '' ? blocker.help : makeRoomHelp;
-    return blocked(blocker.code, `${whyStuck(rollout, blamed!, refused)}${end}`, ordinary ?? { help });
+    return blocked(
+      blocker.code,
+      `${whyStuck(rollout, blamed!, refused)}${end}`,
+      ordinary ?? { help },
+    );
   }
   if (refused !== undefined) {
-    const code = isDenial(refused.detail) ? refusals.blocked : (own(refusals, refused.outcome) ?? refusals.error);
+    const code = isDenial(refused.detail)
+      ? refusals.blocked
+      : (own(refusals, refused.outcome) ?? refusals.error);
     return blocked(code, `pod ${refused.pod}: ${refused.detail}${end}`, ordinary);
   }
   const returned = returnedPod(rollout, each);
   if (returned !== undefined) {
     const help = 'remove spec.nodeName from its workload, or let its pods tolerate the cordon';
-    return blocked('PODS_LEAVING', `pod ${podName(returned)}: it came back despite the cordon${end}`, { help });
+    return blocked(
+      'PODS_LEAVING',
+      `pod ${podName(returned)}: it came back despite the cordon${end}`,
+      { help },
+    );
   }
   if (plan.evict.length > 0) return blocked('DRAIN', `${podsAre(plan.evict.length)} evicted next`);
   const deleted = plan.end.length + plan.remove.length;
@@ -143,16 +210,25 @@ function podsReason(rollout: RolloutContext, each: RolloutNode, drain: Drain): B
   const isOnlyCritical = last.length === plan.waiting.length;
   const then = last.length === 0 ? '' : `; critical pods leave last: ${listed(last, 3)}`;
   if (leaving !== undefined && !(isOnlyCritical && plan.volumes.length > 0))
-    return blocked('PODS_LEAVING', `pod ${leaving.pod}: ${leaving.why}${isOnlyCritical ? '' : then}`);
+    return blocked(
+      'PODS_LEAVING',
+      `pod ${leaving.pod}: ${leaving.why}${isOnlyCritical ? '' : then}`,
+    );
   const [volume = ''] = plan.volumes;
-  return blocked('VOLUMES', `volume ${volume} is still ${each.node.status?.volumesInUse?.includes(volume) ? 'in use' : 'attached'}${then}`);
+  return blocked(
+    'VOLUMES',
+    `volume ${volume} is still ${each.node.status?.volumesInUse?.includes(volume) ? 'in use' : 'attached'}${then}`,
+  );
 }
 
 /** A pod that has to leave although it was created after the cordon. The scheduler does not place such a pod, so its workload did. */
 function returnedPod({ podsOn, disruptions }: RolloutContext, each: RolloutNode): Pod | undefined {
   const since = drainStartOf(each);
   const cordonedAt = Date.parse(since ?? '') + clocksDifferByMilliseconds;
-  const leaving = podsToDrain(selectedPods(podsOn(each.name), disruptions.facts.podSelector), since);
+  const leaving = podsToDrain(
+    selectedPods(podsOn(each.name), disruptions.facts.podSelector),
+    since,
+  );
   return leaving.find(({ metadata }) => Date.parse(metadata?.creationTimestamp ?? '') > cordonedAt);
 }
 

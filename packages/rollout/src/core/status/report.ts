@@ -51,13 +51,21 @@ export interface NodeReport {
   readonly notes: readonly string[];
 }
 
-interface ReportFacts extends Pick<NodeReport, 'machine' | 'phase' | 'isUpdated' | 'blocker' | 'notes'>, Omit<Subject, 'node'> {
+interface ReportFacts
+  extends
+    Pick<NodeReport, 'machine' | 'phase' | 'isUpdated' | 'blocker' | 'notes'>,
+    Omit<Subject, 'node'> {
   readonly leader?: Leader | undefined;
 }
 
-export function nodeReport(node: Node, facts: ReportFacts, evidence: Evidence | undefined): NodeReport {
+export function nodeReport(
+  node: Node,
+  facts: ReportFacts,
+  evidence: Evidence | undefined,
+): NodeReport {
   const { machine, phase, isUpdated, notes, pods, problemConditions, leader } = facts;
-  const blocker = evidence?.explained(facts.blocker, { node, pods, problemConditions }) ?? facts.blocker;
+  const blocker =
+    evidence?.explained(facts.blocker, { node, pods, problemConditions }) ?? facts.blocker;
   const agentProblems = agentProblemsOf(node);
   const podProblems = pods.flatMap(errorOfPod).sort();
   const staging = stagingOf(node);
@@ -91,7 +99,11 @@ function errorOfPod(pod: Pod): readonly string[] {
 
 /** The line of a node that does not exist. */
 export const absentNodeReport = (name: string, blocker: Blocker): NodeReport =>
-  nodeReport({ metadata: { name } }, { machine: '', phase: 'Idle', isUpdated: false, blocker, notes: [], pods: [] }, undefined);
+  nodeReport(
+    { metadata: { name } },
+    { machine: '', phase: 'Idle', isUpdated: false, blocker, notes: [], pods: [] },
+    undefined,
+  );
 
 /** A setting or state of a pool that needs attention. */
 export interface PoolWarning {
@@ -169,7 +181,10 @@ export interface PoolWarning {
 
 /** Whether a rollout is left that a person could stop. An ill node stops it some minutes before the pool calls a person. */
 export const isUnderWay = ({ state, blocker, nodes }: PoolStatus): boolean =>
-  state !== 'done' && state !== 'stopped' && blocker?.code !== 'PAUSED' && !nodes.some(({ isIll }) => isIll);
+  state !== 'done' &&
+  state !== 'stopped' &&
+  blocker?.code !== 'PAUSED' &&
+  !nodes.some(({ isIll }) => isIll);
 
 /** For an updated node. It also shows outside a rollout, and where no program of ours is running. */
 export function startWarnings(
@@ -178,14 +193,22 @@ export function startWarnings(
   now: string,
   canBeStopped: boolean,
 ): readonly PoolWarning[] {
-  const isLasting = (pod: Pod): boolean => (symptomOf(pod, Date.parse(now), node)?.stage ?? 'starting') !== 'starting';
+  const isLasting = (pod: Pod): boolean =>
+    (symptomOf(pod, Date.parse(now), node)?.stage ?? 'starting') !== 'starting';
   const detail = `none of the pods that were scheduled to node ${name} has started since its update`;
-  const help = canBeStopped ? 'check their events, and stop the rollout if the update is the cause' : 'check their events';
-  return nothingStarts(pods, pods.some(isServing) ? 2 : 1) && pods.some(isLasting) ? [{ code: 'NOTHING_STARTS', detail, help }] : [];
+  const help = canBeStopped
+    ? 'check their events, and stop the rollout if the update is the cause'
+    : 'check their events';
+  return nothingStarts(pods, pods.some(isServing) ? 2 : 1) && pods.some(isLasting)
+    ? [{ code: 'NOTHING_STARTS', detail, help }]
+    : [];
 }
 
 /** Accepted workloads, and nodes that are set aside and no longer exist, have no line of their own in a report. */
-export function setAsideWarnings(setAside: SetAsideNodes, shown: readonly string[]): readonly PoolWarning[] {
+export function setAsideWarnings(
+  setAside: SetAsideNodes,
+  shown: readonly string[],
+): readonly PoolWarning[] {
   const accepted = [...setAside.keys()].filter(isWorkloadName).map((name): PoolWarning => ({
     code: 'SET_ASIDE',
     detail: `the version is accepted although ${name} has failed on it`,
@@ -206,16 +229,35 @@ export const closedWarnings = (nodes: readonly { readonly node: Node }[]): reado
     help: `if that rollout is no longer running, start it again or remove the taint ${marks.closed}`,
   }));
 
-export function lastingSilence({ nodes, podsOn, now }: RolloutContext, status: PoolStatus): readonly PoolWarning[] {
-  const updated = nodes.filter((each) => each.isUpdated && each.phase === 'Idle' && successTime(each.marks));
+export function lastingSilence(
+  { nodes, podsOn, now }: RolloutContext,
+  status: PoolStatus,
+): readonly PoolWarning[] {
+  const updated = nodes.filter(
+    (each) => each.isUpdated && each.phase === 'Idle' && successTime(each.marks),
+  );
   const canBeStopped = isUnderWay(status);
   return updated.flatMap((each) => startWarnings(each, podsOn(each.name), now, canBeStopped));
 }
 
 /** A node that is closed holds a slot. One that is worse or lost counts as down, unless it does already. */
-export function budgetWith(keptSlots: Starts['keptSlots'], { nodes, driver: { limit, missingCount = 0 } }: RolloutContext): Budget {
+export function budgetWith(
+  keptSlots: Starts['keptSlots'],
+  { nodes, driver: { limit, missingCount = 0 } }: RolloutContext,
+): Budget {
   const judged = nodes.filter(({ name, isGoing }) => !isGoing && keptSlots.has(name));
-  const more = countOf(judged, (each) => each.isWorking) + Math.max(0, keptSlots.size - judged.length - missingCount);
-  const closed = countOf(nodes, ({ name, node, isWorking }) => isWorking && !keptSlots.has(name) && closedBy(node) !== undefined);
-  return { ...limit, selected: limit.selected + closed, down: limit.down + more, free: Math.max(0, limit.free - more - closed) };
+  const more =
+    countOf(judged, (each) => each.isWorking) +
+    Math.max(0, keptSlots.size - judged.length - missingCount);
+  const closed = countOf(
+    nodes,
+    ({ name, node, isWorking }) =>
+      isWorking && !keptSlots.has(name) && closedBy(node) !== undefined,
+  );
+  return {
+    ...limit,
+    selected: limit.selected + closed,
+    down: limit.down + more,
+    free: Math.max(0, limit.free - more - closed),
+  };
 }

@@ -31,7 +31,12 @@ export interface PoolStatus {
   /** Only while an application fails on updated nodes, or a cordon of its way back is left. */
   readonly wayBack?: WayBack;
   /** How many `nodes` there are, and how many of them are `done`, `updating` and `failed`. */
-  readonly counts: { readonly nodes: number; readonly updated: number; readonly updating: number; readonly failed: number };
+  readonly counts: {
+    readonly nodes: number;
+    readonly updated: number;
+    readonly updating: number;
+    readonly failed: number;
+  };
   /** Includes nodes that were lost. One that is set aside unfinished is `waiting`. */
   readonly nodes: readonly {
     readonly name: string;
@@ -54,17 +59,26 @@ export interface PoolStatus {
 /** The status, and the clock to store. The status is computed when it is asked for. */
 export function judgePool(rollout: RolloutContext, input: StatusInput) {
   const lines = withStates(rollout, input);
-  const open = lines.filter(({ state, name }) => state !== 'done' && !isLeftOut(rollout.setAside, name));
+  const open = lines.filter(
+    ({ state, name }) => state !== 'done' && !isLeftOut(rollout.setAside, name),
+  );
   const proof = isAboutHealth(input.starts?.blocker) ? input.starts?.blocker : undefined;
-  const isComplete = open.length === 0 && (proof ?? input.unfinished ?? rollout.driver.unreadable) === undefined;
+  const isComplete =
+    open.length === 0 && (proof ?? input.unfinished ?? rollout.driver.unreadable) === undefined;
   const wait = waitOf(rollout, input, open, proof);
-  const clock = followStall(rollout.record?.stall, wait && activityOf(rollout, input, wait), rollout.now);
+  const clock = followStall(
+    rollout.record?.stall,
+    wait && activityOf(rollout, input, wait),
+    rollout.now,
+  );
   const waited = wait?.is === 'unplanned' ? (clock.stall?.waited ?? 0) : undefined;
 
   function status(): PoolStatus {
     const { explained } = evidenceOf(rollout.cluster);
     const reasonOf = ({ reason, member }: Line): Blocker =>
-      member === undefined ? reason() : explained(reason(), { node: member.node, pods: rollout.podsOn(member.name) });
+      member === undefined
+        ? reason()
+        : explained(reason(), { node: member.node, pods: rollout.podsOn(member.name) });
     const named = (line: Line): Blocker => about(withNode(reasonOf(line), line.name), line.name);
     const urgent = urgentCause(rollout, input, open, named);
     const cause = wait?.is === 'unplanned' && waited! >= stuckMilliseconds ? wait.cause : undefined;
@@ -77,21 +91,40 @@ export function judgePool(rollout: RolloutContext, input: StatusInput) {
       const { code, cause: detail } = reason();
       return { name, phase: 'Failed' as const, state, detail, reason: code };
     });
-    const count = (wanted: Line['state']): number => countOf(lines, ({ state }) => state === wanted);
-    const counts = { nodes: lines.length, updated: count('done'), updating: count('updating'), failed: count('failed') };
+    const count = (wanted: Line['state']): number =>
+      countOf(lines, ({ state }) => state === wanted);
+    const counts = {
+      nodes: lines.length,
+      updated: count('done'),
+      updating: count('updating'),
+      failed: count('failed'),
+    };
     const isMoving = counts.updating > 0 && (stuck ?? rollout.driver.unreadable) === undefined;
-    const idle = needsPerson !== undefined ? 'stopped' : wait?.is === 'planned' && wait.isHeld ? 'held' : 'waiting';
+    const idle =
+      needsPerson !== undefined
+        ? 'stopped'
+        : wait?.is === 'planned' && wait.isHeld
+          ? 'held'
+          : 'waiting';
     const first = firstInLine(open);
     // No free slot would help while a node waits for the control plane to agree to its reboot.
     const asking = open.find(
       ({ member, reason }) =>
-        member && rebootRequest(member) !== undefined && ['CONTROL_PLANE', 'TWO_ETCD_MEMBERS'].includes(reason().code),
+        member &&
+        rebootRequest(member) !== undefined &&
+        ['CONTROL_PLANE', 'TWO_ETCD_MEMBERS'].includes(reason().code),
     );
-    const blocker = asking?.reason() ?? (isAboutNodes(input.stop) ? (first === undefined ? proof : reasonOf(first)) : input.stop);
+    const blocker =
+      asking?.reason() ??
+      (isAboutNodes(input.stop) ? (first === undefined ? proof : reasonOf(first)) : input.stop);
     const wayBack = wayBackOf(rollout.nodes, input.starts?.wayBack);
     return {
       state: isComplete && needsPerson === undefined ? 'done' : isMoving ? 'rolling' : idle,
-      blocker: isComplete ? undefined : open.length === 0 ? (rollout.driver.unreadable ?? proof ?? input.unfinished) : blocker,
+      blocker: isComplete
+        ? undefined
+        : open.length === 0
+          ? (rollout.driver.unreadable ?? proof ?? input.unfinished)
+          : blocker,
       needsPerson,
       ...(wayBack && { wayBack }),
       counts,
@@ -100,8 +133,16 @@ export function judgePool(rollout: RolloutContext, input: StatusInput) {
   }
 
   /** When the pool is stuck unless something changes, in milliseconds. */
-  const stuckAt = waited === undefined || waited >= stuckMilliseconds ? Infinity : Date.parse(rollout.now) + stuckMilliseconds - waited;
-  return { isComplete, clock, requeueAt: Math.min(stuckAt, clock.isDue ? Infinity : (clock.dueAt ?? Infinity)), status: lazy(status) };
+  const stuckAt =
+    waited === undefined || waited >= stuckMilliseconds
+      ? Infinity
+      : Date.parse(rollout.now) + stuckMilliseconds - waited;
+  return {
+    isComplete,
+    clock,
+    requeueAt: Math.min(stuckAt, clock.isDue ? Infinity : (clock.dueAt ?? Infinity)),
+    status: lazy(status),
+  };
 }
 
 /** Advice to wait no longer holds. */
@@ -109,33 +150,53 @@ function asStuck(blocker: Blocker): Blocker {
   const cause = `${blocker.cause}; the pool has made no progress for an hour or more`;
   const isStated = blocker.detail !== blocker.cause;
   const help =
-    blocker.help === 'no action needed' ? "check that the pool's program is running, and its log" : isStated ? blocker.help : undefined;
+    blocker.help === 'no action needed'
+      ? "check that the pool's program is running, and its log"
+      : isStated
+        ? blocker.help
+        : undefined;
   return blockerOf({ ...blocker, cause, help });
 }
 
-function withStates({ setAside }: RolloutContext, { lines, starts, starting = [] }: StatusInput): readonly Line[] {
+function withStates(
+  { setAside }: RolloutContext,
+  { lines, starts, starting = [] }: StatusInput,
+): readonly Line[] {
   if (setAside.size + starting.length + (starts?.keptSlots.size ?? 0) === 0) return lines;
   const granted = new Set(starting);
   return lines.map((line) => {
     const keptSlot = starts?.keptSlots.get(line.name);
     if (granted.has(line.name)) return { ...line, state: 'updating', isStarting: true };
-    if (line.state !== 'done' && isLeftOut(setAside, line.name)) return { ...line, state: 'waiting' };
-    return keptSlot === undefined ? line : { ...line, state: keptSlot.isFailed ? 'failed' : 'updating' };
+    if (line.state !== 'done' && isLeftOut(setAside, line.name))
+      return { ...line, state: 'waiting' };
+    return keptSlot === undefined
+      ? line
+      : { ...line, state: keptSlot.isFailed ? 'failed' : 'updating' };
   });
 }
 
 /** With nothing to select, a node that is not finished says why. */
 const firstInLine = (open: readonly Line[]): Line | undefined =>
-  ['Selected', 'Candidate', 'Failed'].map((wanted) => open.find(({ phase }) => phase === wanted)).find(Boolean) ?? open[0];
+  ['Selected', 'Candidate', 'Failed']
+    .map((wanted) => open.find(({ phase }) => phase === wanted))
+    .find(Boolean) ?? open[0];
 
 /** A failure or an invalid pool, even while other nodes go on. */
-function urgentCause(rollout: RolloutContext, { stop, starts, alarm }: StatusInput, open: readonly Line[], named: (line: Line) => Blocker) {
-  const ofPool = [rollout.driver.unreadable, stop, starts?.blocker].find((each) => hasTrait(each, 'urgent'));
+function urgentCause(
+  rollout: RolloutContext,
+  { stop, starts, alarm }: StatusInput,
+  open: readonly Line[],
+  named: (line: Line) => Blocker,
+) {
+  const ofPool = [rollout.driver.unreadable, stop, starts?.blocker].find((each) =>
+    hasTrait(each, 'urgent'),
+  );
   if (ofPool !== undefined) return ofPool;
   const failed = open.find(({ state }) => state === 'failed');
   if (failed !== undefined) return named(failed);
   for (const { name, doubt, member, state } of open) {
-    const obstacle = doubt ?? (state === 'waiting' && member ? rollout.obstacleOf(member) : undefined);
+    const obstacle =
+      doubt ?? (state === 'waiting' && member ? rollout.obstacleOf(member) : undefined);
     if (obstacle !== undefined && hasTrait(obstacle, 'urgent')) return about(obstacle, name);
   }
   return alarm ?? starts?.alarm ?? awaitedAgreement(rollout, starts);
@@ -145,11 +206,17 @@ function urgentCause(rollout: RolloutContext, { stop, starts, alarm }: StatusInp
 const withoutShownAs = ({ shownAs: _, ...blocker }: Blocker): Blocker => blocker;
 
 /** Notes which node a blocker is about, unless that is noted already. */
-const about = (blocker: Blocker, node: string | undefined): NonNullable<PoolStatus['needsPerson']> =>
-  node === undefined ? blocker : { node, ...blocker };
+const about = (
+  blocker: Blocker,
+  node: string | undefined,
+): NonNullable<PoolStatus['needsPerson']> => (node === undefined ? blocker : { node, ...blocker });
 
 /** Most reasons of a node do not name it. */
 export const withNode = (blocker: Blocker, node: string | undefined): Blocker =>
   !node || blocker.cause.split(/[\s,;:()]+/).includes(node)
     ? blocker
-    : { ...blocker, cause: `on ${node}, ${blocker.cause}`, detail: `on ${node}, ${blocker.detail}` };
+    : {
+        ...blocker,
+        cause: `on ${node}, ${blocker.cause}`,
+        detail: `on ${node}, ${blocker.detail}`,
+      };

@@ -24,9 +24,14 @@ export type PoolVersions = Readonly<Record<'kubelet' | 'os', VersionChange>>;
 
 /** Undefined if the node reports none. */
 export function versionsOf({ status }: Node): NodeVersions | undefined {
-  const [kubelet, os] = [status?.nodeInfo?.kubeletVersion?.replace(/^v/, ''), status?.nodeInfo?.osImage];
+  const [kubelet, os] = [
+    status?.nodeInfo?.kubeletVersion?.replace(/^v/, ''),
+    status?.nodeInfo?.osImage,
+  ];
   const kernel = status?.nodeInfo?.kernelVersion;
-  return kubelet || os || kernel ? { ...(kubelet && { kubelet }), ...(os && { os }), ...(kernel && { kernel }) } : undefined;
+  return kubelet || os || kernel
+    ? { ...(kubelet && { kubelet }), ...(os && { os }), ...(kernel && { kernel }) }
+    : undefined;
 }
 
 interface OutdatedNode {
@@ -35,22 +40,28 @@ interface OutdatedNode {
 }
 
 /** From the ready mark on, a node may run either version. */
-export const hasBegun = ({ phase }: OutdatedNode): boolean => ['Ready', 'Updating', 'Succeeded', 'Failed'].includes(phase);
+export const hasBegun = ({ phase }: OutdatedNode): boolean =>
+  ['Ready', 'Updating', 'Succeeded', 'Failed'].includes(phase);
 
 /** Each of `some` runs a newer version than each of `others`, and no older one. */
 export function areAhead(some: readonly OutdatedNode[], others: readonly OutdatedNode[]): boolean {
   const kinds = (members: readonly OutdatedNode[]): readonly NodeVersions[] => [
-    ...new Map(members.map(({ node }) => versionsOf(node) ?? {}).map((each) => [JSON.stringify(each), each])).values(),
+    ...new Map(
+      members.map(({ node }) => versionsOf(node) ?? {}).map((each) => [JSON.stringify(each), each]),
+    ).values(),
   ];
   const isAhead = (one: NodeVersions, other: NodeVersions): boolean => {
-    const orders = (['kubelet', 'os'] as const).map((part) => (one[part] ?? '').localeCompare(other[part] ?? '', 'en', { numeric: true }));
+    const orders = (['kubelet', 'os'] as const).map((part) =>
+      (one[part] ?? '').localeCompare(other[part] ?? '', 'en', { numeric: true }),
+    );
     return Math.min(...orders) >= 0 && Math.max(...orders) > 0;
   };
   const behind = kinds(others);
   return kinds(some).every((one) => behind.every((other) => isAhead(one, other)));
 }
 
-const distinct = (values: readonly (string | undefined)[]): readonly string[] => [...new Set(values.flatMap((each) => each || []))].sort();
+const distinct = (values: readonly (string | undefined)[]): readonly string[] =>
+  [...new Set(values.flatMap((each) => each || []))].sort();
 
 /** Undefined if the values disagree. */
 export function agreed(values: readonly (string | undefined)[]): string | undefined {
@@ -64,7 +75,11 @@ export function agreed(values: readonly (string | undefined)[]): string | undefi
  * @param updated nodes that are known to have the pool's current target
  * @param kubelet the version that the pool states, if any
  */
-export function poolVersions(outdated: readonly OutdatedNode[], updated: readonly Node[], kubelet?: string): { versions?: PoolVersions } {
+export function poolVersions(
+  outdated: readonly OutdatedNode[],
+  updated: readonly Node[],
+  kubelet?: string,
+): { versions?: PoolVersions } {
   const waiting = outdated.filter((each) => !hasBegun(each));
   const old = waiting.length > 0 ? waiting : outdated.filter(({ phase }) => phase !== 'Succeeded');
   // On a failed node, the annotation outlives a corrected target.
@@ -74,7 +89,15 @@ export function poolVersions(outdated: readonly OutdatedNode[], updated: readonl
     ...(to !== undefined && { to }),
   });
   const reached = (part: keyof NodeVersions) => updated.map((node) => versionsOf(node)?.[part]);
-  const os = updated.length > 0 ? reached('os') : installing.map(({ node }) => node.metadata?.annotations?.[marks.updatingOsVersion]);
-  const versions = { kubelet: change('kubelet', kubelet?.replace(/^v/, '') ?? agreed(reached('kubelet'))), os: change('os', agreed(os)) };
-  return Object.values(versions).some(({ from, to }) => from.length > 0 || to !== undefined) ? { versions } : {};
+  const os =
+    updated.length > 0
+      ? reached('os')
+      : installing.map(({ node }) => node.metadata?.annotations?.[marks.updatingOsVersion]);
+  const versions = {
+    kubelet: change('kubelet', kubelet?.replace(/^v/, '') ?? agreed(reached('kubelet'))),
+    os: change('os', agreed(os)),
+  };
+  return Object.values(versions).some(({ from, to }) => from.length > 0 || to !== undefined)
+    ? { versions }
+    : {};
 }

@@ -34,14 +34,29 @@ export function lineOf(member: RolloutNode, reason: () => Blocker, doubt?: Block
   // A node that is being deleted needs no update.
   const known = state === 'leaving' ? (isUpdated && phase === 'Idle' ? 'done' : 'waiting') : state;
   const isUnfinished = known === 'done' && (doubt !== undefined || phase !== 'Idle');
-  return { name, phase, state: isUnfinished ? (holdsSlot(phase) ? 'updating' : 'waiting') : known, reason, doubt, member };
+  return {
+    name,
+    phase,
+    state: isUnfinished ? (holdsSlot(phase) ? 'updating' : 'waiting') : known,
+    reason,
+    doubt,
+    member,
+  };
 }
 
 /** The nodes that keep a slot although they are not among `lines`. */
-export const lostLines = (starts: Starts | undefined, lines: readonly Pick<Line, 'name'>[]): readonly Line[] =>
+export const lostLines = (
+  starts: Starts | undefined,
+  lines: readonly Pick<Line, 'name'>[],
+): readonly Line[] =>
   [...(starts?.keptSlots ?? [])]
     .filter(([name]) => !lines.some((line) => line.name === name))
-    .map(([name, keptSlot]) => ({ name, phase: 'Idle', state: 'updating', reason: () => keptSlotBlocker(name, keptSlot) }));
+    .map(([name, keptSlot]) => ({
+      name,
+      phase: 'Idle',
+      state: 'updating',
+      reason: () => keptSlotBlocker(name, keptSlot),
+    }));
 
 /** What a driver knows beyond the core. */
 export interface StatusInput {
@@ -78,30 +93,47 @@ export const isAboutNodes = (stop: Blocker | undefined): boolean =>
  * @param open the nodes that are not done and not set aside
  * @param proof what updated nodes still have to prove
  */
-export function waitOf(rollout: RolloutContext, input: StatusInput, open: readonly Line[], proof: Blocker | undefined): Wait | undefined {
+export function waitOf(
+  rollout: RolloutContext,
+  input: StatusInput,
+  open: readonly Line[],
+  proof: Blocker | undefined,
+): Wait | undefined {
   const { stop, starts } = input;
-  if (open.length === 0 && proof === undefined) return input.chore && { is: 'unplanned', cause: input.chore };
+  if (open.length === 0 && proof === undefined)
+    return input.chore && { is: 'unplanned', cause: input.chore };
   const isPlanned = (blocker: Blocker | undefined): boolean => {
     if (blocker?.code === 'AGENT') return blocker.until !== undefined;
     if (blocker?.code === 'BUDGET_IN_USE') return blocker.shownAs === 'ASKING';
     if (blocker?.code === 'OTHER_POOL_FIRST') return input.isPlanned === true;
-    return hasTrait(blocker, 'planned') && (blocker?.code !== 'SOAKING' || !wasSoakRestarted(starts?.progress));
+    return (
+      hasTrait(blocker, 'planned') &&
+      (blocker?.code !== 'SOAKING' || !wasSoakRestarted(starts?.progress))
+    );
   };
   const away = open.filter(({ state }) => state !== 'waiting');
   // The reason of a drain is costly, and planned only if a pause keeps its next target back or the node leaves its load balancers.
   const isDelayed = ({ phase, member }: Line): boolean =>
-    phase === 'Draining' && member !== undefined && (endOfDelay(member.node) ?? 0) > Date.parse(rollout.now);
+    phase === 'Draining' &&
+    member !== undefined &&
+    (endOfDelay(member.node) ?? 0) > Date.parse(rollout.now);
   const isDraining = (line: Line): boolean =>
-    line.phase === 'Draining' && !isDelayed(line) && (line.member?.target !== undefined || line.member?.selection === 'handed-over');
+    line.phase === 'Draining' &&
+    !isDelayed(line) &&
+    (line.member?.target !== undefined || line.member?.selection === 'handed-over');
   const stalled =
     away.find((line) => line.isStarting || isDraining(line) || !isPlanned(line.reason())) ??
-    open.find((line) => line.doubt !== undefined && !isPlanned(line.doubt) && !isHeld(rollout, line));
+    open.find(
+      (line) => line.doubt !== undefined && !isPlanned(line.doubt) && !isHeld(rollout, line),
+    );
   if (stalled !== undefined) return { is: 'unplanned', cause: stalled };
   // A delay is no progress, or each new try of a drain would start the clock again.
   if (away.length > 0) return { is: away.every(isDelayed) ? 'planned' : 'updating' };
   const waiting = open.filter((line) => !isHeld(rollout, line) && !awaitsSelection(line));
-  if (rollout.isPaused || (waiting.length === 0 && proof === undefined)) return { is: 'planned', isHeld: true };
-  if (isPlanned(starts?.blocker) || isPlanned(isAboutNodes(stop) ? undefined : stop)) return { is: 'planned' };
+  if (rollout.isPaused || (waiting.length === 0 && proof === undefined))
+    return { is: 'planned', isHeld: true };
+  if (isPlanned(starts?.blocker) || isPlanned(isAboutNodes(stop) ? undefined : stop))
+    return { is: 'planned' };
   const ofNodes = input.isPlanned
     ? undefined
     : isAboutNodes(stop) || stop === undefined
@@ -111,9 +143,11 @@ export function waitOf(rollout: RolloutContext, input: StatusInput, open: readon
   return cause === undefined ? { is: 'planned' } : { is: 'unplanned', cause };
 }
 
-const isHeld = ({ now }: RolloutContext, { member }: Line): boolean => member !== undefined && holdBlocker(member.node, now) !== undefined;
+const isHeld = ({ now }: RolloutContext, { member }: Line): boolean =>
+  member !== undefined && holdBlocker(member.node, now) !== undefined;
 
-const awaitsSelection = ({ member, phase }: Line): boolean => member !== undefined && isByPerson(member) && phase === 'Candidate';
+const awaitsSelection = ({ member, phase }: Line): boolean =>
+  member !== undefined && isByPerson(member) && phase === 'Candidate';
 
 /** An agent's clock may be this far ahead. */
 const clockSkew = 5 * minute;
@@ -122,12 +156,18 @@ const clockSkew = 5 * minute;
 const mostDrains = 2 * maxSlots;
 const mostUnwritable = 20;
 
-export function activityOf(rollout: RolloutContext, { starting = [], isEdited = false }: StatusInput, wait: Wait): Activity {
+export function activityOf(
+  rollout: RolloutContext,
+  { starting = [], isEdited = false }: StatusInput,
+  wait: Wait,
+): Activity {
   const { nodes, podsOn, record, cluster, now } = rollout;
   const time = Date.parse(now);
   const pods: [string, number][] = [];
   // A person's decision is progress too, or the pool would call again as it goes on.
-  const decisions = [...rollout.setAside.values()].map(({ at = '' }) => Date.parse(at)).filter((each) => each <= time);
+  const decisions = [...rollout.setAside.values()]
+    .map(({ at = '' }) => Date.parse(at))
+    .filter((each) => each <= time);
   let progressAt = Math.max(0, ...decisions);
   for (const { name, state, isUntouched: isDraining, marks: found } of nodes) {
     // The fewest so far, so that a drain which starts again is no progress.
@@ -136,11 +176,16 @@ export function activityOf(rollout: RolloutContext, { starting = [], isEdited = 
       pods.push([name, Math.min(fewest, podsToDrain(podsOn(name), found.claim?.since).length)]);
     else if (state === 'waiting' && fewest < Infinity) pods.push([name, fewest]);
     else if (state !== 'waiting')
-      for (const each of milestonesOf(found)) if (each > progressAt && each <= time + clockSkew) progressAt = Math.min(each, time);
+      for (const each of milestonesOf(found))
+        if (each > progressAt && each <= time + clockSkew) progressAt = Math.min(each, time);
   }
-  const unwritable = Object.entries(cluster.unwritable ?? {}).filter(([name]) => nodes.some((each) => each.name === name));
+  const unwritable = Object.entries(cluster.unwritable ?? {}).filter(([name]) =>
+    nodes.some((each) => each.name === name),
+  );
   const sorted = <T>(entries: readonly (readonly [string, T])[], most: number) =>
-    entries.length === 0 ? undefined : Object.fromEntries(entries.toSorted(([a], [b]) => (a < b ? -1 : 1)).slice(0, most));
+    entries.length === 0
+      ? undefined
+      : Object.fromEntries(entries.toSorted(([a], [b]) => (a < b ? -1 : 1)).slice(0, most));
   return {
     wait: wait.is,
     progressAt,
@@ -151,15 +196,22 @@ export function activityOf(rollout: RolloutContext, { starting = [], isEdited = 
     ),
     isNewRollout: rollout.targets().isNewRollout === true,
     isEdited,
-    isBeginning: wait.is === 'unplanned' && 'reason' in wait.cause && wait.cause.phase === 'Idle' && wait.cause.reason().code === 'START',
+    isBeginning:
+      wait.is === 'unplanned' &&
+      'reason' in wait.cause &&
+      wait.cause.phase === 'Idle' &&
+      wait.cause.reason().code === 'START',
   };
 }
 
 /** When a node's drain ended, and when its agent did. A time that is absent is NaN. */
 const milestonesOf = (found: NodeMarks): readonly number[] =>
-  [readyMarkSince(found), found.attempt?.ended, found.reason === 'UpdateSuccessful' ? found.reasonSince : undefined].map((each) =>
-    Date.parse(each ?? ''),
-  );
+  [
+    readyMarkSince(found),
+    found.attempt?.ended,
+    found.reason === 'UpdateSuccessful' ? found.reasonSince : undefined,
+  ].map((each) => Date.parse(each ?? ''));
 
 /** A program that writes knows which nodes refuse that. One that only reads takes them from the record. */
-export const unwritableNodes = ({ cluster, record }: RolloutContext) => cluster.unwritable ?? record?.stall?.unwritable;
+export const unwritableNodes = ({ cluster, record }: RolloutContext) =>
+  cluster.unwritable ?? record?.stall?.unwritable;

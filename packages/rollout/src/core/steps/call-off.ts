@@ -7,7 +7,8 @@ import { retrialNode, runningTrial } from '../proof/state.js';
 import type { RolloutContext } from '../types.js';
 import { drainOf } from './drain.js';
 
-const isRetrial = ({ record }: RolloutContext, { name }: RolloutNode): boolean => retrialNode(record?.progress) === name;
+const isRetrial = ({ record }: RolloutContext, { name }: RolloutNode): boolean =>
+  retrialNode(record?.progress) === name;
 
 /** Why a drain has lost its purpose. That also holds for a node that a person has selected, but not for one that may be half updated. */
 export function whyUnwanted({ now }: RolloutContext, each: RolloutNode): string | undefined {
@@ -27,15 +28,24 @@ function whyTooRisky(rollout: RolloutContext, each: RolloutNode): string | undef
   if (!isRetrial(rollout, each)) return fixes.includes(each.name) ? undefined : harm;
   if (retrial !== each.name) return harm ?? 'its pods have been tried on the updated nodes';
   // A conductor's force would hand the node over to its update.
-  return drainOf(rollout, each)?.plan.force === undefined ? undefined : 'no pod is deleted for a trial';
+  return drainOf(rollout, each)?.plan.force === undefined
+    ? undefined
+    : 'no pod is deleted for a trial';
 }
 
 /** Why a drained node is not updated yet. Only a stored outcome counts, because it rests on pods that were read from the server. */
 export function awaitedTrial(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
   const { trial } = rollout.starts().drains;
-  const triesCanary = runningTrial(rollout.record?.progress)?.node === each.name && rollout.rules().canary > 0;
+  const triesCanary =
+    runningTrial(rollout.record?.progress)?.node === each.name && rollout.rules().canary > 0;
   if (triesCanary || isRetrial(rollout, each))
-    return trial ?? blocked('CANARY_TRIAL', 'its pods have been tried on the updated nodes, which is recorded next');
+    return (
+      trial ??
+      blocked(
+        'CANARY_TRIAL',
+        'its pods have been tried on the updated nodes, which is recorded next',
+      )
+    );
   return awaitedVerdict(rollout, each);
 }
 

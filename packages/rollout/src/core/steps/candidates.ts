@@ -18,13 +18,22 @@ export const planCandidates = (rollout: UpdateContext): readonly Decision[] =>
   decideEach(rollout.nodes, (each) => {
     const { name, marks: found, phase, target } = each;
     if (target === undefined) return undefined;
-    if (!each.isUpdated) return phase === 'Idle' && !each.isPaused && !each.isLeaving ? markCandidate(rollout, each) : undefined;
+    if (!each.isUpdated)
+      return phase === 'Idle' && !each.isPaused && !each.isLeaving
+        ? markCandidate(rollout, each)
+        : undefined;
     // machine-controller-manager protects updated nodes from the autoscaler too. What it left behind goes with the rollout.
     if (phase === 'Idle' && !staysProtected(rollout, each))
-      return decide('release', `Node/${name}`, 'the node is no longer being updated', markNode(rollout, each, ['release autoscaler']));
+      return decide(
+        'release',
+        `Node/${name}`,
+        'the node is no longer being updated',
+        markNode(rollout, each, ['release autoscaler']),
+      );
     const hasNotStarted = phase === 'Candidate' || phase === 'Selected' || phase === 'Draining';
     // A drain that a machine controller has begun cannot be called off.
-    if (!hasNotStarted || found.claim?.target === target || isDrainedElsewhere(rollout, each)) return undefined;
+    if (!hasNotStarted || found.claim?.target === target || isDrainedElsewhere(rollout, each))
+      return undefined;
     if (!isTakenUpElsewhere(found)) return letGo(rollout, each);
     const why = 'the machine controller would otherwise keep draining the node';
     return decide('repair', `Node/${name}`, why, markNode(rollout, each, ['cordon', 'start over']));
@@ -35,15 +44,24 @@ function letGo(rollout: UpdateContext, each: RolloutNode): Decision | undefined 
   const decision = transition(rollout, each, ['release', 'template-reverted']);
   if (decision === undefined || rollout.driver.isStanding !== true) return decision;
   const changedAt = findCondition(each.node, 'Ready')?.lastTransitionTime ?? '';
-  const wasDown = Date.parse(changedAt) > Date.parse(annotationsOf(each.node)[marks.waitingSince] ?? '');
+  const wasDown =
+    Date.parse(changedAt) > Date.parse(annotationsOf(each.node)[marks.waitingSince] ?? '');
   const cause = wasDown
     ? "it has been down meanwhile, so something else may have rebooted it without a drain, such as the host's own updater"
     : 'a request was withdrawn, the pool has changed, or something else has updated or rebooted the host';
-  return { ...decision, why: `the node is up to date although the pool has not updated it: ${cause}` };
+  return {
+    ...decision,
+    why: `the node is up to date although the pool has not updated it: ${cause}`,
+  };
 }
 
 function markCandidate(rollout: UpdateContext, each: RolloutNode): Decision | undefined {
   const { why, then } = transitionFor('Idle', 'template-changed', 'orchestrator')!;
   const queue = rollout.driver.isStanding === true ? (['join queue'] as const) : [];
-  return decide('candidate', `Node/${each.name}`, why, markNode(rollout, each, [...then, ...queue, ...taintOfCandidate(rollout, each)]));
+  return decide(
+    'candidate',
+    `Node/${each.name}`,
+    why,
+    markNode(rollout, each, [...then, ...queue, ...taintOfCandidate(rollout, each)]),
+  );
 }

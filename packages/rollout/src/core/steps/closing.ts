@@ -19,15 +19,18 @@ export function closingsOf(
   { progress, grants }: Pick<Selection, 'progress' | 'grants'>,
 ): readonly Decision[] {
   const names = closedNames(progress, now).filter(
-    (name) => !grants.some(({ node }) => node.name === name) && own(cluster.unwritable, name) === undefined,
+    (name) =>
+      !grants.some(({ node }) => node.name === name) && own(cluster.unwritable, name) === undefined,
   );
-  return decideEach(names.length === 0 ? [] : nodes.filter(({ name }) => names.includes(name)), ({ name, node }) =>
-    decide(
-      'configure',
-      `Node/${name}`,
-      'it is tainted NoSchedule, so that its jobs can finish',
-      writeOf(node, closingPatch(node, policy.owner)),
-    ),
+  return decideEach(
+    names.length === 0 ? [] : nodes.filter(({ name }) => names.includes(name)),
+    ({ name, node }) =>
+      decide(
+        'configure',
+        `Node/${name}`,
+        'it is tainted NoSchedule, so that its jobs can finish',
+        writeOf(node, closingPatch(node, policy.owner)),
+      ),
   );
 }
 
@@ -37,9 +40,20 @@ export function planOpenings(rollout: UpdateContext): readonly Decision[] {
   if (closed.length === 0) return [];
   const { progress, start } = rollout.starts();
   const wanted = [...closedNames(progress, rollout.now), ...start];
-  const isAboutToDrain = (each: RolloutNode): boolean => hasSlot(rollout, each) && !each.marks.cordoned && !rollout.isPaused;
-  return decideEach(closed, (each) => (wanted.includes(each.name) || isAboutToDrain(each) ? undefined : opening(rollout, each.node)));
+  const isAboutToDrain = (each: RolloutNode): boolean =>
+    hasSlot(rollout, each) && !each.marks.cordoned && !rollout.isPaused;
+  return decideEach(closed, (each) =>
+    wanted.includes(each.name) || isAboutToDrain(each) ? undefined : opening(rollout, each.node),
+  );
 }
 
-export const opening = ({ policy }: Pick<RolloutContext, 'policy'>, node: Node): Decision | undefined =>
-  decide('configure', `Node/${nameOf(node)}`, 'it no longer waits for its jobs', writeOf(node, openingPatch(node, policy.owner)));
+export const opening = (
+  { policy }: Pick<RolloutContext, 'policy'>,
+  node: Node,
+): Decision | undefined =>
+  decide(
+    'configure',
+    `Node/${nameOf(node)}`,
+    'it no longer waits for its jobs',
+    writeOf(node, openingPatch(node, policy.owner)),
+  );

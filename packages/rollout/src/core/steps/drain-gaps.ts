@@ -40,13 +40,19 @@ interface DrainSoFar {
   readonly timeout: number;
 }
 
-export function askingOf({ cluster, policy, now }: RolloutContext, each: RolloutNode, drain: DrainSoFar): Asking {
+export function askingOf(
+  { cluster, policy, now }: RolloutContext,
+  each: RolloutNode,
+  drain: DrainSoFar,
+): Asking {
   const { begun, note, remaining, timeout } = drain;
   const mayEndByForce = hasDrainLimit(policy, each.settings) || Boolean(overriddenBudgets(policy));
   if (!mayEndByForce) return { isHeard: true, isInGap: false, skipGaps: (moment) => moment };
 
   const answers = remaining
-    .flatMap((pod) => (whyLeaving(pod) === undefined ? (own(cluster.evictions, pod.metadata?.uid ?? '') ?? []) : []))
+    .flatMap((pod) =>
+      whyLeaving(pod) === undefined ? (own(cluster.evictions, pod.metadata?.uid ?? '') ?? []) : [],
+    )
     .filter(({ retryAt }) => Date.parse(retryAt) >= begun);
   const isHeard = answers.every(isDecision);
   const time = Date.parse(now);
@@ -56,12 +62,19 @@ export function askingOf({ cluster, policy, now }: RolloutContext, each: Rollout
   // The evictions that went with the last note count as one attempt, so even a program that keeps restarting reaches the timeout.
   // There is no note yet if force was only just allowed, but this process has counted its attempts.
   const recent = answers.filter(({ retryAt }) => Date.parse(retryAt) > time - tolerance);
-  const attempts = note.askedAt === undefined ? Math.max(0, ...recent.map((answer) => (answer.attempts ?? 0) - 1)) : 1;
+  const attempts =
+    note.askedAt === undefined
+      ? Math.max(0, ...recent.map((answer) => (answer.attempts ?? 0) - 1))
+      : 1;
   const from = askedAt + attempts * evictionIntervalMilliseconds;
   const isInGap = remaining.length > 0 && time > from && (!isHeard || time - askedAt > tolerance);
-  const noted = (note.gaps ?? []).map((gap) => ({ from: Date.parse(gap.from), to: Date.parse(gap.to) }));
+  const noted = (note.gaps ?? []).map((gap) => ({
+    from: Date.parse(gap.from),
+    to: Date.parse(gap.to),
+  }));
   const gaps = isInGap ? bounded([...noted, { from, to: time }]) : noted;
-  const skipGaps = (moment: number): number => gaps.reduce((sum, gap) => sum + Math.max(0, gap.to - Math.max(gap.from, moment)), moment);
+  const skipGaps = (moment: number): number =>
+    gaps.reduce((sum, gap) => sum + Math.max(0, gap.to - Math.max(gap.from, moment)), moment);
 
   const isDue = remaining.length > 0 && isHeard && time - askedAt >= tolerance / 2;
   if (!isDue) return { isHeard, isInGap, skipGaps };
@@ -74,7 +87,9 @@ export function askingOf({ cluster, policy, now }: RolloutContext, each: Rollout
  * server. A webhook that is down refuses by its `failurePolicy`, and may itself be waiting for the node.
  */
 const isDecision = ({ outcome, detail }: EvictionAnswer): boolean =>
-  ['accepted', 'blocked', 'several-budgets'].includes(outcome) || isDenial(detail) || detail.includes('failed calling webhook');
+  ['accepted', 'blocked', 'several-budgets'].includes(outcome) ||
+  isDenial(detail) ||
+  detail.includes('failed calling webhook');
 
 /** Joins the two oldest gaps if there are too many. Their time is kept and moved later, which can only delay force. */
 function bounded(gaps: readonly Gap[]): readonly Gap[] {

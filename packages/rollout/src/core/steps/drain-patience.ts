@@ -25,15 +25,25 @@ interface Standstill {
 }
 
 /** How long the drain may stand still, in milliseconds. A timeout that the user has stated is never extended. */
-export function patienceWith(rollout: RolloutContext, each: RolloutNode, { remaining, note, progressAt, patience }: Standstill): number {
+export function patienceWith(
+  rollout: RolloutContext,
+  each: RolloutNode,
+  { remaining, note, progressAt, patience }: Standstill,
+): number {
   const { policy } = rollout;
-  const isDefault = (policy.onDrainTimeout ?? 'give-back') === 'give-back' && !policy.isDrainTimeoutStated && !each.settings.drainTimeout;
+  const isDefault =
+    (policy.onDrainTimeout ?? 'give-back') === 'give-back' &&
+    !policy.isDrainTimeoutStated &&
+    !each.settings.drainTimeout;
   if (!isDefault) return patience;
   const operated = remaining.filter((pod) => isLeftToOperator(rollout, each.name, pod, note));
   // Whenever the node is given back, a new job lands on it, or an operator still restarts the pod that it was asked for.
   const { at = '', count = 0 } = refusalOf(each.node) ?? {};
-  const isNew = (pod: Pod): boolean => createdAt(pod) >= Date.parse(at) - clocksDifferByMilliseconds;
-  const hasNewPod = remaining.some((pod) => isNew(pod) && (!isReplaced(pod) || operated.includes(pod)));
+  const isNew = (pod: Pod): boolean =>
+    createdAt(pod) >= Date.parse(at) - clocksDifferByMilliseconds;
+  const hasNewPod = remaining.some(
+    (pod) => isNew(pod) && (!isReplaced(pod) || operated.includes(pod)),
+  );
   const restarts = operated.flatMap((pod) => restartsBeside(rollout, each.name, pod));
   // Later restarts do not count, so the wait has an end.
   const caughtUpAt = Math.min(progressAt, Math.max(...restarts)) + catchUpMilliseconds;
@@ -46,10 +56,18 @@ const createdAt = ({ metadata }: Pod): number => Date.parse(metadata?.creationTi
  * Whether the pod is refused in the way of operators that restart their pods themselves: by a webhook or a closed budget. They manage
  * pods that have an identity, so not those of a Deployment. Strimzi's Drain Cleaner is one.
  */
-function isLeftToOperator({ cluster, disruptions }: RolloutContext, node: string, pod: Pod, { refusal }: DrainNote): boolean {
+function isLeftToOperator(
+  { cluster, disruptions }: RolloutContext,
+  node: string,
+  pod: Pod,
+  { refusal }: DrainNote,
+): boolean {
   const kind = controllerOf(pod)?.kind;
-  if (kind === undefined || kind === 'ReplicaSet' || !isReplaced(pod) || isTerminating(pod)) return false;
-  const answer = own(cluster.evictions, pod.metadata?.uid ?? '') ?? (refusal?.pod === podName(pod) ? refusal : undefined);
+  if (kind === undefined || kind === 'ReplicaSet' || !isReplaced(pod) || isTerminating(pod))
+    return false;
+  const answer =
+    own(cluster.evictions, pod.metadata?.uid ?? '') ??
+    (refusal?.pod === podName(pod) ? refusal : undefined);
   if (isDenial(answer?.detail ?? '')) return true;
   const eviction = disruptions.on(node).find((each) => each.pod === pod);
   if (eviction?.blocker !== undefined) return eviction.blocker.code === 'IMPOSSIBLE_BUDGET';
@@ -59,10 +77,15 @@ function isLeftToOperator({ cluster, disruptions }: RolloutContext, node: string
 }
 
 /** When other pods of the same controller or budget were restarted. That shows that such pods can leave, and what this one may wait for. */
-function restartsBeside({ cluster, disruptions }: RolloutContext, node: string, pod: Pod): readonly number[] {
+function restartsBeside(
+  { cluster, disruptions }: RolloutContext,
+  node: string,
+  pod: Pod,
+): readonly number[] {
   const budgets = disruptions.on(node).find((each) => each.pod === pod)?.budgets ?? [];
   const isPeer = (other: Pod): boolean =>
-    controllerOf(other)?.uid === controllerOf(pod)?.uid || budgets.some((budget) => covers(budget, other));
+    controllerOf(other)?.uid === controllerOf(pod)?.uid ||
+    budgets.some((budget) => covers(budget, other));
   return [...(cluster.pods ?? []), ...(cluster.otherPods ?? [])]
     .filter((other) => Boolean(other.spec?.nodeName) && isPeer(other))
     .map(createdAt)

@@ -1,5 +1,10 @@
 // What the steps of an update ask of a driver, and how they write to a node.
-import { type Claim, type Effect, type NodeEvent, transitionFor } from '@gardener-inplace/node-state';
+import {
+  type Claim,
+  type Effect,
+  type NodeEvent,
+  transitionFor,
+} from '@gardener-inplace/node-state';
 import {
   encodeEffects,
   isDrainedByMachineController,
@@ -47,11 +52,16 @@ export interface UpdateDriver<N extends RolloutNode = RolloutNode> extends Drive
 export type UpdateContext<N extends RolloutNode = RolloutNode> = RolloutContext<N, UpdateDriver<N>>;
 
 /** Two drains of one node would disrupt its pods twice. */
-export const isDrainedElsewhere = ({ driver }: UpdateContext, { marks: found }: RolloutNode): boolean =>
-  driver.hasMachineController === true && isDrainedByMachineController(found);
+export const isDrainedElsewhere = (
+  { driver }: UpdateContext,
+  { marks: found }: RolloutNode,
+): boolean => driver.hasMachineController === true && isDrainedByMachineController(found);
 
-export const mirror = ({ driver }: UpdateContext, each: RolloutNode, milestone: Milestone): readonly Write[] =>
-  driver.mirror?.(each, milestone) ?? [];
+export const mirror = (
+  { driver }: UpdateContext,
+  each: RolloutNode,
+  milestone: Milestone,
+): readonly Write[] => driver.mirror?.(each, milestone) ?? [];
 
 type Marked = Pick<RolloutNode, 'node' | 'marks'> & Partial<Pick<RolloutNode, 'selection'>>;
 
@@ -64,7 +74,15 @@ export function markNode(
 ): readonly Write[] {
   const { vocabulary, owner } = policy;
   const keepsSelection = selection === 'by-person';
-  const patch = encodeEffects(node, found, effects, { vocabulary, owner, now, pool, keepsSelection, isPlanned: true, ...facts });
+  const patch = encodeEffects(node, found, effects, {
+    vocabulary,
+    owner,
+    now,
+    pool,
+    keepsSelection,
+    isPlanned: true,
+    ...facts,
+  });
   return patch === undefined ? [] : [nodePatch(node, patch)];
 }
 
@@ -76,5 +94,7 @@ export function transition(
   facts?: Parameters<typeof markNode>[3],
 ): Decision | undefined {
   const row = transitionFor(each.phase, event, 'orchestrator');
-  return row && decide(kind, `Node/${each.name}`, row.why, markNode(rollout, each, row.then, facts));
+  return (
+    row && decide(kind, `Node/${each.name}`, row.why, markNode(rollout, each, row.then, facts))
+  );
 }

@@ -16,7 +16,9 @@ export const planReleases = (rollout: UpdateContext): readonly Decision[] =>
     const target = each.isGoing ? undefined : reachedTarget(rollout, each);
     if (target === undefined || !rollout.driver.hasStored(each, target)) return undefined;
     const row = transitionFor('Succeeded', 'move-seen', 'orchestrator')!;
-    const effects = staysProtected(rollout, each) ? row.then.filter((effect) => effect !== 'release autoscaler') : row.then;
+    const effects = staysProtected(rollout, each)
+      ? row.then.filter((effect) => effect !== 'release autoscaler')
+      : row.then;
     return decide('release', `Node/${each.name}`, row.why, [
       ...mirror(rollout, each, 'released'),
       ...markNode(rollout, each, rollout.policy.taintAfterUpdate ? [...effects, 'taint'] : effects),
@@ -43,14 +45,28 @@ export const awaitedTaint = (rollout: UpdateContext, each: RolloutNode): string 
     : taintOfUpdate(each.node, each.marks, each.settings.wantedTaints, rollout.now);
 
 /** Whether the autoscaler has to stay away although the update is over. A soaking canary is empty, so it would be removed first. */
-export const staysProtected = ({ driver, record, starts }: UpdateContext, each: RolloutNode): boolean =>
+export const staysProtected = (
+  { driver, record, starts }: UpdateContext,
+  each: RolloutNode,
+): boolean =>
   driver.isProtected?.(each) === true ||
   driver.unreadable !== undefined ||
   ((record?.progress?.canaries.length ?? 0) > 0 && starts().soaking.includes(each.name));
 
 /** Takes our marks off a node that has left the pool. The ready mark goes first, so that no agent begins meanwhile. */
-export function giveBack(rollout: Pick<RolloutContext, 'policy' | 'now' | 'id'>, node: Node, why: string): Decision | undefined {
+export function giveBack(
+  rollout: Pick<RolloutContext, 'policy' | 'now' | 'id'>,
+  node: Node,
+  why: string,
+): Decision | undefined {
   const found = readMarks(node);
-  const effects: readonly Effect[] = found.ready ? ['close gate'] : ['clear marks', 'uncordon', 'release autoscaler', 'remember update'];
-  return decide('release', `Node/${nameOf(node)}`, why, markNode(rollout, { node, marks: found }, effects));
+  const effects: readonly Effect[] = found.ready
+    ? ['close gate']
+    : ['clear marks', 'uncordon', 'release autoscaler', 'remember update'];
+  return decide(
+    'release',
+    `Node/${nameOf(node)}`,
+    why,
+    markNode(rollout, { node, marks: found }, effects),
+  );
 }

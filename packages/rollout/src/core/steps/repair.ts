@@ -17,7 +17,9 @@ import { markNode, type UpdateContext } from './driver.js';
 export const planRepairs = (rollout: UpdateContext): readonly Decision[] =>
   decideEach(rollout.nodes, (each) => {
     const [why = '', effects = []] = repairOf(rollout, each) ?? [];
-    return effects.length === 0 ? undefined : decide('repair', `Node/${each.name}`, why, markNode(rollout, each, effects));
+    return effects.length === 0
+      ? undefined
+      : decide('repair', `Node/${each.name}`, why, markNode(rollout, each, effects));
   });
 
 type Repair = readonly [why: string, effects: readonly (Effect | TaintEffect)[]];
@@ -25,7 +27,10 @@ type Repair = readonly [why: string, effects: readonly (Effect | TaintEffect)[]]
 function repairOf(rollout: UpdateContext, each: RolloutNode): Repair | undefined {
   const { marks: found, phase, isUpdated } = each;
   if (isClaimOver(found)) {
-    return ['machine-controller-manager finished the update', ['remember update', 'drop claim', 'uncordon']];
+    return [
+      'machine-controller-manager finished the update',
+      ['remember update', 'drop claim', 'uncordon'],
+    ];
   }
   if (found.ready && !isReadyMarkCurrent(found)) {
     return [
@@ -33,21 +38,33 @@ function repairOf(rollout: UpdateContext, each: RolloutNode): Repair | undefined
       [found.results.length > 0 ? 'close gate' : 'start over'],
     ];
   }
-  if (found.reason === 'ReadyForUpdate' && (phase === 'Idle' || phase === 'Candidate' || phase === 'Selected')) {
+  if (
+    found.reason === 'ReadyForUpdate' &&
+    (phase === 'Idle' || phase === 'Candidate' || phase === 'Selected')
+  ) {
     return ['the node shows as ready for update, but is not being updated', ['close gate']];
   }
-  if ((phase === 'Ready' || phase === 'Updating') && Number.isNaN(Date.parse(readyMarkSince(found) ?? ''))) {
+  if (
+    (phase === 'Ready' || phase === 'Updating') &&
+    Number.isNaN(Date.parse(readyMarkSince(found) ?? ''))
+  ) {
     return ['the time at which the node became ready for update is missing', ['add ready']];
   }
   if (!isByPerson(each) && found.selected && mayUnselect(rollout, each)) {
     return ['the selected label would make the machine controller drain the node', ['start over']];
   }
-  const isGivenUp = (phase === 'Idle' || phase === 'Candidate') && found.claim === undefined && !hasSlot(rollout, each);
+  const isGivenUp =
+    (phase === 'Idle' || phase === 'Candidate') &&
+    found.claim === undefined &&
+    !hasSlot(rollout, each);
   if (isGivenUp && found.cordonOwner === rollout.policy.owner) {
     return ['the node is still cordoned although it is not being updated', ['uncordon']];
   }
   if ((found.claim === undefined || phase === 'Succeeded') && isExclusionLeftOver(each.node)) {
-    return ['the node is back in service, but was still excluded from its load balancers', ['rejoin load balancers']];
+    return [
+      'the node is back in service, but was still excluded from its load balancers',
+      ['rejoin load balancers'],
+    ];
   }
   if (phase === 'Ready' && found.claim !== undefined && !found.cordoned) {
     return ['the node was uncordoned, so it must be drained again', ['start over', 'cordon']];
@@ -59,13 +76,23 @@ function repairOf(rollout: UpdateContext, each: RolloutNode): Repair | undefined
     return ['the candidate label was removed during the update of the node', ['add candidate']];
   }
   if (hasLostExclusion(each.node)) {
-    return ['the label that excludes the node from load balancers was changed or removed', ['disown exclusion']];
+    return [
+      'the label that excludes the node from load balancers was changed or removed',
+      ['disown exclusion'],
+    ];
   }
   return undefined;
 }
 
 /** Whether the selected label can be taken off. A machine controller finishes what it has begun; without one, the label may stay. */
-function mayUnselect({ driver: { hasMachineController = false } }: UpdateContext, { phase, marks: found }: RolloutNode): boolean {
+function mayUnselect(
+  { driver: { hasMachineController = false } }: UpdateContext,
+  { phase, marks: found }: RolloutNode,
+): boolean {
   if (phase === 'Selected') return hasMachineController;
-  return phase === 'Draining' && found.claim !== undefined && !(hasMachineController && isTakenUpElsewhere(found));
+  return (
+    phase === 'Draining' &&
+    found.claim !== undefined &&
+    !(hasMachineController && isTakenUpElsewhere(found))
+  );
 }

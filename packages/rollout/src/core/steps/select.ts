@@ -1,7 +1,12 @@
 import { marks, type Node, resources } from '@gardener-inplace/api';
 import { isControlPlaneNode, isMoment } from '@gardener-inplace/api/helpers';
 import { holdsSlot, transitionFor } from '@gardener-inplace/node-state';
-import { isOrderOfOthers, isUpdatedByGardenlet, poolNamedIn, readMarks } from '@gardener-inplace/node-state/internal';
+import {
+  isOrderOfOthers,
+  isUpdatedByGardenlet,
+  poolNamedIn,
+  readMarks,
+} from '@gardener-inplace/node-state/internal';
 import { closedBy } from '../../node/closed.js';
 import { claimTime } from '../../node/history.js';
 import { annotateNode, type Write } from '../../objects/write.js';
@@ -49,11 +54,19 @@ export interface Selection<N extends RolloutNode = RolloutNode> {
 }
 
 /** @param mayGrant false to bring the record up to date and nothing else */
-export function selectNodes<N extends RolloutNode>(rollout: UpdateContext<N>, mayGrant = true): Selection<N> {
+export function selectNodes<N extends RolloutNode>(
+  rollout: UpdateContext<N>,
+  mayGrant = true,
+): Selection<N> {
   const isGranting = mayGrant && !rollout.isPaused;
-  const pending = isGranting ? rollout.nodes.map((each) => pendingGrant(rollout, each)).filter((each) => each !== undefined) : [];
-  const unsafe = pending.filter(({ node }) => !holdsSlot(node.phase) && controlPlaneBlocker(rollout, node) !== undefined);
-  const isWithdrawn = (each: Grant<N>): boolean => isTooLate(rollout, each) || (unsafe.includes(each) && !waitsOutTie(rollout, each));
+  const pending = isGranting
+    ? rollout.nodes.map((each) => pendingGrant(rollout, each)).filter((each) => each !== undefined)
+    : [];
+  const unsafe = pending.filter(
+    ({ node }) => !holdsSlot(node.phase) && controlPlaneBlocker(rollout, node) !== undefined,
+  );
+  const isWithdrawn = (each: Grant<N>): boolean =>
+    isTooLate(rollout, each) || (unsafe.includes(each) && !waitsOutTie(rollout, each));
   const withdrawn = new Set(pending.filter(isWithdrawn).map(({ node }) => node));
   const starts = mayGrant && needsStarts(rollout) ? rollout.starts() : undefined;
   const added = isGranting ? nodesNamed(rollout, starts?.start ?? []) : [];
@@ -61,11 +74,16 @@ export function selectNodes<N extends RolloutNode>(rollout: UpdateContext<N>, ma
     ...pending.filter((each) => !withdrawn.has(each.node) && !unsafe.includes(each)),
     ...added.map((each) => grant(rollout, each, claimTime(each.marks, rollout.now))),
   ];
-  const peers = grants.some(({ node }) => isControlPlaneNode(node.node)) ? rollout.controlPlane()!.keys() : [];
+  const peers = grants.some(({ node }) => isControlPlaneNode(node.node))
+    ? rollout.controlPlane()!.keys()
+    : [];
   const { kept, closing } = reviewSlots(rollout, withdrawn);
   return {
     closing,
-    selected: Object.fromEntries([...kept, ...grants.map(({ node, slot }) => [node.name, slot] as const)]),
+    selected: Object.fromEntries([
+      ...kept,
+      ...grants.map(({ node, slot }) => [node.name, slot] as const),
+    ]),
     progress: starts === undefined ? rollout.record?.progress : starts.progress,
     grants,
     failures: starts === undefined ? [] : newFailures(rollout, starts),
@@ -76,7 +94,10 @@ export function selectNodes<N extends RolloutNode>(rollout: UpdateContext<N>, ma
 const needsStarts = ({ record, nodes }: UpdateContext): boolean =>
   record?.progress !== undefined || nodes.some(({ phase }) => phase !== 'Idle');
 
-function nodesNamed<N extends RolloutNode>({ nodes }: Pool<N>, names: readonly string[]): readonly N[] {
+function nodesNamed<N extends RolloutNode>(
+  { nodes }: Pool<N>,
+  names: readonly string[],
+): readonly N[] {
   if (names.length === 0) return [];
   const byName = new Map(nodes.map((each) => [each.name, each]));
   return names.map((name) => byName.get(name)).filter((each) => each !== undefined);
@@ -86,26 +107,50 @@ function grant<N extends RolloutNode>(rollout: UpdateContext<N>, each: N, since:
   const claim = { target: each.target!, since };
   // A drain that its controller has left starts again from the beginning.
   const phase =
-    each.phase === 'Draining' && !isDrainedElsewhere(rollout, each) ? 'Selected' : each.phase === 'Updating' ? 'Ready' : each.phase;
-  const effects = transitionFor(phase, holdsSlot(phase) ? 'taken-over' : 'slot-granted', 'orchestrator')?.then ?? [];
-  const writes = own(rollout.cluster.unwritable, each.name) === undefined ? markNode(rollout, each, effects, { claim }) : [];
+    each.phase === 'Draining' && !isDrainedElsewhere(rollout, each)
+      ? 'Selected'
+      : each.phase === 'Updating'
+        ? 'Ready'
+        : each.phase;
+  const effects =
+    transitionFor(phase, holdsSlot(phase) ? 'taken-over' : 'slot-granted', 'orchestrator')?.then ??
+    [];
+  const writes =
+    own(rollout.cluster.unwritable, each.name) === undefined
+      ? markNode(rollout, each, effects, { claim })
+      : [];
   return { node: each, slot: { uid: each.node.metadata?.uid ?? '', ...claim }, writes };
 }
 
 /** A slot that the record grants and the node does not show yet, or an update that another orchestrator began. */
-function pendingGrant<N extends RolloutNode>(rollout: UpdateContext<N>, each: N): Grant<N> | undefined {
+function pendingGrant<N extends RolloutNode>(
+  rollout: UpdateContext<N>,
+  each: N,
+): Grant<N> | undefined {
   const { name, node, marks: found, phase } = each;
   // A success without a claim no longer needs one.
   if (phase === 'Idle' || phase === 'Succeeded' || found.claim !== undefined) return undefined;
-  if (each.isUpdated || each.target === undefined || each.isGoing || isUpdatedByGardenlet(node)) return undefined;
+  if (each.isUpdated || each.target === undefined || each.isGoing || isUpdatedByGardenlet(node))
+    return undefined;
   const slot = own(rollout.record?.selected, name);
   const isRecorded =
-    slot !== undefined && slot.uid === node.metadata?.uid && found.lastUpdate !== slotId(slot) && isUnused(rollout, each, slot);
+    slot !== undefined &&
+    slot.uid === node.metadata?.uid &&
+    found.lastUpdate !== slotId(slot) &&
+    isUnused(rollout, each, slot);
   // A claim that is younger than the other orchestrator's ready mark would revoke it.
-  const ordered = (phase === 'Ready' || phase === 'Updating') && isOrderOfOthers(found) ? found.reasonSince : undefined;
+  const ordered =
+    (phase === 'Ready' || phase === 'Updating') && isOrderOfOthers(found)
+      ? found.reasonSince
+      : undefined;
   const isTakenUp = phase === 'Draining' || phase === 'Failed' || ordered !== undefined;
   if (!isTakenUp && (!isRecorded || holdsSlot(phase))) return undefined;
-  return grant(rollout, each, ordered ?? (slot !== undefined && isMoment(slot.since) ? slot.since : claimTime(found, rollout.now)));
+  return grant(
+    rollout,
+    each,
+    ordered ??
+      (slot !== undefined && isMoment(slot.since) ? slot.since : claimTime(found, rollout.now)),
+  );
 }
 
 /** A slot for a target that the driver does not know is a leftover. */
@@ -121,21 +166,44 @@ function isTooLate(rollout: UpdateContext, { node: each, slot }: Grant): boolean
   const { name, node, phase } = each;
   if (holdsSlot(phase)) return false;
   if (own(cluster.unwritable, name) !== undefined) return true;
-  const others = new Map([...rollout.away()].filter(([other]) => other !== name || !each.isAvailable));
-  if ((requestGate(node, { setAside, now }) ?? neighbourBlocker({ policy, gates: driver.gates, podsOn, now }, node, others)) !== undefined)
+  const others = new Map(
+    [...rollout.away()].filter(([other]) => other !== name || !each.isAvailable),
+  );
+  if (
+    (requestGate(node, { setAside, now }) ??
+      neighbourBlocker({ policy, gates: driver.gates, podsOn, now }, node, others)) !== undefined
+  )
     return true;
-  if ((stagingFailure(node, { policy, now }) ?? silenceBlocker(rollout, each)) !== undefined) return true;
+  if ((stagingFailure(node, { policy, now }) ?? silenceBlocker(rollout, each)) !== undefined)
+    return true;
   const { progress, blocker, drains } = starts();
   const isSpared = drains.fixes.includes(name) || drains.retrial === name;
   if ((progress?.ill ?? drains.harm) !== undefined && !isSpared) return true;
-  if (progress !== undefined && waitsForSuccessor(progress, name) && !isSpared && each.isOnRequest !== true) return true;
-  if (progress?.checks !== undefined && Date.parse(now) - Date.parse(slot.since) > answerLifetime) return true;
+  if (
+    progress !== undefined &&
+    waitsForSuccessor(progress, name) &&
+    !isSpared &&
+    each.isOnRequest !== true
+  )
+    return true;
+  if (progress?.checks !== undefined && Date.parse(now) - Date.parse(slot.since) > answerLifetime)
+    return true;
   if (isByPerson(each)) return false;
-  const context = { rules: rules(), shootInfo: cluster.shootInfo, podsOn, now, time: Date.parse(now) };
+  const context = {
+    rules: rules(),
+    shootInfo: cluster.shootInfo,
+    podsOn,
+    now,
+    time: Date.parse(now),
+  };
   if (closedBy(node) === undefined && hasOnlyJobs(context, node)) return true;
-  if (blocker?.code === 'CANARY_UNHEALTHY' || blocker?.code === 'CANARY_FAILED') return !isSpared && !progress?.canaries.includes(name);
+  if (blocker?.code === 'CANARY_UNHEALTHY' || blocker?.code === 'CANARY_FAILED')
+    return !isSpared && !progress?.canaries.includes(name);
   if (progress === undefined) return false;
-  return outsideWindow(context, progress) !== undefined || missesWindow(context, progress, each, slot.since);
+  return (
+    outsideWindow(context, progress) !== undefined ||
+    missesWindow(context, progress, each, slot.since)
+  );
 }
 
 /** The slot stays unused until the other control plane nodes have lost theirs, which takes moments unless their pool is paused. */
@@ -144,20 +212,34 @@ const waitsOutTie = ({ controlPlane, now }: UpdateContext, { node, slot }: Grant
 
 /** A slot that is not in use leaves the record only after a write or a live read has shown that its claim cannot arrive any more. */
 function reviewSlots(rollout: UpdateContext, withdrawn: ReadonlySet<RolloutNode>) {
-  const members = new Map(nodesNamed(rollout, [...rollout.slots.keys()]).map((each) => [each.name, each]));
+  const members = new Map(
+    nodesNamed(rollout, [...rollout.slots.keys()]).map((each) => [each.name, each]),
+  );
   const kept = new Map<string, Slot>();
   const closing = new Map<string, Write>();
   for (const [name, slot] of rollout.slots) {
     const member = members.get(name);
     const node = member?.node ?? rollout.cluster.nodes.find((each) => nameOf(each) === name);
     const claim = member === undefined && node ? readMarks(node).claim : undefined;
-    const isInUse = member === undefined ? claim !== undefined : holdsSlot(member.phase) || isUnused(rollout, member, slot);
+    const isInUse =
+      member === undefined
+        ? claim !== undefined
+        : holdsSlot(member.phase) || isUnused(rollout, member, slot);
     // Another pool has taken the node over, or has made this claim and closes it.
-    const isOthers = (claim?.target ?? slot.target) !== slot.target || (!isInUse && poolNamedIn(slot.target) !== poolNamedIn(rollout.id));
+    const isOthers =
+      (claim?.target ?? slot.target) !== slot.target ||
+      (!isInUse && poolNamedIn(slot.target) !== poolNamedIn(rollout.id));
     if (rollout.driver.isStanding === true && isOthers && node !== undefined) continue;
     if (node === undefined)
-      closing.set(name, { store: 'target', resource: resources.nodes, object: { name }, verb: 'check-gone', uid: slot.uid });
-    else if (member !== undefined && withdrawn.has(member)) closing.set(name, closeSlot(node, slot));
+      closing.set(name, {
+        store: 'target',
+        resource: resources.nodes,
+        object: { name },
+        verb: 'check-gone',
+        uid: slot.uid,
+      });
+    else if (member !== undefined && withdrawn.has(member))
+      closing.set(name, closeSlot(node, slot));
     else if (node.metadata?.uid !== slot.uid) continue;
     else if (isInUse || isUpdatedByGardenlet(node)) kept.set(name, slot);
     else closing.set(name, closeSlot(node, slot));
@@ -166,10 +248,13 @@ function reviewSlots(rollout: UpdateContext, withdrawn: ReadonlySet<RolloutNode>
 }
 
 /** The claim may still be on its way from a former leader. Any write to the node makes it fail. */
-const closeSlot = (node: Node, slot: Slot): Write => annotateNode(node, { [marks.lastUpdate]: slotId(slot) });
+const closeSlot = (node: Node, slot: Slot): Write =>
+  annotateNode(node, { [marks.lastUpdate]: slotId(slot) });
 
 function newFailures({ record }: Pool, { keptSlots }: Starts): readonly string[] {
-  const known = new Set(record?.progress?.tracked?.filter(({ hasFailed }) => hasFailed).map(({ name }) => name));
+  const known = new Set(
+    record?.progress?.tracked?.filter(({ hasFailed }) => hasFailed).map(({ name }) => name),
+  );
   const failed = [...keptSlots].filter(([name, { isFailed }]) => isFailed && !known.has(name));
   return failed.slice(0, 3).map(([name, keptSlot]) => keptSlotBlocker(name, keptSlot).detail);
 }

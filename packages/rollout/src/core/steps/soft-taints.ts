@@ -1,15 +1,25 @@
-import { hasSoftTaint, hasTaintOfRollout, type TaintEffect, taintOwnerOf } from '@gardener-inplace/node-state/internal';
+import {
+  hasSoftTaint,
+  hasTaintOfRollout,
+  type TaintEffect,
+  taintOwnerOf,
+} from '@gardener-inplace/node-state/internal';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
 import type { RolloutNode } from '../node.js';
 import { isLeftOut } from '../record/set-aside.js';
 import { markNode, type UpdateContext } from './driver.js';
 
 /** An outdated node has the taint if the rollout is going to drain it. A hold, a pause or a manual pool only delays that. */
-const needsTaint = ({ setAside }: UpdateContext, { name, isLeaving, settings }: RolloutNode): boolean =>
-  !isLeaving && (settings.staysTainted === true || !isLeftOut(setAside, name));
+const needsTaint = (
+  { setAside }: UpdateContext,
+  { name, isLeaving, settings }: RolloutNode,
+): boolean => !isLeaving && (settings.staysTainted === true || !isLeftOut(setAside, name));
 
 /** What the patch that makes a node a candidate does about its taint. */
-export function taintOfCandidate(rollout: UpdateContext, each: RolloutNode): readonly TaintEffect[] {
+export function taintOfCandidate(
+  rollout: UpdateContext,
+  each: RolloutNode,
+): readonly TaintEffect[] {
   // machine-controller-manager taints before it labels. Without an owner, its taint goes with the rollout.
   if (each.settings.isTaintedByManager === true && hasSoftTaint(each.node)) return [];
   return [needsTaint(rollout, each) ? 'add soft taint' : 'suspend soft taint'];
@@ -22,11 +32,19 @@ export function taintOfCandidate(rollout: UpdateContext, each: RolloutNode): rea
 export const planSoftTaints = (rollout: UpdateContext): readonly Decision[] =>
   decideEach(rollout.nodes, (each) => {
     const { name, node, phase } = each;
-    const change = (why: string, effect: TaintEffect) => decide('configure', `Node/${name}`, why, markNode(rollout, each, [effect]));
+    const change = (why: string, effect: TaintEffect) =>
+      decide('configure', `Node/${name}`, why, markNode(rollout, each, [effect]));
     const owner = taintOwnerOf(node);
-    if (phase === 'Idle') return owner === undefined ? undefined : change('the node no longer waits for an update', 'remove soft taint');
+    if (phase === 'Idle')
+      return owner === undefined
+        ? undefined
+        : change('the node no longer waits for an update', 'remove soft taint');
     if (!needsTaint(rollout, each))
-      return hasTaintOfRollout(node, each.marks) ? change('the rollout goes on without the node', 'suspend soft taint') : undefined;
+      return hasTaintOfRollout(node, each.marks)
+        ? change('the rollout goes on without the node', 'suspend soft taint')
+        : undefined;
     const isDue = phase === 'Candidate' && owner === '' && !hasSoftTaint(node);
-    return isDue ? change('new pods should avoid a node that waits for its update', 'add soft taint') : undefined;
+    return isDue
+      ? change('new pods should avoid a node that waits for its update', 'add soft taint')
+      : undefined;
   });

@@ -14,17 +14,27 @@ export function planStaging(rollout: UpdateContext): readonly Decision[] {
     const { report, request } = stagingOf(node);
     const write = (why: string, value: string | null) =>
       decide('configure', `Node/${name}`, why, [
-        annotateNode(node, { [rollout.driver.requestKeyOf?.(each) ?? marks.stagingRequest]: value }),
+        annotateNode(node, {
+          [rollout.driver.requestKeyOf?.(each) ?? marks.stagingRequest]: value,
+        }),
       ])!;
     if (report === undefined || (each.isUpdated && phase === 'Idle'))
-      return request?.owner === policy.owner ? write('the node has nothing to stage', null) : undefined;
+      return request?.owner === policy.owner
+        ? write('the node has nothing to stage', null)
+        : undefined;
     // A standing pool asks another node instead, so agents that return must not all stage at once.
     if (rollout.driver.isStanding === true && isAsked(node) && isUnanswered(node, now))
-      return write('the agent has not answered the request to stage', requestText(node, policy.owner, now, withdrawn));
+      return write(
+        'the agent has not answered the request to stage',
+        requestText(node, policy.owner, now, withdrawn),
+      );
     if (!needsSlot(rollout, each) || isAsked(node)) return undefined;
     const starts = rollout.starts();
     if (!starts.toStage?.includes(name)) return undefined;
-    const decision = write('the node stages its update before the drain', requestText(node, policy.owner, now));
+    const decision = write(
+      'the node stages its update before the drain',
+      requestText(node, policy.owner, now),
+    );
     // The request may rest on a soak that has just ended.
     return starts.reliesOn.length > 0 ? { ...decision, reliesOn: starts.reliesOn } : decision;
   });

@@ -18,35 +18,46 @@ import { isDrainedElsewhere, markNode, mirror, transition, type UpdateContext } 
 export const planUpdates = (rollout: UpdateContext): readonly Decision[] =>
   decideEach(rollout.nodes, (each) => {
     if (each.isGoing) return undefined;
-    if (each.phase === 'Draining') return whyStopped(rollout, each) === undefined ? drain(rollout, each) : undefined;
-    if (each.phase === 'Updating' && rebootRequest(each) !== undefined) return answerReboot(rollout, each);
+    if (each.phase === 'Draining')
+      return whyStopped(rollout, each) === undefined ? drain(rollout, each) : undefined;
+    if (each.phase === 'Updating' && rebootRequest(each) !== undefined)
+      return answerReboot(rollout, each);
     if (each.phase === 'Ready' || each.phase === 'Updating') return watchDeadline(rollout, each);
     if (each.phase === 'Failed') return acceptFailure(rollout, each) ?? answerReboot(rollout, each);
     return each.phase === 'Succeeded' ? acceptSuccess(rollout, each) : undefined;
   });
 
 const whyStopped = (rollout: UpdateContext, each: RolloutNode): string | undefined =>
-  each.marks.claim === undefined || isDrainedElsewhere(rollout, each) ? undefined : whyCalledOff(rollout, each);
+  each.marks.claim === undefined || isDrainedElsewhere(rollout, each)
+    ? undefined
+    : whyCalledOff(rollout, each);
 
 const givingUp = () => transitionFor('Draining', 'drain-given-up', 'orchestrator')!;
 
 function callOff(rollout: UpdateContext, each: RolloutNode, cause: string): Decision | undefined {
   const effects = givingUp().then.filter((effect) => effect !== 'remember refusal');
-  return decide('give-up', `Node/${each.name}`, `${cause}; the node is uncordoned without an update`, markNode(rollout, each, effects));
+  return decide(
+    'give-up',
+    `Node/${each.name}`,
+    `${cause}; the node is uncordoned without an update`,
+    markNode(rollout, each, effects),
+  );
 }
 
 /** All that is done in a pool whose policy or record cannot be read: a person must still get a node back. */
 export const planCanceled = (rollout: UpdateContext): readonly Decision[] =>
   decideEach(rollout.nodes, (each) => {
     const isOurDrain = each.phase === 'Draining' && each.marks.claim !== undefined && !each.isGoing;
-    const cause = isOurDrain && cancelsDrain(each.node, rollout.now) ? whyUnwanted(rollout, each) : undefined;
+    const cause =
+      isOurDrain && cancelsDrain(each.node, rollout.now) ? whyUnwanted(rollout, each) : undefined;
     return cause === undefined ? undefined : callOff(rollout, each, cause);
   });
 
 /** Gives back the nodes whose pods do not leave, or whose drain is called off: a cordon for nothing only costs capacity. */
 export const planGivenUp = (rollout: UpdateContext): readonly Decision[] =>
   decideEach(rollout.nodes, (each) => {
-    if (each.phase !== 'Draining' || each.isGoing || isDrainedElsewhere(rollout, each)) return undefined;
+    if (each.phase !== 'Draining' || each.isGoing || isDrainedElsewhere(rollout, each))
+      return undefined;
     const cause = whyStopped(rollout, each);
     if (cause !== undefined) return callOff(rollout, each, cause);
     const { plan, setback } = drainOf(rollout, each) ?? {};
@@ -54,7 +65,12 @@ export const planGivenUp = (rollout: UpdateContext): readonly Decision[] =>
     const { why, then } = givingUp();
     // A person's selection stays, so that the node gets its next turn like any other.
     const effects = then.filter((effect) => effect !== 'remove selected' || !isByPerson(each));
-    return decide('give-up', `Node/${each.name}`, `${plan?.givenUp}; ${why}`, markNode(rollout, each, effects, setback));
+    return decide(
+      'give-up',
+      `Node/${each.name}`,
+      `${plan?.givenUp}; ${why}`,
+      markNode(rollout, each, effects, setback),
+    );
   });
 
 export const isOutdatedClaim = ({ marks: { claim }, target }: RolloutNode): boolean =>
@@ -67,12 +83,20 @@ function drain(rollout: UpdateContext, each: RolloutNode): Decision | undefined 
   // If the pool has returned to the node's version, `planCandidates` calls the drain off.
   if (isOutdatedClaim(each)) return each.isUpdated ? undefined : retarget(rollout, each);
   if (isRunOver(found))
-    return transition(rollout, each, ['select', 'run-over'], { claim: { target: claim.target, since: claimTime(found, rollout.now) } });
+    return transition(rollout, each, ['select', 'run-over'], {
+      claim: { target: claim.target, since: claimTime(found, rollout.now) },
+    });
   if (isDrainedElsewhere(rollout, each)) return undefined;
   if (rollout.driver.appliedConfiguration?.(each) === 'wanted') return finishAtOnce(rollout, each);
   if (!found.cordoned) return undefined;
   const { plan, before, after, loadBalancers } = drainOf(rollout, each)!;
-  if (loadBalancers !== undefined) return decide('drain', `Node/${name}`, 'the node leaves its load balancers before its pods go', before);
+  if (loadBalancers !== undefined)
+    return decide(
+      'drain',
+      `Node/${name}`,
+      'the node leaves its load balancers before its pods go',
+      before,
+    );
   if (!plan.isDrained) {
     const { why, writes } = drainWrites(plan, rollout.now);
     return decide('drain', `Node/${name}`, why, [...before, ...writes, ...after]);
@@ -87,7 +111,9 @@ function drain(rollout: UpdateContext, each: RolloutNode): Decision | undefined 
     ...mirror(rollout, each, 'drained'),
     ...markNode(rollout, each, hasPeers ? [...row.then, 'ask before reboot'] : row.then),
   ])!;
-  return isControlPlaneNode(each.node) ? { ...decision, reliesOn: [...rollout.controlPlane()!.keys()] } : decision;
+  return isControlPlaneNode(each.node)
+    ? { ...decision, reliesOn: [...rollout.controlPlane()!.keys()] }
+    : decision;
 }
 
 /** The wait may be long and is not the update's fault, so its timeout starts again afterwards. */
@@ -99,7 +125,10 @@ function answerReboot(rollout: UpdateContext, each: RolloutNode): Decision | und
   if (!isMoment(request) || Date.parse(request) > Date.parse(now) + minute)
     return answer('its agent asks to reboot', { [marks.reboot]: `seen ${now}` });
   if (rebootBlocker(rollout, each) !== undefined) return undefined;
-  const notes = { [marks.reboot]: 'agreed', ...(each.marks.readySince && { [marks.readySince]: now }) };
+  const notes = {
+    [marks.reboot]: 'agreed',
+    ...(each.marks.readySince && { [marks.readySince]: now }),
+  };
   return {
     ...answer('the other control plane nodes are alive, so it may reboot', notes),
     reliesOn: [...(rollout.controlPlane()?.keys() ?? [])],
@@ -117,16 +146,26 @@ function watchDeadline(rollout: UpdateContext, each: RolloutNode): Decision | un
   if (applied === 'wanted') return finishAtOnce(rollout, each);
   const since = readyMarkSince(found);
   if (since === undefined) return undefined;
-  const isOver = Date.parse(now) - Date.parse(since) > timeoutOf(settings.updateTimeout, policy.updateTimeoutMilliseconds);
+  const isOver =
+    Date.parse(now) - Date.parse(since) >
+    timeoutOf(settings.updateTimeout, policy.updateTimeoutMilliseconds);
   if (!isOver || applied === 'stale') return driver.whileUpdating?.(each);
   const row = transitionFor(phase, 'deadline-passed', 'orchestrator')!;
   const recorded = mirror(rollout, each, 'overdue');
-  return decide('fail-overdue', `Node/${name}`, row.why, recorded.length > 0 ? recorded : markNode(rollout, each, row.then));
+  return decide(
+    'fail-overdue',
+    `Node/${name}`,
+    row.why,
+    recorded.length > 0 ? recorded : markNode(rollout, each, row.then),
+  );
 }
 
 function acceptFailure(rollout: UpdateContext, each: RolloutNode): Decision | undefined {
   if (!isByPerson(each) && isOutdatedClaim(each)) return retarget(rollout, each);
-  const retry = hasRetryRequest(each.node) && each.marks.claim !== undefined ? retarget(rollout, each) : undefined;
+  const retry =
+    hasRetryRequest(each.node) && each.marks.claim !== undefined
+      ? retarget(rollout, each)
+      : undefined;
   if (retry !== undefined) return { ...retry, why: 'a user asked for a retry' };
   // The ready mark of an overdue node stays, so that a late success still counts.
   return each.isOverdue ? undefined : acknowledge(rollout, each, 'failed');
@@ -136,19 +175,31 @@ function acceptSuccess(rollout: UpdateContext, each: RolloutNode): Decision | un
   const success = rollout.driver.judgeSuccess(each);
   if (success.is === 'for another target') return reject(rollout, each);
   if (success.is === 'outdated') return retarget(rollout, each);
-  return success.is === 'unconfirmed' && each.marks.claim !== undefined ? undefined : acknowledge(rollout, each, 'succeeded');
+  return success.is === 'unconfirmed' && each.marks.claim !== undefined
+    ? undefined
+    : acknowledge(rollout, each, 'succeeded');
 }
 
-function acknowledge(rollout: UpdateContext, each: RolloutNode, result: 'failed' | 'succeeded'): Decision | undefined {
+function acknowledge(
+  rollout: UpdateContext,
+  each: RolloutNode,
+  result: 'failed' | 'succeeded',
+): Decision | undefined {
   const row = transitionFor(each.phase, 'acknowledged', 'orchestrator')!;
-  const writes = [...mirror(rollout, each, result), ...(each.marks.ready ? markNode(rollout, each, row.then) : [])];
+  const writes = [
+    ...mirror(rollout, each, result),
+    ...(each.marks.ready ? markNode(rollout, each, row.then) : []),
+  ];
   return decide('acknowledge', `Node/${each.name}`, row.why, writes);
 }
 
 /** Another run may reach the right target, but after a few the node fails, so that a person notices. */
 function reject(rollout: UpdateContext, each: RolloutNode): Decision | undefined {
   const { attempt, claim, rejectedResults } = each.marks;
-  const event = rejectedResults >= rollout.policy.maximumRejectedResults ? 'rejected-too-often' : 'result-rejected';
+  const event =
+    rejectedResults >= rollout.policy.maximumRejectedResults
+      ? 'rejected-too-often'
+      : 'result-rejected';
   const message = `The agent keeps reporting success for ${attempt?.target ?? 'no target'} instead of ${claim?.target ?? 'no target'}`;
   return transition(rollout, each, ['repair', event], { message });
 }
@@ -158,5 +209,7 @@ function retarget(rollout: UpdateContext, each: RolloutNode): Decision | undefin
   const { target, marks: found } = each;
   return target === undefined
     ? undefined
-    : transition(rollout, each, ['select', 'retargeted'], { claim: { target, since: claimTime(found, rollout.now) } });
+    : transition(rollout, each, ['select', 'retargeted'], {
+        claim: { target, since: claimTime(found, rollout.now) },
+      });
 }

@@ -26,19 +26,28 @@ export interface Departure {
   readonly slacks: ReadonlyMap<PodDisruptionBudget, number>;
 }
 
-export const podsUnder = ({ metadata, spec }: PodDisruptionBudget, find: PodFinder): readonly Pod[] =>
-  find(metadata?.namespace ?? '', spec?.selector);
+export const podsUnder = (
+  { metadata, spec }: PodDisruptionBudget,
+  find: PodFinder,
+): readonly Pod[] => find(metadata?.namespace ?? '', spec?.selector);
 
 const longestStartMilliseconds = 30 * minute;
 
 function isStarting(pod: Pod, now = ''): boolean {
   const isOverdue = Date.parse(now) - (landedAt(pod) ?? NaN) > longestStartMilliseconds;
-  return Boolean(pod.spec?.nodeName) && !isOverdue && !pod.status?.containerStatuses?.some(isBackedOff);
+  return (
+    Boolean(pod.spec?.nodeName) && !isOverdue && !pod.status?.containerStatuses?.some(isBackedOff)
+  );
 }
 
-export function indexDepartures(find: PodFinder, { budgetsOf, now }: DrainFacts): (node: string, pods: readonly Pod[]) => Departure {
+export function indexDepartures(
+  find: PodFinder,
+  { budgetsOf, now }: DrainFacts,
+): (node: string, pods: readonly Pod[]) => Departure {
   const lackingIn = memoized((budget: PodDisruptionBudget) =>
-    allowedBy(budget) === mostAway(budget) ? [] : podsUnder(budget, find).filter((pod) => !isServing(pod)),
+    allowedBy(budget) === mostAway(budget)
+      ? []
+      : podsUnder(budget, find).filter((pod) => !isServing(pod)),
   );
 
   function moveOf(pod: Pod): Move {
@@ -50,18 +59,26 @@ export function indexDepartures(find: PodFinder, { budgetsOf, now }: DrainFacts)
 
   function slackOf(budget: PodDisruptionBudget, node: string): number {
     const { currentHealthy = 0, desiredHealthy = 0 } = budget.status ?? {};
-    const starting = countOf(lackingIn(budget), (pod) => pod.spec?.nodeName !== node && isStarting(pod, now));
+    const starting = countOf(
+      lackingIn(budget),
+      (pod) => pod.spec?.nodeName !== node && isStarting(pod, now),
+    );
     return (allowedBy(budget) || Math.min(0, currentHealthy - desiredHealthy)) + starting;
   }
 
   const awaitedBy = (budget: PodDisruptionBudget): readonly Move[] =>
-    lackingIn(budget).flatMap((pod) => (pod.spec?.nodeName ? [] : { pod, budget, isGuarded: false }));
+    lackingIn(budget).flatMap((pod) =>
+      pod.spec?.nodeName ? [] : { pod, budget, isGuarded: false },
+    );
 
   return (node, pods) => {
     // A pod that tolerates the cordon can come back.
     const leaving = pods.filter((pod) => !isTerminating(pod) && !toleratesCordon(pod)).map(moveOf);
     const budgets = [...groupBy(leaving, ({ budget }) => budget).keys()];
-    return { moves: budgets.flatMap(awaitedBy).concat(leaving), slacks: new Map(budgets.map((budget) => [budget, slackOf(budget, node)])) };
+    return {
+      moves: budgets.flatMap(awaitedBy).concat(leaving),
+      slacks: new Map(budgets.map((budget) => [budget, slackOf(budget, node)])),
+    };
   };
 }
 

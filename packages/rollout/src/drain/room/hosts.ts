@@ -36,7 +36,8 @@ export function spaceAfter(space: Space, pods: readonly Needs[]): Space {
   const ports = space.ports.concat(...pods.map((each) => each.ports));
   if (space.free === undefined) return { free: undefined, ports };
   const free = new Map(space.free);
-  for (const { requests } of pods) for (const [name, amount] of requests) free.set(name, (free.get(name) ?? 0) - amount);
+  for (const { requests } of pods)
+    for (const [name, amount] of requests) free.set(name, (free.get(name) ?? 0) - amount);
   free.set('pods', (free.get('pods') ?? Infinity) - pods.length * onePod);
   return { free, ports };
 }
@@ -45,13 +46,18 @@ export function spaceAfter(space: Space, pods: readonly Needs[]): Space {
 function spaceBeside(pods: readonly Pod[], allocatable: Amounts | undefined): Space {
   const needs = pods.map((pod) => needsOf(pod) ?? noNeeds);
   const free = allocatable && new Map(allocatable);
-  for (const { requests } of needs) for (const [name, amount] of requests) if (amount > 0 && !free?.has(name)) free?.set(name, Infinity);
+  for (const { requests } of needs)
+    for (const [name, amount] of requests)
+      if (amount > 0 && !free?.has(name)) free?.set(name, Infinity);
   return spaceAfter({ free, ports: [] }, needs);
 }
 
 export function hostOf(node: Node, pods: readonly Pod[]): Host {
-  const stated = Object.entries(node.status?.allocatable ?? {}).map(([name, quantity]) => [name, amountOf(quantity)] as const);
-  const allocatable = stated.length > 0 && stated.every(([, amount]) => amount >= 0) ? new Map(stated) : undefined;
+  const stated = Object.entries(node.status?.allocatable ?? {}).map(
+    ([name, quantity]) => [name, amountOf(quantity)] as const,
+  );
+  const allocatable =
+    stated.length > 0 && stated.every(([, amount]) => amount >= 0) ? new Map(stated) : undefined;
   const isUnready = (findCondition(node, 'Ready')?.status ?? 'True') !== 'True';
   return {
     name: nameOf(node),
@@ -74,7 +80,8 @@ export function shortageOf({ free, ports }: Space, needs: Needs): string | undef
   const taken = needs.ports.find((port) => ports.some((other) => collide(port, other)));
   if (taken !== undefined) return `host port ${taken.hostPort} in use`;
   if (free === undefined) return undefined;
-  for (const [name, amount] of needs.requests) if (amount > 0 && amount > (free.get(name) ?? 0)) return `too little ${name}`;
+  for (const [name, amount] of needs.requests)
+    if (amount > 0 && amount > (free.get(name) ?? 0)) return `too little ${name}`;
   return (free.get('pods') ?? Infinity) < onePod ? 'too many pods' : undefined;
 }
 
@@ -86,7 +93,11 @@ export interface Search {
   readonly refusals: ReadonlyMap<string, number>;
 }
 
-function startSearch(hosts: readonly Host[], refusalOf: Search['refusalOf'], effort: Effort): Search {
+function startSearch(
+  hosts: readonly Host[],
+  refusalOf: Search['refusalOf'],
+  effort: Effort,
+): Search {
   const found: Host[] = [];
   const refusals = new Map<string, number>();
   let next = 0;
@@ -113,21 +124,40 @@ export interface SearchFacts {
 /** Where every pod has requests of its own, their searches would fill the memory. */
 const maximumSearches = 5000;
 
-export function indexSearches({ hosts, volumes, requiredFeatures, effort }: SearchFacts): (pod: Pod, needs: Needs) => Search {
+export function indexSearches({
+  hosts,
+  volumes,
+  requiredFeatures,
+  effort,
+}: SearchFacts): (pod: Pod, needs: Needs) => Search {
   const known = new Map<string, Search>();
   return (pod, needs) => {
     const features = requiredFeatures(pod);
-    const mounts = claimsOf(pod).flatMap((claim) => volumes.get(claim)?.nodeAffinity?.required ?? []);
+    const mounts = claimsOf(pod).flatMap(
+      (claim) => volumes.get(claim)?.nodeAffinity?.required ?? [],
+    );
     function refusalOf({ node, taints, isDown, space }: Host): string | undefined {
       if (isDown) return 'not Ready';
       if (!toleratesAll(pod, taints)) return 'a cordon or taint';
       if (!isSelectedBy(pod, node)) return 'no match for its node selector';
-      if (!features.every((name) => node.status?.declaredFeatures?.includes(name))) return 'a missing feature';
-      if (!mounts.every(({ nodeSelectorTerms = [] }) => nodeSelectorTerms.some((term) => selects(term, node))))
+      if (!features.every((name) => node.status?.declaredFeatures?.includes(name)))
+        return 'a missing feature';
+      if (
+        !mounts.every(({ nodeSelectorTerms = [] }) =>
+          nodeSelectorTerms.some((term) => selects(term, node)),
+        )
+      )
         return 'no access to its volume';
       return shortageOf(space(), needs);
     }
-    const key = JSON.stringify([selectionOf(pod), pod.spec?.tolerations, features, mounts, [...needs.requests], needs.ports]);
+    const key = JSON.stringify([
+      selectionOf(pod),
+      pod.spec?.tolerations,
+      features,
+      mounts,
+      [...needs.requests],
+      needs.ports,
+    ]);
     const search = known.get(key) ?? startSearch(hosts, refusalOf, effort);
     if (known.size >= maximumSearches) known.clear();
     known.set(key, search);

@@ -1,6 +1,15 @@
 // What a pod asks of its node and of the pods around it. No plan reads these fields, so they are checked here and not on arrival.
 import { type LabelSelector, parseQuantity, type Pod } from '@gardener-inplace/api';
-import { flag, integer, list, map, object, readAs, scalar, text } from '@gardener-inplace/node-state/internal';
+import {
+  flag,
+  integer,
+  list,
+  map,
+  object,
+  readAs,
+  scalar,
+  text,
+} from '@gardener-inplace/node-state/internal';
 import { selector } from '../../objects/shapes.js';
 
 type Quantities = Readonly<Record<string, string | number>>;
@@ -70,17 +79,43 @@ export function amountOf(quantity: string | number): number {
   return amount;
 }
 
-const quantities = map(scalar('a quantity', (value) => (typeof value === 'string' || typeof value === 'number') && amountOf(value) >= 0));
+const quantities = map(
+  scalar(
+    'a quantity',
+    (value) => (typeof value === 'string' || typeof value === 'number') && amountOf(value) >= 0,
+  ),
+);
 const resources = object({ requests: quantities, limits: quantities });
 const containers = list(
-  object({ resources, ports: list(object({ containerPort: integer, hostPort: integer, protocol: text, hostIP: text })) }),
+  object({
+    resources,
+    ports: list(
+      object({ containerPort: integer, hostPort: integer, protocol: text, hostIP: text }),
+    ),
+  }),
 );
-const spread = object({ topologyKey: text, maxSkew: integer, minDomains: integer, labelSelector: selector, matchLabelKeys: list(text) }, [
-  'topologyKey',
-  'maxSkew',
-]);
-const term = object({ topologyKey: text, labelSelector: selector, namespaces: list(text), namespaceSelector: selector }, ['topologyKey']);
-const affinity = object({ podAntiAffinity: object({ requiredDuringSchedulingIgnoredDuringExecution: list(term) }) });
+const spread = object(
+  {
+    topologyKey: text,
+    maxSkew: integer,
+    minDomains: integer,
+    labelSelector: selector,
+    matchLabelKeys: list(text),
+  },
+  ['topologyKey', 'maxSkew'],
+);
+const term = object(
+  {
+    topologyKey: text,
+    labelSelector: selector,
+    namespaces: list(text),
+    namespaceSelector: selector,
+  },
+  ['topologyKey'],
+);
+const affinity = object({
+  podAntiAffinity: object({ requiredDuringSchedulingIgnoredDuringExecution: list(term) }),
+});
 const specShape = object(
   {
     containers,
@@ -94,11 +129,16 @@ const specShape = object(
   ['containers'],
 );
 
-function add(sum: Map<string, number>, { requests = {}, limits = {} }: Container['resources'] = {}): Map<string, number> {
-  const addOne = (name: string, quantity: string | number) => sum.set(name, (sum.get(name) ?? 0) + amountOf(quantity));
+function add(
+  sum: Map<string, number>,
+  { requests = {}, limits = {} }: Container['resources'] = {},
+): Map<string, number> {
+  const addOne = (name: string, quantity: string | number) =>
+    sum.set(name, (sum.get(name) ?? 0) + amountOf(quantity));
   for (const name of Object.keys(requests)) addOne(name, requests[name]!);
   // The API server fills in a missing request from the limit.
-  for (const name of Object.keys(limits)) if (requests[name] === undefined) addOne(name, limits[name]!);
+  for (const name of Object.keys(limits))
+    if (requests[name] === undefined) addOne(name, limits[name]!);
   return sum;
 }
 
@@ -110,11 +150,14 @@ function requestsOf(spec: Spec): Amounts {
   const starting: (readonly [name: string, peak: number])[] = [];
   for (const container of spec.initContainers ?? []) {
     if (isSidecar(container)) add(running, container.resources);
-    else for (const [name, amount] of add(new Map(), container.resources)) starting.push([name, amount + (running.get(name) ?? 0)]);
+    else
+      for (const [name, amount] of add(new Map(), container.resources))
+        starting.push([name, amount + (running.get(name) ?? 0)]);
   }
   for (const container of spec.containers) add(running, container.resources);
   for (const [name, peak] of starting) running.set(name, Math.max(peak, running.get(name) ?? 0));
-  for (const [name, quantity] of Object.entries(spec.resources?.requests ?? {})) running.set(name, amountOf(quantity));
+  for (const [name, quantity] of Object.entries(spec.resources?.requests ?? {}))
+    running.set(name, amountOf(quantity));
   return spec.overhead === undefined ? running : add(running, { requests: spec.overhead });
 }
 
@@ -122,10 +165,18 @@ export const anyAddress = '0.0.0.0';
 
 function portsOf(spec: Spec): readonly HostPort[] {
   const found: HostPort[] = [];
-  for (const { ports = [] } of [...spec.containers, ...(spec.initContainers?.filter(isSidecar) ?? [])]) {
+  for (const { ports = [] } of [
+    ...spec.containers,
+    ...(spec.initContainers?.filter(isSidecar) ?? []),
+  ]) {
     for (const port of ports) {
       const hostPort = spec.hostNetwork ? port.containerPort : port.hostPort;
-      if (hostPort) found.push({ hostPort, protocol: port.protocol || 'TCP', hostIP: port.hostIP || anyAddress });
+      if (hostPort)
+        found.push({
+          hostPort,
+          protocol: port.protocol || 'TCP',
+          hostIP: port.hostIP || anyAddress,
+        });
     }
   }
   return found;
@@ -143,12 +194,17 @@ export const isReadable = (pod: Pod): boolean => readSpec(pod) !== undefined;
 export function needsOf(pod: Pod): Needs | undefined {
   const spec = readSpec(pod);
   if (spec === undefined) return undefined;
-  const spreads = spec.topologySpreadConstraints?.filter(({ whenUnsatisfiable }) => whenUnsatisfiable !== 'ScheduleAnyway') ?? [];
+  const spreads =
+    spec.topologySpreadConstraints?.filter(
+      ({ whenUnsatisfiable }) => whenUnsatisfiable !== 'ScheduleAnyway',
+    ) ?? [];
   return { requests: requestsOf(spec), ports: portsOf(spec), spreads };
 }
 
 interface Affinity {
-  readonly podAntiAffinity?: { readonly requiredDuringSchedulingIgnoredDuringExecution?: readonly AntiAffinity[] };
+  readonly podAntiAffinity?: {
+    readonly requiredDuringSchedulingIgnoredDuringExecution?: readonly AntiAffinity[];
+  };
 }
 
 export function antiAffinityOf({ spec = {} }: Pod): readonly AntiAffinity[] {
@@ -164,11 +220,20 @@ export function antiAffinityOf({ spec = {} }: Pod): readonly AntiAffinity[] {
 export function placementFields(pod: Pod, kept: object | undefined): object | undefined {
   const needs = needsOf(pod);
   if (needs === undefined) return undefined;
-  const requests = Object.fromEntries([...needs.requests].map(([name, amount]) => [name, `${amount}m`]));
+  const requests = Object.fromEntries(
+    [...needs.requests].map(([name, amount]) => [name, `${amount}m`]),
+  );
   const terms = antiAffinityOf(pod);
   return {
-    containers: [{ resources: { requests }, ...(needs.ports.length > 0 && { ports: needs.ports }) }],
+    containers: [
+      { resources: { requests }, ...(needs.ports.length > 0 && { ports: needs.ports }) },
+    ],
     ...(needs.spreads.length > 0 && { topologySpreadConstraints: needs.spreads }),
-    ...(terms.length > 0 && { affinity: { ...kept, podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: terms } } }),
+    ...(terms.length > 0 && {
+      affinity: {
+        ...kept,
+        podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: terms },
+      },
+    }),
   };
 }

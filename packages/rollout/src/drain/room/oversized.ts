@@ -15,27 +15,53 @@ function isOversized(pod: Pod): boolean {
   const terms = antiAffinityOf(pod);
   if (terms.length + spreads.length > maximumRules) return true;
   const { labels, ownerReferences } = pod.metadata ?? {};
-  const lists = [labels, ownerReferences, selectionOf(pod), pod.spec?.tolerations, claimsOf(pod), [...requests], ports, spreads, terms];
+  const lists = [
+    labels,
+    ownerReferences,
+    selectionOf(pod),
+    pod.spec?.tolerations,
+    claimsOf(pod),
+    [...requests],
+    ports,
+    spreads,
+    terms,
+  ];
   return JSON.stringify(lists).length > maximumCharacters;
 }
 
 /** It takes no room and needs no other node, so nothing is predicted from it. Its budget, its owner and its data are still checked. */
 function standInFor(pod: Pod): Pod {
-  const { nodeName, priority, restartPolicy, terminationGracePeriodSeconds, volumes } = pod.spec ?? {};
+  const { nodeName, priority, restartPolicy, terminationGracePeriodSeconds, volumes } =
+    pod.spec ?? {};
   const owner = controllerOf(pod);
-  const kept = Object.entries({ nodeName, priority, restartPolicy, terminationGracePeriodSeconds, volumes });
+  const kept = Object.entries({
+    nodeName,
+    priority,
+    restartPolicy,
+    terminationGracePeriodSeconds,
+    volumes,
+  });
   return {
     ...pod,
     metadata: { ...pod.metadata, ownerReferences: owner === undefined ? [] : [owner] },
-    spec: { ...Object.fromEntries(kept.filter(([, value]) => value !== undefined)), containers: [], tolerations: [{ operator: 'Exists' }] },
+    spec: {
+      ...Object.fromEntries(kept.filter(([, value]) => value !== undefined)),
+      containers: [],
+      tolerations: [{ operator: 'Exists' }],
+    },
   };
 }
 
 /** The same pods, with a stand-in for each that is too large to be read. */
-export function withoutOversized(pods: readonly Pod[], onNote: ((note: string) => void) | undefined): readonly Pod[] {
+export function withoutOversized(
+  pods: readonly Pod[],
+  onNote: ((note: string) => void) | undefined,
+): readonly Pod[] {
   const oversized = new Set(pods.filter(isOversized));
   if (oversized.size === 0) return pods;
   const names = listed([...oversized].map(podName));
-  onNote?.(`not checked: the requests and rules of ${counted(oversized.size, 'pod')}, which are too large to read (${names})`);
+  onNote?.(
+    `not checked: the requests and rules of ${counted(oversized.size, 'pod')}, which are too large to read (${names})`,
+  );
   return pods.map((pod) => (oversized.has(pod) ? standInFor(pod) : pod));
 }

@@ -23,7 +23,10 @@ const labelsOf = ({ metadata }: Pod) => metadata?.labels ?? {};
 const anywhere = '*';
 const namespaceName = 'kubernetes.io/metadata.name';
 
-const keysOf = ({ matchLabels = {}, matchExpressions = [] }: LabelSelector = {}): readonly string[] => [
+const keysOf = ({
+  matchLabels = {},
+  matchExpressions = [],
+}: LabelSelector = {}): readonly string[] => [
   ...Object.keys(matchLabels),
   ...matchExpressions.map(({ key }) => key),
 ];
@@ -31,7 +34,9 @@ const keysOf = ({ matchLabels = {}, matchExpressions = [] }: LabelSelector = {})
 /** A label that every selected pod has, with its possible values. */
 function requiredLabel({ matchLabels = {}, matchExpressions = [] }: LabelSelector) {
   const [first] = Object.entries(matchLabels);
-  return first === undefined ? matchExpressions.find(({ operator }) => operator === 'In') : { key: first[0], values: [first[1]] };
+  return first === undefined
+    ? matchExpressions.find(({ operator }) => operator === 'In')
+    : { key: first[0], values: [first[1]] };
 }
 
 /** Of a namespace, only the name is known. */
@@ -47,7 +52,10 @@ function scopeOf({ namespaces = [], namespaceSelector }: AntiAffinity, owner: Po
 function isInScope(term: AntiAffinity, pod: Pod): boolean {
   if (term.namespaces?.includes(namespaceOf(pod))) return true;
   if (term.namespaceSelector === undefined) return !term.namespaces?.length;
-  return !needsNamespaceLabels(term) && matches(term.namespaceSelector, { [namespaceName]: namespaceOf(pod) });
+  return (
+    !needsNamespaceLabels(term) &&
+    matches(term.namespaceSelector, { [namespaceName]: namespaceOf(pod) })
+  );
 }
 
 /** The pods of a namespace that a selector selects. An absent selector selects none. */
@@ -55,12 +63,19 @@ export type PodFinder = (namespace: string, selector: LabelSelector | undefined)
 
 export function indexByLabel(pods: readonly Pod[], effort: Effort): PodFinder {
   const byNamespace = lazy(() => groupBy(pods, namespaceOf));
-  const within = (namespace: string): readonly Pod[] => (namespace === anywhere ? pods : (byNamespace().get(namespace) ?? []));
-  const byValue = memoized((namespace: string) => memoized((key: string) => groupBy(within(namespace), (pod) => own(labelsOf(pod), key))));
+  const within = (namespace: string): readonly Pod[] =>
+    namespace === anywhere ? pods : (byNamespace().get(namespace) ?? []);
+  const byValue = memoized((namespace: string) =>
+    memoized((key: string) => groupBy(within(namespace), (pod) => own(labelsOf(pod), key))),
+  );
   const known = new Map<string, readonly Pod[]>();
   function find(namespace: string, selector: LabelSelector): readonly Pod[] {
     const label = requiredLabel(selector);
-    const some = label ? [...new Set(label.values)].flatMap((value) => byValue(namespace)(label.key).get(value) ?? []) : within(namespace);
+    const some = label
+      ? [...new Set(label.values)].flatMap(
+          (value) => byValue(namespace)(label.key).get(value) ?? [],
+        )
+      : within(namespace);
     effort.steps += some.length;
     const selects = matcherOf(selector);
     return some.filter((pod) => selects(labelsOf(pod)));
@@ -84,25 +99,40 @@ interface Avoidance {
 /** The terms that select a pod. Each is filed under a label that it requires, so that a pod is compared with few. */
 function indexTerms(pods: readonly Pod[], effort: Effort): (pod: Pod) => readonly Avoidance[] {
   const stated = pods.flatMap((owner) => antiAffinityOf(owner).map((term) => ({ owner, term })));
-  const entries = [...groupBy(stated, ({ owner, term }) => JSON.stringify([namespaceOf(owner), term])).values()].flatMap((alike) => {
+  const entries = [
+    ...groupBy(stated, ({ owner, term }) => JSON.stringify([namespaceOf(owner), term])).values(),
+  ].flatMap((alike) => {
     const [{ owner, term }] = alike;
     const owners = alike.map((each) => each.owner);
     const label = requiredLabel(term.labelSelector ?? {});
     const pairs = label?.values?.map((value) => `${label.key}=${value}`) ?? [''];
-    return [...new Set(pairs)].map((pair) => ({ key: `${scopeOf(term, owner)} ${pair}`, term, owners }));
+    return [...new Set(pairs)].map((pair) => ({
+      key: `${scopeOf(term, owner)} ${pair}`,
+      term,
+      owners,
+    }));
   });
   const filed = groupBy(entries, ({ key }) => key);
   return (pod) => {
     if (filed.size === 0) return [];
     const pairs = ['', ...Object.entries(labelsOf(pod)).map((label) => label.join('='))];
-    const near = [namespaceOf(pod), anywhere].flatMap((namespace) => pairs.flatMap((pair) => filed.get(`${namespace} ${pair}`) ?? []));
+    const near = [namespaceOf(pod), anywhere].flatMap((namespace) =>
+      pairs.flatMap((pair) => filed.get(`${namespace} ${pair}`) ?? []),
+    );
     effort.steps += near.length;
-    return near.filter(({ term }) => term.labelSelector && matches(term.labelSelector, labelsOf(pod)) && isInScope(term, pod));
+    return near.filter(
+      ({ term }) =>
+        term.labelSelector && matches(term.labelSelector, labelsOf(pod)) && isInScope(term, pod),
+    );
   };
 }
 
 /** Anti-affinity works both ways: a pod also stays away from those that ask to be kept from it. */
-export function indexAntiAffinity(pods: readonly Pod[], find: PodFinder, effort: Effort): (pod: Pod, layout: Layout) => readonly Rule[] {
+export function indexAntiAffinity(
+  pods: readonly Pod[],
+  find: PodFinder,
+  effort: Effort,
+): (pod: Pod, layout: Layout) => readonly Rule[] {
   const termsAgainst = lazy(() => indexTerms(pods, effort));
   return (pod, { hostOf }) => {
     const takenByKey = new Map<string, Set<string | undefined>>();
@@ -127,10 +157,16 @@ export function indexAntiAffinity(pods: readonly Pod[], find: PodFinder, effort:
   };
 }
 
-function selectorOf({ labelSelector, matchLabelKeys = [] }: Spread, pod: Pod): LabelSelector | undefined {
+function selectorOf(
+  { labelSelector, matchLabelKeys = [] }: Spread,
+  pod: Pod,
+): LabelSelector | undefined {
   if (labelSelector === undefined || matchLabelKeys.length === 0) return labelSelector;
   const shared = Object.entries(labelsOf(pod)).filter(([key]) => matchLabelKeys.includes(key));
-  return { ...labelSelector, matchLabels: { ...labelSelector.matchLabels, ...Object.fromEntries(shared) } };
+  return {
+    ...labelSelector,
+    matchLabels: { ...labelSelector.matchLabels, ...Object.fromEntries(shared) },
+  };
 }
 
 export const spreadRefusal = 'its required topology spread';
@@ -139,7 +175,12 @@ export function indexSpreads(hosts: readonly Host[], find: PodFinder, effort: Ef
   const domainsOf = memoized((key: string) => groupBy(hosts, ({ labels }) => own(labels, key)));
   const domainCounts = new Map<string, number>();
 
-  function ruleOf(spread: Spread, pod: Pod, keys: readonly string[], { drained, hostOf }: Layout): Rule {
+  function ruleOf(
+    spread: Spread,
+    pod: Pod,
+    keys: readonly string[],
+    { drained, hostOf }: Layout,
+  ): Rule {
     const { topologyKey, maxSkew, minDomains = 1 } = spread;
     const honorsSelector = spread.nodeAffinityPolicy !== 'Ignore';
     const honorsTaints = spread.nodeTaintsPolicy === 'Honor';
@@ -149,26 +190,43 @@ export function indexSpreads(hosts: readonly Host[], find: PodFinder, effort: Ef
       if (honorsTaints && !toleratesAll(pod, host.taints)) return false;
       return keys.every((key) => own(host.labels, key) !== undefined);
     }
-    const counts = (host: Host): boolean => !(honorsTaints && host === drained) && countedBefore(host);
+    const counts = (host: Host): boolean =>
+      !(honorsTaints && host === drained) && countedBefore(host);
 
     const domains = domainsOf(topologyKey);
     const { tolerations = [] } = pod.spec ?? {};
-    const key = JSON.stringify([topologyKey, keys, honorsSelector && selectionOf(pod), honorsTaints && tolerations]);
-    const domainsBefore = domainCounts.get(key) ?? [...domains.values()].filter((some) => some.some(countedBefore)).length;
+    const key = JSON.stringify([
+      topologyKey,
+      keys,
+      honorsSelector && selectionOf(pod),
+      honorsTaints && tolerations,
+    ]);
+    const domainsBefore =
+      domainCounts.get(key) ??
+      [...domains.values()].filter((some) => some.some(countedBefore)).length;
     domainCounts.set(key, domainsBefore);
-    const losesDomain = honorsTaints && countedBefore(drained) && !domains.get(drained.labels[topologyKey]!)!.some(counts);
+    const losesDomain =
+      honorsTaints &&
+      countedBefore(drained) &&
+      !domains.get(drained.labels[topologyKey]!)!.some(counts);
     const domainCount = domainsBefore - Number(losesDomain);
 
     const selector = selectorOf(spread, pod);
     // Unlike everywhere else, an empty selector counts no pod.
     const selected = keysOf(selector).length === 0 ? [] : find(namespaceOf(pod), selector);
-    const podsIn = groupBy(selected.map(hostOf), (host) => (host && counts(host) ? host.labels[topologyKey] : undefined));
+    const podsIn = groupBy(selected.map(hostOf), (host) =>
+      host && counts(host) ? host.labels[topologyKey] : undefined,
+    );
     const hasEmptyDomain = podsIn.size < Math.max(domainCount, minDomains);
-    const fewest = hasEmptyDomain ? 0 : [...podsIn.values()].reduce((least, { length }) => Math.min(least, length), Infinity);
+    const fewest = hasEmptyDomain
+      ? 0
+      : [...podsIn.values()].reduce((least, { length }) => Math.min(least, length), Infinity);
     const most = fewest + maxSkew - Number(selected.includes(pod));
     return ({ labels }) => {
       const domain = own(labels, topologyKey);
-      return domain === undefined || (podsIn.get(domain)?.length ?? 0) > most ? spreadRefusal : undefined;
+      return domain === undefined || (podsIn.get(domain)?.length ?? 0) > most
+        ? spreadRefusal
+        : undefined;
     };
   }
 

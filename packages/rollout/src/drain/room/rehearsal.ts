@@ -57,7 +57,10 @@ function fixedSequence(): () => number {
 const rehearsals = 16;
 
 /** Where room is short, the order of the pods and the choice of their nodes decide. Neither can be known, so several are tried. */
-export function rehearseSeveral({ moves, slacks }: Departure, schedulerOf: (random: () => number) => Scheduler): readonly Outcome[] {
+export function rehearseSeveral(
+  { moves, slacks }: Departure,
+  schedulerOf: (random: () => number) => Scheduler,
+): readonly Outcome[] {
   const random = fixedSequence();
   const outcomes: Outcome[] = [];
   while (outcomes.length < rehearsals) {

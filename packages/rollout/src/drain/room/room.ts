@@ -47,14 +47,18 @@ export function roomRisks(question: RoomQuestion, facts: DrainFacts): readonly D
   const cluster = clusterOf(question);
   const schedulerOf = createSchedulers(cluster);
   const departureOf = indexDepartures(cluster.find, facts);
-  const drains = [...question.drains].map(([name, pods]) => ({ name, departure: departureOf(name, pods) }));
+  const drains = [...question.drains].map(([name, pods]) => ({
+    name,
+    departure: departureOf(name, pods),
+  }));
   const byDanger = groupBy(drains, ({ departure }) => needsReplacements(departure));
   const risks: DrainRisk[] = [];
   const doubtful: string[] = [];
   const skipped: string[] = [];
   const abandoned: string[] = [];
   let pending: Outcome['unplaced'][number] | undefined;
-  const isUntold = ({ pod }: Move): boolean => Boolean(pod.spec?.nodeName) && facts.localClaims(pod).length === 0;
+  const isUntold = ({ pod }: Move): boolean =>
+    Boolean(pod.spec?.nodeName) && facts.localClaims(pod).length === 0;
 
   for (const { name, departure } of byDanger.get(true) ?? []) {
     if (cluster.effort.steps > maximumSteps || risks.length >= maximumFindings) {
@@ -62,12 +66,16 @@ export function roomRisks(question: RoomQuestion, facts: DrainFacts): readonly D
       continue;
     }
     const lastStep = cluster.effort.steps + maximumStepsPerDrain;
-    const outcomes = rehearseSeveral(departure, (random) => schedulerOf(cluster.hostNamed(name)!, lastStep, random));
+    const outcomes = rehearseSeveral(departure, (random) =>
+      schedulerOf(cluster.hostNamed(name)!, lastStep, random),
+    );
     if (cluster.effort.steps > lastStep) {
       abandoned.push(name);
       continue;
     }
-    const hangs = outcomes.map(({ stuck }) => stuck.filter(({ pod }) => !facts.deadlockOf(pod))).filter(({ length }) => length > 0);
+    const hangs = outcomes
+      .map(({ stuck }) => stuck.filter(({ pod }) => !facts.deadlockOf(pod)))
+      .filter(({ length }) => length > 0);
     if (hangs.length >= nearlyAll * outcomes.length) risks.push(...risksOf(name, hangs[0]!, facts));
     else if (hangs.length > 0) doubtful.push(name);
     else pending ??= outcomes[0]!.unplaced.find(isUntold);
@@ -78,17 +86,30 @@ export function roomRisks(question: RoomQuestion, facts: DrainFacts): readonly D
   for (const { name, departure } of byDanger.get(false) ?? []) {
     if (pending !== undefined) break;
     if (cluster.effort.steps <= maximumSteps)
-      pending = rehearse(departure, schedulerOf(cluster.hostNamed(name)!, maximumSteps)).unplaced.find(isUntold);
+      pending = rehearse(
+        departure,
+        schedulerOf(cluster.hostNamed(name)!, maximumSteps),
+      ).unplaced.find(isUntold);
     if (cluster.effort.steps > maximumSteps) skipped.push(name);
   }
   if (doubtful.length > 0)
-    onNote(`the drain of ${listed(doubtful)} depends on where the scheduler puts the first pods; add a node to be sure`);
+    onNote(
+      `the drain of ${listed(doubtful)} depends on where the scheduler puts the first pods; add a node to be sure`,
+    );
   if (pending !== undefined) {
     const { pod, refusals } = pending;
-    onNote(`some pods may stay Pending until their node is back, such as ${podName(pod)} on ${pod.spec!.nodeName} (${textOf(refusals)})`);
+    onNote(
+      `some pods may stay Pending until their node is back, such as ${podName(pod)} on ${pod.spec!.nodeName} (${textOf(refusals)})`,
+    );
   }
-  if (skipped.length > 0) onNote(`room for the pods of ${listed(skipped)} was not checked, to save time; check fewer nodes at once`);
-  if (abandoned.length > 0) onNote(`not checked: room for the pods of ${listed(abandoned)}, whose rules take too long to follow`);
+  if (skipped.length > 0)
+    onNote(
+      `room for the pods of ${listed(skipped)} was not checked, to save time; check fewer nodes at once`,
+    );
+  if (abandoned.length > 0)
+    onNote(
+      `not checked: room for the pods of ${listed(abandoned)}, whose rules take too long to follow`,
+    );
   const moves = drains.flatMap(({ departure }) => departure.moves);
   for (const gap of gapsOf(cluster, moves)) onNote(`not considered: ${gap}`);
   onNote(neverConsidered);
@@ -105,14 +126,30 @@ function clusterOf({ nodes, pods: all, volumes, requiredFeatures }: RoomQuestion
   const hostNamed = (name: string) => byName.get(name);
   const find = indexByLabel(pods, effort);
   const counting = indexCounting(hosts, hostNamed);
-  return { hosts, hostNamed, pods, podsOn, find, ...counting, volumes: volumesByClaim(volumes), requiredFeatures, effort };
+  return {
+    hosts,
+    hostNamed,
+    pods,
+    podsOn,
+    find,
+    ...counting,
+    volumes: volumesByClaim(volumes),
+    requiredFeatures,
+    effort,
+  };
 }
 
-const textOf = (refusals: Refusals): string => [...refusals].map(([why, count]) => `${why} on ${counted(count, 'node')}`).join(', ');
+const textOf = (refusals: Refusals): string =>
+  [...refusals].map(([why, count]) => `${why} on ${counted(count, 'node')}`).join(', ');
 
 /** One for each budget. */
-function risksOf(node: string, stuck: Outcome['stuck'], { drainTimeoutMilliseconds = Infinity }: DrainFacts): readonly DrainRisk[] {
-  const unless = drainTimeoutMilliseconds < Infinity ? ', until it times out and deletes the pod' : '';
+function risksOf(
+  node: string,
+  stuck: Outcome['stuck'],
+  { drainTimeoutMilliseconds = Infinity }: DrainFacts,
+): readonly DrainRisk[] {
+  const unless =
+    drainTimeoutMilliseconds < Infinity ? ', until it times out and deletes the pod' : '';
   return [...groupBy(stuck, ({ budget }) => budget)].map(([budget, [{ pod, refusals }]]) => ({
     node,
     pod: podName(pod),
@@ -131,21 +168,53 @@ function risksOf(node: string, stuck: Outcome['stuck'], { drainTimeoutMillisecon
 function gapsOf(cluster: SchedulerFacts, moves: readonly Move[]): readonly string[] {
   const { hosts, hostNamed, pods, volumes, unlisted } = cluster;
   const nodeNames = new Set(pods.map(({ spec }) => spec?.nodeName ?? ''));
-  const lacksPods = (budget: PodDisruptionBudget): boolean => (budget.status?.currentHealthy ?? 0) > podsUnder(budget, cluster.find).length;
+  const lacksPods = (budget: PodDisruptionBudget): boolean =>
+    (budget.status?.currentHealthy ?? 0) > podsUnder(budget, cluster.find).length;
   const budgets = [...groupBy(moves, ({ budget }) => budget).keys()];
-  const gap = (count: number, noun: string, sentence: (some: string) => string) => (count === 0 ? [] : sentence(counted(count, noun)));
-  const unknownNodes = countOf([...nodeNames], (name) => name !== '' && hostNamed(name) === undefined);
+  const gap = (count: number, noun: string, sentence: (some: string) => string) =>
+    count === 0 ? [] : sentence(counted(count, noun));
+  const unknownNodes = countOf(
+    [...nodeNames],
+    (name) => name !== '' && hostNamed(name) === undefined,
+  );
   const unknownSizes = countOf(hosts, ({ allocatable }) => allocatable === undefined);
   const unreadablePods = countOf(pods, (pod) => !isReadable(pod));
-  const unknownVolumes = countOf(moves, ({ pod }) => claimsOf(pod).some((claim) => !volumes.has(claim)));
+  const unknownVolumes = countOf(moves, ({ pod }) =>
+    claimsOf(pod).some((claim) => !volumes.has(claim)),
+  );
   const byNamespaceLabels = countOf(pods, (pod) => antiAffinityOf(pod).some(needsNamespaceLabels));
   return [
     gap(unknownNodes, 'node', (some) => `${some} that pods run on, but that could not be read`),
-    gap(countOf(budgets, lacksPods), 'disruption budget', (some) => `pods of ${some} that could not be read`),
-    gap(unknownSizes, 'node', (some) => `the size of ${some} without a readable status.allocatable`),
-    gap(unlisted.size, 'resource', (some) => `${some} that pods use but their nodes do not list (${listed([...unlisted].sort())})`),
-    gap(unreadablePods, 'pod', (some) => `the requests and rules of ${some} with an incomplete or malformed spec`),
-    gap(unknownVolumes, 'pod', (some) => `the PersistentVolumes of ${some}, which could not be read`),
-    gap(byNamespaceLabels, 'pod', (some) => `the anti-affinity of ${some}, where it selects namespaces by label`),
+    gap(
+      countOf(budgets, lacksPods),
+      'disruption budget',
+      (some) => `pods of ${some} that could not be read`,
+    ),
+    gap(
+      unknownSizes,
+      'node',
+      (some) => `the size of ${some} without a readable status.allocatable`,
+    ),
+    gap(
+      unlisted.size,
+      'resource',
+      (some) =>
+        `${some} that pods use but their nodes do not list (${listed([...unlisted].sort())})`,
+    ),
+    gap(
+      unreadablePods,
+      'pod',
+      (some) => `the requests and rules of ${some} with an incomplete or malformed spec`,
+    ),
+    gap(
+      unknownVolumes,
+      'pod',
+      (some) => `the PersistentVolumes of ${some}, which could not be read`,
+    ),
+    gap(
+      byNamespaceLabels,
+      'pod',
+      (some) => `the anti-affinity of ${some}, where it selects namespaces by label`,
+    ),
   ].flat();
 }

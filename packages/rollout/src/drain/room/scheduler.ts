@@ -1,7 +1,14 @@
 // A small model of kube-scheduler. It filters as the real one does, but scores only roughly. A pod stands for its own replacement.
 import type { Pod } from '@gardener-inplace/api';
 import { controllerOf, countOf } from '../../objects/helpers.js';
-import { type Host, indexSearches, type SearchFacts, shortageOf, type Space, spaceAfter } from './hosts.js';
+import {
+  type Host,
+  indexSearches,
+  type SearchFacts,
+  shortageOf,
+  type Space,
+  spaceAfter,
+} from './hosts.js';
 import type { Needs } from './needs.js';
 import { indexAntiAffinity, indexSpreads, type Layout, type PodFinder } from './pod-rules.js';
 import type { Counting } from './unlisted.js';
@@ -30,7 +37,8 @@ const enoughChoices = 8;
 
 /** From 0 to 1, as the strategy LeastAllocated scores. */
 function emptiness({ allocatable }: Host, { free }: Space, { requests }: Needs): number {
-  const left = (name: string): number => ((free?.get(name) ?? 0) - (requests.get(name) ?? 0)) / (allocatable?.get(name) || Infinity);
+  const left = (name: string): number =>
+    ((free?.get(name) ?? 0) - (requests.get(name) ?? 0)) / (allocatable?.get(name) || Infinity);
   return (left('cpu') + left('memory')) / 2;
 }
 
@@ -43,7 +51,9 @@ const noise = 0.1;
  * Without `random`, a pod takes the first node that it fits on. After `lastStep`, every pod is taken to fit, so that the rehearsal ends
  * at once. Its outcome then means nothing.
  */
-export function createSchedulers(facts: SchedulerFacts): (drained: Host, lastStep: number, random?: () => number) => Scheduler {
+export function createSchedulers(
+  facts: SchedulerFacts,
+): (drained: Host, lastStep: number, random?: () => number) => Scheduler {
   const { hosts, pods, podsOn, hostNamed, find, needsOf, effort } = facts;
   const searchFor = indexSearches(facts);
   const antiAffinityRules = indexAntiAffinity(pods, find, effort);
@@ -54,10 +64,16 @@ export function createSchedulers(facts: SchedulerFacts): (drained: Host, lastSte
     const filled = new Map<Host, { readonly space: Space; readonly pods: readonly Pod[] }>();
     const spaceOf = (host: Host): Space => filled.get(host)?.space ?? host.space();
     const podsOf = (host: Host): readonly Pod[] => filled.get(host)?.pods ?? podsOn(host.name);
-    const layout: Layout = { drained, hostOf: (pod) => (moved.has(pod) ? moved.get(pod) : hostNamed(pod.spec?.nodeName ?? '')) };
+    const layout: Layout = {
+      drained,
+      hostOf: (pod) => (moved.has(pod) ? moved.get(pod) : hostNamed(pod.spec?.nodeName ?? '')),
+    };
     let wasTight = false;
 
-    function filter(pod: Pod, needs: Needs): { readonly choices: readonly Host[]; readonly refusals?: Refusals } {
+    function filter(
+      pod: Pod,
+      needs: Needs,
+    ): { readonly choices: readonly Host[]; readonly refusals?: Refusals } {
       const search = searchFor(pod, needs);
       const rules = [
         (host: Host) => shortageOf(spaceOf(host), needs),
@@ -66,13 +82,17 @@ export function createSchedulers(facts: SchedulerFacts): (drained: Host, lastSte
       ];
       const choices: Host[] = [];
       const refusals = new Map<string, number>();
-      const count = (refusal: string, more: number) => refusals.set(refusal, (refusals.get(refusal) ?? 0) + more);
+      const count = (refusal: string, more: number) =>
+        refusals.set(refusal, (refusals.get(refusal) ?? 0) + more);
       for (let index = 0; choices.length < (random ? enoughChoices : 1); index += 1) {
         const host = search.at(index);
         if (host === undefined) break;
         if (host === drained) continue;
         effort.steps += 1;
-        const refusal = rules.reduce((found: string | undefined, rule) => found ?? rule(host), undefined);
+        const refusal = rules.reduce(
+          (found: string | undefined, rule) => found ?? rule(host),
+          undefined,
+        );
         if (refusal === undefined) choices.push(host);
         else count(refusal, 1);
       }
@@ -89,8 +109,15 @@ export function createSchedulers(facts: SchedulerFacts): (drained: Host, lastSte
       if (random === undefined) return choices[0]!;
       const owner = controllerOf(pod)?.uid;
       const siblingsOn = (host: Host): number =>
-        needs.spreads.length > 0 ? 0 : countOf(podsOf(host), (each) => controllerOf(each)?.uid === owner);
-      const scores = choices.map((host) => emptiness(host, spaceOf(host), needs) - siblingPenalty * siblingsOn(host) + noise * random());
+        needs.spreads.length > 0
+          ? 0
+          : countOf(podsOf(host), (each) => controllerOf(each)?.uid === owner);
+      const scores = choices.map(
+        (host) =>
+          emptiness(host, spaceOf(host), needs) -
+          siblingPenalty * siblingsOn(host) +
+          noise * random(),
+      );
       return choices[scores.indexOf(Math.max(...scores))] ?? choices[0]!;
     }
 

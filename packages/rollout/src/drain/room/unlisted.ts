@@ -11,7 +11,10 @@ export interface Counting {
   readonly unlisted: ReadonlySet<string>;
 }
 
-export function indexCounting(hosts: readonly Host[], hostNamed: (name: string) => Host | undefined): Counting {
+export function indexCounting(
+  hosts: readonly Host[],
+  hostNamed: (name: string) => Host | undefined,
+): Counting {
   // A node whose device plugin has been removed still lists the resource, as 0.
   const offeredBy = ({ allocatable = new Map() }: Host): readonly string[] =>
     [...allocatable].flatMap(([name, all]) => (all > 0 ? name : []));

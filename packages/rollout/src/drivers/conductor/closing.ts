@@ -14,26 +14,49 @@ import type { ConductorView } from './view.js';
 import { nodeWrite, recordWrite } from './writes.js';
 
 /** The taint names the pool's Lease as its owner, so every conductor of the pool knows it, even on a node that has left. */
-function taintWrites(purpose: 'close' | 'open', pool: string, nodes: readonly Node[]): readonly ConductorWrite[] {
+function taintWrites(
+  purpose: 'close' | 'open',
+  pool: string,
+  nodes: readonly Node[],
+): readonly ConductorWrite[] {
   const owner = conductorLease(pool).name;
   return nodes.flatMap((node): ConductorWrite | [] => {
     const body = (purpose === 'close' ? closingPatch : openingPatch)(node, owner);
     const object = { name: nameOf(node) };
-    return body === undefined ? [] : { purpose, store: 'target', resource: resources.nodes, object, verb: 'patch', type: 'merge', body };
+    return body === undefined
+      ? []
+      : {
+          purpose,
+          store: 'target',
+          resource: resources.nodes,
+          object,
+          verb: 'patch',
+          type: 'merge',
+          body,
+        };
   });
 }
 
 /** The writes that bring the taints in line with the decision. A selected node keeps its own up to the cordon, or a job would land. */
-export function closingWrites(view: ConductorView, pool: string, { progress, start }: Starts, now: string) {
+export function closingWrites(
+  view: ConductorView,
+  pool: string,
+  { progress, start }: Starts,
+  now: string,
+) {
   // A newer conductor may be at work.
   if (!view.stored.ok) return { open: [], close: [] };
   const names = closedNames(progress, now);
   const isAboutToDrain = ({ name, step, node }: ObservedNode): boolean =>
-    start.includes(name) || ((step === 'selected' || step === 'draining') && node.spec?.unschedulable !== true);
+    start.includes(name) ||
+    ((step === 'selected' || step === 'draining') && node.spec?.unschedulable !== true);
   const others = view.nodes.filter((seen) => !isAboutToDrain(seen)).map(({ node }) => node);
   const isWanted = (node: Node): boolean => names.includes(nameOf(node));
   return {
-    open: taintWrites('open', pool, [...others.filter((node) => !isWanted(node)), ...view.otherNodes]),
+    open: taintWrites('open', pool, [
+      ...others.filter((node) => !isWanted(node)),
+      ...view.otherNodes,
+    ]),
     close: taintWrites('close', pool, others.filter(isWanted)),
   };
 }
@@ -47,7 +70,9 @@ export function closingWrites(view: ConductorView, pool: string, { progress, sta
  * @throws TypeError if a field of the snapshot is missing
  * @example for (const write of withdrawalWrites({ pool: 'gpu', lease, nodes })) await send(write);
  */
-export function withdrawalWrites(snapshot: Pick<ConductorSnapshot, 'pool' | 'lease' | 'nodes'>): readonly ConductorWrite[] {
+export function withdrawalWrites(
+  snapshot: Pick<ConductorSnapshot, 'pool' | 'lease' | 'nodes'>,
+): readonly ConductorWrite[] {
   requireOptions('withdrawalWrites', snapshot, ['pool', 'nodes'], ['lease']);
   const { pool, lease } = snapshot;
   const { nodes } = readNodeObjects('withdrawalWrites', { nodes: snapshot.nodes });
@@ -55,18 +80,31 @@ export function withdrawalWrites(snapshot: Pick<ConductorSnapshot, 'pool' | 'lea
   const writes = nodes.flatMap((node): ConductorWrite | [] => {
     const seen = observeNode(node);
     const unasked =
-      stagingOf(node).request?.owner === owner ? [nodeWrite('stage', seen, { annotations: { [marks.stagingRequest]: null } })] : [];
-    const all = [...releaseWrites(seen, owner), ...rejoinWrites(seen, owner), ...taintWrites('open', pool, [node]), ...unasked];
-    return all[0] === undefined ? [] : { ...all[0], body: all.map(({ body }) => body).reduce(joinPatches) };
+      stagingOf(node).request?.owner === owner
+        ? [nodeWrite('stage', seen, { annotations: { [marks.stagingRequest]: null } })]
+        : [];
+    const all = [
+      ...releaseWrites(seen, owner),
+      ...rejoinWrites(seen, owner),
+      ...taintWrites('open', pool, [node]),
+      ...unasked,
+    ];
+    return all[0] === undefined
+      ? []
+      : { ...all[0], body: all.map(({ body }) => body).reduce(joinPatches) };
   });
   const stored = readConductorRecord(lease);
   const record = stored.ok ? stored.value : undefined;
   const progress = parseProgress(record?.progress);
   // Writing the record would drop a policy that this version cannot read.
-  if (record === undefined || record.policyError !== undefined || progress?.closed === undefined) return writes;
+  if (record === undefined || record.policyError !== undefined || progress?.closed === undefined)
+    return writes;
   return [
     ...writes,
-    recordWrite(pool, readableMetadata(lease), { ...record, progress: formatProgress({ ...progress, closed: undefined }) }),
+    recordWrite(pool, readableMetadata(lease), {
+      ...record,
+      progress: formatProgress({ ...progress, closed: undefined }),
+    }),
   ];
 }
 
@@ -74,6 +112,9 @@ export function withdrawalWrites(snapshot: Pick<ConductorSnapshot, 'pool' | 'lea
 const joinPatches = (first: object, second: object): object => ({
   ...first,
   ...Object.fromEntries(
-    Object.entries(second).map(([key, value]) => [key, isRecord(value) ? joinPatches(Object(Reflect.get(first, key)), value) : value]),
+    Object.entries(second).map(([key, value]) => [
+      key,
+      isRecord(value) ? joinPatches(Object(Reflect.get(first, key)), value) : value,
+    ]),
   ),
 });

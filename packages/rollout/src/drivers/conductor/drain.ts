@@ -1,6 +1,12 @@
 // The conductor's own drain. A selection cannot be taken back and ends in force, so the label comes last: slot, cordon, evictions, label.
 import { marks } from '@gardener-inplace/api';
-import { type DrainNote, drainNoteOf, exclusionRemoval, hasExclusionMarks, hasLostExclusion } from '@gardener-inplace/node-state/internal';
+import {
+  type DrainNote,
+  drainNoteOf,
+  exclusionRemoval,
+  hasExclusionMarks,
+  hasLostExclusion,
+} from '@gardener-inplace/node-state/internal';
 import { selectedPods } from '../../policy/pod-selector.js';
 import { checkDrained, drainWrites } from '../../drain/writes.js';
 import { isExclusionLeftOver } from '../../node/load-balancers.js';
@@ -29,14 +35,20 @@ export const cordonWrite = (seen: ObservedNode, owner: string, since: string): C
 const unmarked = { [marks.cordonOwner]: null, [marks.drain]: null };
 
 /** Removes our exclusion from load balancers, and changes these annotations. */
-function rejoining({ node }: ObservedNode, changes: Readonly<Record<string, string | null>> = {}): object {
+function rejoining(
+  { node }: ObservedNode,
+  changes: Readonly<Record<string, string | null>> = {},
+): object {
   const removal = exclusionRemoval(node);
   return { ...removal, annotations: { ...removal.annotations, ...changes } };
 }
 
 /** machine-controller-manager does not know the exclusion. So a conductor that stops ends it, or the node would come back without traffic. */
 export function rejoinWrites(seen: ObservedNode, owner: string): readonly ConductorWrite[] {
-  const isDue = seen.marks.cordonOwner === owner ? hasExclusionMarks(seen.node) : isExclusionLeftOver(seen.node);
+  const isDue =
+    seen.marks.cordonOwner === owner
+      ? hasExclusionMarks(seen.node)
+      : isExclusionLeftOver(seen.node);
   return isDue ? [nodeWrite('note', seen, rejoining(seen))] : [];
 }
 
@@ -51,30 +63,62 @@ export function releaseWrites(seen: ObservedNode, owner: string): readonly Condu
     ? handedOver.reasonSince !== found.reasonSince && handedOver.lastUpdate === found.lastUpdate
     : Date.parse(seen.succeededAt ?? '') > Date.parse(since);
   const isOurs = found.cordoned && !wasUncordoned;
-  const metadata = rejoining(seen, isCandidate ? unmarked : { ...unmarked, [marks.drainRefused]: null });
-  return [isOurs ? nodeWrite('give-back', seen, metadata, { unschedulable: null }) : nodeWrite('note', seen, metadata)];
+  const metadata = rejoining(
+    seen,
+    isCandidate ? unmarked : { ...unmarked, [marks.drainRefused]: null },
+  );
+  return [
+    isOurs
+      ? nodeWrite('give-back', seen, metadata, { unschedulable: null })
+      : nodeWrite('note', seen, metadata),
+  ];
 }
 
-const having = (purpose: 'note' | 'drain', writes: readonly Write[]) => writes.map((write) => ({ ...write, purpose }) as DrainingWrite);
+const having = (purpose: 'note' | 'drain', writes: readonly Write[]) =>
+  writes.map((write) => ({ ...write, purpose }) as DrainingWrite);
 
 /** The next writes for a node of the pool that does not start with this plan. */
-export function drainStep(view: ConductorView, rollout: ConductorRollout, each: ConductedNode): readonly DrainingWrite[] {
+export function drainStep(
+  view: ConductorView,
+  rollout: ConductorRollout,
+  each: ConductedNode,
+): readonly DrainingWrite[] {
   const { name, node, marks: found } = each;
   const [{ now, cluster, disruptions }, since] = [rollout, conductedSince(node)];
-  if (found.cordonOwner === undefined && !each.isCandidate && node.metadata?.annotations?.[marks.drainRefused] !== undefined)
-    return [nodeWrite('note', each, { annotations: { [marks.drain]: null, [marks.drainRefused]: null } })];
-  if (hasLostExclusion(node)) return [nodeWrite('note', each, { annotations: { [marks.excludedByUs]: null } })];
-  const isHandedOver = each.step !== undefined && since === undefined && found.cordonOwner === view.owner;
-  if (isHandedOver && cluster.evictions !== undefined) return having('note', exclusionWrites(rollout, each));
+  if (
+    found.cordonOwner === undefined &&
+    !each.isCandidate &&
+    node.metadata?.annotations?.[marks.drainRefused] !== undefined
+  )
+    return [
+      nodeWrite('note', each, { annotations: { [marks.drain]: null, [marks.drainRefused]: null } }),
+    ];
+  if (hasLostExclusion(node))
+    return [nodeWrite('note', each, { annotations: { [marks.excludedByUs]: null } })];
+  const isHandedOver =
+    each.step !== undefined && since === undefined && found.cordonOwner === view.owner;
+  if (isHandedOver && cluster.evictions !== undefined)
+    return having('note', exclusionWrites(rollout, each));
   // After a change of the pool, the node has to pass the gates again: it may have to wait for a new canary.
-  const isUnwanted = since === undefined || requestGate(node, rollout) !== undefined || view.started.get(name)?.isSuperseded === true;
-  if (isUnwanted || found.cordonOwner !== view.owner || whyCalledOff(rollout, each) !== undefined) return releaseWrites(each, view.owner);
+  const isUnwanted =
+    since === undefined ||
+    requestGate(node, rollout) !== undefined ||
+    view.started.get(name)?.isSuperseded === true;
+  if (isUnwanted || found.cordonOwner !== view.owner || whyCalledOff(rollout, each) !== undefined)
+    return releaseWrites(each, view.owner);
 
-  const { plan, setback, stuck, refusal, isGuarded, deadline, before, after } = drainOf(rollout, each)!;
+  const { plan, setback, stuck, refusal, isGuarded, deadline, before, after } = drainOf(
+    rollout,
+    each,
+  )!;
   if (cluster.evictions === undefined) {
     // A conductor that may evict could be at work. If a pod is protected, only the end of that drain shows that none is.
-    const isProtected = stuck.some(({ eviction }) => eviction) || (refusal !== undefined && refusal.outcome !== 'forbidden');
-    const end = isProtected ? Date.parse(drainNoteOf(node).at ?? since) + rollout.policy.drainTimeoutMilliseconds : Date.parse(since);
+    const isProtected =
+      stuck.some(({ eviction }) => eviction) ||
+      (refusal !== undefined && refusal.outcome !== 'forbidden');
+    const end = isProtected
+      ? Date.parse(drainNoteOf(node).at ?? since) + rollout.policy.drainTimeoutMilliseconds
+      : Date.parse(since);
     return Date.parse(now) < end + minute ? [] : releaseWrites(each, view.owner);
   }
   if (plan.isUnreachable && Date.parse(now) > deadline) return releaseWrites(each, view.owner);
@@ -88,7 +132,10 @@ export function drainStep(view: ConductorView, rollout: ConductorRollout, each: 
     return [nodeWrite('give-back', each, rejoining(each, annotations), { unschedulable: null })];
   }
   // A conductor may not delete pods, so it leaves force to machine-controller-manager, which spares none.
-  const isForced = !isGuarded && plan.end.length + plan.remove.length > 0 && awaitedVerdict(rollout, each) === undefined;
+  const isForced =
+    !isGuarded &&
+    plan.end.length + plan.remove.length > 0 &&
+    awaitedVerdict(rollout, each) === undefined;
   if (
     !(plan.isDrained ? awaitedTrial(rollout, each) === undefined : isForced) ||
     each.isBeingRemoved ||
@@ -97,9 +144,18 @@ export function drainStep(view: ConductorView, rollout: ConductorRollout, each: 
     const { writes } = drainWrites({ ...plan, end: [], remove: [] }, now);
     return [...having('note', before), ...having('drain', writes), ...having('note', after)];
   }
-  const note: DrainNote = { handedOver: { reasonSince: found.reasonSince, lastUpdate: found.lastUpdate } };
+  const note: DrainNote = {
+    handedOver: { reasonSince: found.reasonSince, lastUpdate: found.lastUpdate },
+  };
   const [pods, { podSelector }] = [rollout.podsOn(name), disruptions.facts];
-  const check = checkDrained(name, since, selectedPods(pods, podSelector).length < pods.length ? podSelector : undefined);
+  const check = checkDrained(
+    name,
+    since,
+    selectedPods(pods, podSelector).length < pods.length ? podSelector : undefined,
+  );
   const annotations = { [marks.drain]: JSON.stringify(note), [marks.drainRefused]: null };
-  return [...having('drain', isForced ? [] : check), nodeWrite('select', each, { labels: { [marks.selected]: 'true' }, annotations })];
+  return [
+    ...having('drain', isForced ? [] : check),
+    nodeWrite('select', each, { labels: { [marks.selected]: 'true' }, annotations }),
+  ];
 }

@@ -17,7 +17,12 @@ import { parseProgress, type RolloutProgress } from '../../core/record/progress.
 import { readStall } from '../../core/record/stall.js';
 import type { Driver, Pool, RolloutContext } from '../../core/types.js';
 import { isWaiting, type ObservedNode, observeNode } from './observe.js';
-import { type ConductedUpdate, conductorLease, type ConductorRecord, recordAnnotation } from './record.js';
+import {
+  type ConductedUpdate,
+  conductorLease,
+  type ConductorRecord,
+  recordAnnotation,
+} from './record.js';
 import { failureOf, hasSucceeded, isOnlyDrained, seemsAutomatic } from './slots.js';
 import type { BlockerOfConductor, ConductorSnapshot, DrainingSnapshot } from './types.js';
 import { type ConductorView, takesSlot } from './view.js';
@@ -39,7 +44,8 @@ export function rolloutOfConductor(
   now: string,
   abilities: Abilities = {},
 ) {
-  const { stages = false, drains = view.stored.ok && view.stored.value?.drainsFirst === true } = abilities;
+  const { stages = false, drains = view.stored.ok && view.stored.value?.drainsFirst === true } =
+    abilities;
   const policy = resolvePolicy(withPodHold(stated));
   const others = view.budgets.length === 0 ? [] : view.otherNodes.map(observeNode);
   const { stored, record, setAside, byName, pending, started, stalled, maxUnavailable } = view;
@@ -47,13 +53,23 @@ export function rolloutOfConductor(
   const progress = before && gateProgress(before, view);
   const nodes = conductedNodes(view);
   const away = nodes.filter(({ isWorking }) => !isWorking);
-  const slots = new Map(record?.slots.map(({ node, uid = '', startedAt }) => [node, { uid, target: '', since: startedAt }]));
+  const slots = new Map(
+    record?.slots.map(({ node, uid = '', startedAt }) => [
+      node,
+      { uid, target: '', since: startedAt },
+    ]),
+  );
   const pool: Pool<ConductedNode> = {
     nodes,
     size: nodes.length,
     isAuto: true,
     isPaused: false,
-    record: record && { templateHash: '', selected: {}, ...(progress && { progress }), stall: readStall(record.stall) },
+    record: record && {
+      templateHash: '',
+      selected: {},
+      ...(progress && { progress }),
+      stall: readStall(record.stall),
+    },
     slots,
     setAside,
     cluster: {
@@ -61,13 +77,17 @@ export function rolloutOfConductor(
       pods: view.pods,
       budgets: view.budgets,
       volumes: view.volumes,
-      awayElsewhere: others.filter(({ step, failure }) => step !== undefined && failure === undefined).map(({ name }) => name),
-      evictions: readAs(snapshot.evictions, factShapes.evictions).value as DrainingSnapshot['evictions'],
+      awayElsewhere: others
+        .filter(({ step, failure }) => step !== undefined && failure === undefined)
+        .map(({ name }) => name),
+      evictions: readAs(snapshot.evictions, factShapes.evictions)
+        .value as DrainingSnapshot['evictions'],
       shootInfo: snapshot.shootInfo,
       replicas: snapshot.replicas,
       answers: readAs(snapshot.answers, factShapes.answers).value as ConductorSnapshot['answers'],
       unwritable: snapshot.unwritable,
-      heartbeats: readAs(snapshot.heartbeats, factShapes.heartbeats).value as ConductorSnapshot['heartbeats'],
+      heartbeats: readAs(snapshot.heartbeats, factShapes.heartbeats)
+        .value as ConductorSnapshot['heartbeats'],
       resourceSlices: snapshot.resourceSlices,
     },
     podsOn: indexPods(view.pods),
@@ -75,16 +95,38 @@ export function rolloutOfConductor(
   const otherPods = `app.kubernetes.io/name!=${view.owner}`;
   const absence = snapshot.isAfterGap === true ? 'unseen' : undefined;
   const driver: Driver<ConductedNode> = {
-    limit: { replicas: nodes.length, maxUnavailable, surge: 0, selected: away.length, down: 0, free: maxUnavailable - away.length },
-    unreadable: stored.ok ? undefined : recordUnreadable(`the annotation ${recordAnnotation} of the Lease ${leaseName(snapshot.pool)}`),
-    prerequisite: () => (record !== undefined && record.endedAt === undefined && seemsAutomatic(record, now) ? automaticPool : undefined),
+    limit: {
+      replicas: nodes.length,
+      maxUnavailable,
+      surge: 0,
+      selected: away.length,
+      down: 0,
+      free: maxUnavailable - away.length,
+    },
+    unreadable: stored.ok
+      ? undefined
+      : recordUnreadable(
+          `the annotation ${recordAnnotation} of the Lease ${leaseName(snapshot.pool)}`,
+        ),
+    prerequisite: () =>
+      record !== undefined && record.endedAt === undefined && seemsAutomatic(record, now)
+        ? automaticPool
+        : undefined,
     // A pending node may be selected at any moment by a late patch. Until that is settled, only the pending nodes may start.
     isInLine: (each) =>
-      isWaiting(each) && !started.has(each.name) && !stalled.has(each.name) && (pending.size === 0 || pending.has(each.name)),
+      isWaiting(each) &&
+      !started.has(each.name) &&
+      !stalled.has(each.name) &&
+      (pending.size === 0 || pending.has(each.name)),
     gates: [],
-    unavailable: () => away.flatMap(({ name, outOfService }) => (slots.has(name) ? [] : `${name} (${outOfService ?? 'selected'})`)),
+    unavailable: () =>
+      away.flatMap(({ name, outOfService }) =>
+        slots.has(name) ? [] : `${name} (${outOfService ?? 'selected'})`,
+      ),
     disruptions: disruptionsOfPool(pool, policy, record && startOf(record), {
-      otherNodes: snapshot.otherNodes && lazy(() => readNodeObjects('planConductor', { nodes: snapshot.otherNodes! }).nodes),
+      otherNodes:
+        snapshot.otherNodes &&
+        lazy(() => readNodeObjects('planConductor', { nodes: snapshot.otherNodes! }).nodes),
       // A conductor that evicted its own pod would give the node back as it stops.
       podSelector: parsePodSelector(otherPods) && otherPods,
       draining: [...nodes, ...others]
@@ -93,7 +135,11 @@ export function rolloutOfConductor(
       canGiveBack: drains,
     }),
     // A record without the stored progress is that of a new rollout.
-    followTargets: () => ({ progress, isNewRollout: before?.progress !== record?.progress, isTargetKnown: false }),
+    followTargets: () => ({
+      progress,
+      isNewRollout: before?.progress !== record?.progress,
+      isTargetKnown: false,
+    }),
     recordsAll: true,
     staging: stages ? {} : undefined,
     restartsOpenNodes: snapshot.isAfterGap === true,
@@ -101,7 +147,11 @@ export function rolloutOfConductor(
       const seen = byName.get(name);
       const hasLeft = seen === undefined || seen.node.metadata?.uid !== uid;
       // Its going says nothing about an update that had not begun.
-      if (hasLeft && before?.slots.some((slot) => slot.node === name && slot.uid === uid && isOnlyDrained(slot))) return 'intended';
+      if (
+        hasLeft &&
+        before?.slots.some((slot) => slot.node === name && slot.uid === uid && isOnlyDrained(slot))
+      )
+        return 'intended';
       if (seen === undefined) return absence;
       return isRemovedOnPurpose(seen, uid) ? 'intended' : undefined;
     },
@@ -110,19 +160,28 @@ export function rolloutOfConductor(
   return createRollout(pool, driver, policy, now);
 }
 
-const automaticPool = blocked('POOL_SEEMS_AUTOMATIC', 'something else keeps selecting nodes, so the pool seems to be automatic');
+const automaticPool = blocked(
+  'POOL_SEEMS_AUTOMATIC',
+  'something else keeps selecting nodes, so the pool seems to be automatic',
+);
 
-const leaseName = (pool: string): string => `${conductorLease(pool).namespace}/${conductorLease(pool).name}`;
+const leaseName = (pool: string): string =>
+  `${conductorLease(pool).namespace}/${conductorLease(pool).name}`;
 
 const isRemovedOnPurpose = ({ isBeingRemoved, node }: ObservedNode, uid: string): boolean =>
   isBeingRemoved && removalOfLeaving(node, poolNodeOf(node), uid) === 'intended';
 
 /** The policy's state without the nodes that gave up their slot unfinished. It would take them for updated, and soak them as canaries. */
-function gateProgress(before: ConductorRecord, { record, byName }: ConductorView): RolloutProgress | undefined {
+function gateProgress(
+  before: ConductorRecord,
+  { record, byName }: ConductorView,
+): RolloutProgress | undefined {
   const progress = parseProgress(before.progress);
   if (record === undefined || progress === undefined) return undefined;
   const dropped = new Set(
-    before.slots.filter(({ node, uid }) => byName.has(node) && byName.get(node)!.node.metadata?.uid === uid).map(({ node }) => node),
+    before.slots
+      .filter(({ node, uid }) => byName.has(node) && byName.get(node)!.node.metadata?.uid === uid)
+      .map(({ node }) => node),
   );
   for (const { node } of [...record.slots, ...record.finished]) dropped.delete(node);
   const { running, canaries } = progress;
@@ -134,21 +193,38 @@ function gateProgress(before: ConductorRecord, { record, byName }: ConductorView
 }
 
 function conductedNodes(view: ConductorView): readonly ConductedNode[] {
-  const ends = new Map(view.record?.finished.map((update) => [update.node, { startedAt: update.startedAt, endedAt: endOf(update) }]));
+  const ends = new Map(
+    view.record?.finished.map((update) => [
+      update.node,
+      { startedAt: update.startedAt, endedAt: endOf(update) },
+    ]),
+  );
   function updateStateOf(seen: ObservedNode): UpdateState {
     const { node, name, step } = seen;
     const slot = view.started.get(name);
-    const isReturning = slot !== undefined && step === undefined && hasSucceeded(slot, seen) && node.spec?.unschedulable !== true;
+    const isReturning =
+      slot !== undefined &&
+      step === undefined &&
+      hasSucceeded(slot, seen) &&
+      node.spec?.unschedulable !== true;
     if (failureOf(slot, seen) !== undefined) return { state: 'failed', isReturning };
     // It may end on the previous version, so it must not pass for a canary.
     if (slot?.isSuperseded === true) return { state: 'waiting', isPending: true };
-    if (step !== undefined || view.stalled.has(name)) return { state: 'updating', isUntouched: step !== 'updating' };
+    if (step !== undefined || view.stalled.has(name))
+      return { state: 'updating', isUntouched: step !== 'updating' };
     if (slot !== undefined) return { state: 'updating', isReturning };
     if (seen.isCandidate) return { state: 'waiting', isPending: view.pending.has(name) };
     const isOfThisRollout = ends.has(name) && !seen.isBeingRemoved;
-    return { state: 'done', ...ends.get(name), hasSuccess: seen.success !== undefined, isOfThisRollout };
+    return {
+      state: 'done',
+      ...ends.get(name),
+      hasSuccess: seen.success !== undefined,
+      isOfThisRollout,
+    };
   }
-  return view.nodes.map((seen) => Object.assign({ ...seen, isWorking: !takesSlot(view, seen) }, updateStateOf(seen)));
+  return view.nodes.map((seen) =>
+    Object.assign({ ...seen, isWorking: !takesSlot(view, seen) }, updateStateOf(seen)),
+  );
 }
 
 const longestReturnMilliseconds = 10 * 60_000;
@@ -162,11 +238,21 @@ const startOf = ({ startedAt, firstStartedAt = startedAt, slots }: ConductorReco
   Math.min(Date.parse(firstStartedAt), ...slots.map((slot) => Date.parse(slot.startedAt)));
 
 /** A conductor has always reported these gates under two codes of its own. */
-const renamed: ReadonlySet<string> = new Set(['GARDENLET', 'SCALED_DOWN', 'FOREIGN_CORDON', 'NOT_READY', 'NODE_TAINTED']);
+const renamed: ReadonlySet<string> = new Set([
+  'GARDENLET',
+  'SCALED_DOWN',
+  'FOREIGN_CORDON',
+  'NOT_READY',
+  'NODE_TAINTED',
+]);
 
 /** A gate's blocker under the code that a conductor gives it. */
 export function asConducted(blocker: Blocker, { outOfService }: ObservedNode): BlockerOfConductor {
-  const code = !renamed.has(blocker.code) ? blocker.code : outOfService === undefined ? 'MANAGED_ELSEWHERE' : 'OUT_OF_SERVICE';
+  const code = !renamed.has(blocker.code)
+    ? blocker.code
+    : outOfService === undefined
+      ? 'MANAGED_ELSEWHERE'
+      : 'OUT_OF_SERVICE';
   // A further gate keeps its own code. The type lists only today's, because widening it would break exhaustive switches.
   return { ...blocker, code } as BlockerOfConductor;
 }

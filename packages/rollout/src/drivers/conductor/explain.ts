@@ -23,12 +23,22 @@ import type { PoolStatus } from '../../core/status/status.js';
 import { areAhead, hasBegun, poolVersions, type PoolVersions } from '../../core/status/versions.js';
 import type { NodePool } from './node-pools.js';
 import { decideConductor } from './plan.js';
-import { keepsSlot, isOutdated, isTimedOut, judgeConducted, type ReasonContext, reasonContext, reasonOf } from './reasons.js';
+import {
+  keepsSlot,
+  isOutdated,
+  isTimedOut,
+  judgeConducted,
+  type ReasonContext,
+  reasonContext,
+  reasonOf,
+} from './reasons.js';
 import { type ConductorRecord, readConductorRecord } from './record.js';
 import type { ConductorPlan, ConductorSnapshot, DrainingPlan } from './types.js';
 
 /** Options of `explainNodePool`. */
-export interface ExplainNodePoolOptions extends Partial<Pick<ConductorSnapshot, 'lease' | 'shootInfo' | 'replicas' | 'resourceSlices'>> {
+export interface ExplainNodePoolOptions extends Partial<
+  Pick<ConductorSnapshot, 'lease' | 'shootInfo' | 'replicas' | 'resourceSlices'>
+> {
   /** The current time. */
   readonly now: string | Date;
   /** Default: the policy that a conductor recorded in the Lease, if any. */
@@ -74,16 +84,30 @@ export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions)
   const { members, cluster } = pool;
   const stored = readConductorRecord(options.lease);
   const record = stored.ok && stored.value?.endedAt === undefined ? stored.value : undefined;
-  const policy = { ...(record && { maxUnavailable: record.maxUnavailable }), ...(options.policy ?? record?.policy) };
+  const policy = {
+    ...(record && { maxUnavailable: record.maxUnavailable }),
+    ...(options.policy ?? record?.policy),
+  };
   const { lease, shootInfo, replicas, resourceSlices } = options;
   // Without a request no conductor may be running, and then a node waits for its selection.
   const stages = members.some(({ node }) => isAsked(node));
-  const snapshot = { ...cluster, otherNodes: [], pool: pool.name, lease, shootInfo, replicas, resourceSlices };
+  const snapshot = {
+    ...cluster,
+    otherNodes: [],
+    pool: pool.name,
+    lease,
+    shootInfo,
+    replicas,
+    resourceSlices,
+  };
   const isPlanned = pool.isRolling || record !== undefined || !stored.ok;
-  const { plan: found, rollout } = decideConductor(snapshot, isPlanned ? policy : {}, now, { stages });
+  const { plan: found, rollout } = decideConductor(snapshot, isPlanned ? policy : {}, now, {
+    stages,
+  });
   const plan = isPlanned ? found : undefined;
   const policyError = options.policy === undefined ? record?.policyError : undefined;
-  const isRolling = pool.isRolling || policyError !== undefined || (plan !== undefined && plan.state !== 'done');
+  const isRolling =
+    pool.isRolling || policyError !== undefined || (plan !== undefined && plan.state !== 'done');
   const progress = parseProgress(record?.progress);
   const { setAside } = rollout;
   const limit = policy.maxUnavailable === undefined ? undefined : plan?.maxUnavailable;
@@ -95,26 +119,46 @@ export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions)
   const evidence = evidenceOf(cluster);
   const nodes = [
     ...members.map((member) => memberReport(member, isInPlace, context, evidence)),
-    ...judged.filter(({ name }) => !names.includes(name)).map(({ name, blocker }) => absentNodeReport(name, blocker!)),
+    ...judged
+      .filter(({ name }) => !names.includes(name))
+      .map(({ name, blocker }) => absentNodeReport(name, blocker!)),
   ];
-  const counted = (found: readonly string[]): number => new Set(found.filter((name) => !isLeftOut(setAside, name))).size;
-  const failed = nodes.filter(({ phase, waitsFor }) => phase === 'Failed' || waitsFor === 'OVERDUE').map(({ node }) => node);
+  const counted = (found: readonly string[]): number =>
+    new Set(found.filter((name) => !isLeftOut(setAside, name))).size;
+  const failed = nodes
+    .filter(({ phase, waitsFor }) => phase === 'Failed' || waitsFor === 'OVERDUE')
+    .map(({ node }) => node);
   const poolStatus = judgeConducted(rollout, found.nodes, blocker).status();
   // Without a conductor, Gardener goes on whatever becomes of the pods.
   const canBeStopped = record === undefined ? isRolling : isUnderWay(poolStatus);
   return {
     updated: nodes.filter(({ isUpdated }) => isUpdated).length,
-    failed: counted([...failed, ...judged.filter(({ state }) => state === 'failed').map(({ name }) => name)]),
-    away: counted([...members.filter(({ away, node }) => (away ?? closedBy(node)) !== undefined), ...judged].map(({ name }) => name)),
+    failed: counted([
+      ...failed,
+      ...judged.filter(({ state }) => state === 'failed').map(({ name }) => name),
+    ]),
+    away: counted(
+      [
+        ...members.filter(({ away, node }) => (away ?? closedBy(node)) !== undefined),
+        ...judged,
+      ].map(({ name }) => name),
+    ),
     isRolling,
     isComplete: !isRolling && nodes.every(({ isUpdated }) => isUpdated),
     poolStatus,
     ...versionsIn(members, record),
     ...(progress?.checks && { checks: progress.checks }),
     limit,
-    unknown: ['strategy', ...(limit === undefined ? ['limit' as const] : []), 'targetVersion', 'timeouts'],
+    unknown: [
+      'strategy',
+      ...(limit === undefined ? ['limit' as const] : []),
+      'targetVersion',
+      'timeouts',
+    ],
     warnings: [
-      ...members.flatMap((member) => (member.updatedAt === undefined ? [] : startWarnings(member, member.pods, now, canBeStopped))),
+      ...members.flatMap((member) =>
+        member.updatedAt === undefined ? [] : startWarnings(member, member.pods, now, canBeStopped),
+      ),
       ...(plan?.warnings ?? []),
       ...closedWarnings(members),
       ...setAsideWarnings(setAside, names),
@@ -129,17 +173,25 @@ export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions)
  * A node without marks may not have been labelled yet. Such nodes show the target if they were updated in this rollout, or if each of them
  * is ahead of every waiting node.
  */
-function versionsIn(members: readonly PoolNode[], record: ConductorRecord | undefined): Pick<NodePoolReport, 'versions'> {
+function versionsIn(
+  members: readonly PoolNode[],
+  record: ConductorRecord | undefined,
+): Pick<NodePoolReport, 'versions'> {
   const isPending = (member: PoolNode): boolean => member.phase !== 'Idle' || isOutdated(member);
   const outdated = members.filter(isPending);
   const timesOf = (some: readonly PoolNode[]): readonly number[] =>
-    some.map(({ marks: found }) => Date.parse(found.reasonSince ?? '')).filter((time) => !Number.isNaN(time));
+    some
+      .map(({ marks: found }) => Date.parse(found.reasonSince ?? ''))
+      .filter((time) => !Number.isNaN(time));
   // An earlier candidate, and the record, may be left from the previous rollout.
   const labelled = timesOf(outdated.filter(({ phase }) => phase === 'Candidate'));
   const began =
     labelled.length > 0
       ? Math.max(...labelled)
-      : Math.min(...timesOf(outdated), record === undefined ? Infinity : Date.parse(record.startedAt));
+      : Math.min(
+          ...timesOf(outdated),
+          record === undefined ? Infinity : Date.parse(record.startedAt),
+        );
   const idle = members.filter((member) => !isPending(member));
   const recent = idle.filter(({ updatedAt = '' }) => Date.parse(updatedAt) > began);
   const waiting = outdated.filter((member) => !hasBegun(member));
@@ -151,17 +203,31 @@ function versionsIn(members: readonly PoolNode[], record: ConductorRecord | unde
 }
 
 /** A plan describes the pool after its writes, under a default limit of 1. Neither may be reported as a fact. */
-function currentBlocker({ blocker, writes }: DrainingPlan, limit: number | undefined): ConductorPlan['blocker'] {
+function currentBlocker(
+  { blocker, writes }: DrainingPlan,
+  limit: number | undefined,
+): ConductorPlan['blocker'] {
   const isAboutLimit = blocker?.code === 'NO_FREE_SLOT' || blocker?.code === 'NODES_FAILED';
-  return writes.some(({ purpose }) => purpose === 'select' || purpose === 'cordon') || (isAboutLimit && limit === undefined)
+  return writes.some(({ purpose }) => purpose === 'select' || purpose === 'cordon') ||
+    (isAboutLimit && limit === undefined)
     ? undefined
     : blocker;
 }
 
-function memberReport(member: PoolNode, isInPlace: boolean, context: ReasonContext, evidence: Evidence): NodeReport {
+function memberReport(
+  member: PoolNode,
+  isInPlace: boolean,
+  context: ReasonContext,
+  evidence: Evidence,
+): NodeReport {
   const { node, pods, phase } = member;
   const blocker = reasonOf(member, context);
-  const isUpdated = isInPlace && phase === 'Idle' && !isOutdated(member) && blocker.code !== 'NODE_WORSE' && blocker.code !== 'NODE_LOST';
+  const isUpdated =
+    isInPlace &&
+    phase === 'Idle' &&
+    !isOutdated(member) &&
+    blocker.code !== 'NODE_WORSE' &&
+    blocker.code !== 'NODE_LOST';
   const machine = node.metadata?.labels?.[marks.nodeMachineName] ?? '';
   const notes = isUpdated ? [] : notesOf(risksOf(podsToDrain(pods), context.facts()));
   return {

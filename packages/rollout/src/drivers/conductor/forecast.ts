@@ -24,11 +24,14 @@ export function forecastConductor(
 ): RolloutForecast {
   const now = requireTimestamp(assumptions?.now, 'forecastConductor: now');
   const view = viewConductor('forecastConductor', snapshot, policy, now);
-  const started = new Map([...view.started].map(([name, slot]) => [name, { ...slot, isSuperseded: false }]));
+  const started = new Map(
+    [...view.started].map(([name, slot]) => [name, { ...slot, isSuperseded: false }]),
+  );
   const rollout = rolloutOfConductor({ ...view, started }, snapshot, policy, now);
   const nodes = rollout.nodes.map((each) => {
     const obstacle = each.state === 'waiting' ? lastingObstacle(rollout, each) : undefined;
-    const isDown = each.state !== 'updating' && (!isReady(each.node) || each.node.spec?.unschedulable === true);
+    const isDown =
+      each.state !== 'updating' && (!isReady(each.node) || each.node.spec?.unschedulable === true);
     return { ...each, obstacle: obstacle && asConducted(obstacle, each), isDown };
   });
   const { pods, maxUnavailable } = view;

@@ -79,4 +79,5 @@ export const isAway = ({ step, outOfService, hasStraySelection }: ObservedNode):
   step !== undefined || outOfService !== undefined || hasStraySelection;
 
 /** Whether the node needs an update that has not started. */
-export const isWaiting = ({ isCandidate, step }: ObservedNode): boolean => isCandidate && step === undefined;
+export const isWaiting = ({ isCandidate, step }: ObservedNode): boolean =>
+  isCandidate && step === undefined;

@@ -21,7 +21,13 @@ import type { ConductorRecord } from './record.js';
 import { hasPolicy, withSettings } from './running-policy.js';
 import { deadlineOf, handingOver, newSlot, quietMilliseconds, seemsAutomatic } from './slots.js';
 import { courseOf, nodeStatuses, withEvidence } from './status.js';
-import type { ConductorPlan, ConductorSnapshot, DrainingPlan, DrainingSnapshot, DrainingWrite } from './types.js';
+import type {
+  ConductorPlan,
+  ConductorSnapshot,
+  DrainingPlan,
+  DrainingSnapshot,
+  DrainingWrite,
+} from './types.js';
 import { type ConductorView, viewConductor } from './view.js';
 import { autoscalerWrite, labelWrite, recordWrite, stagingWrites } from './writes.js';
 
@@ -58,17 +64,40 @@ export function planConductor(
   time: string | Date,
 ): DrainingPlan;
 // `Parameters` and `ReturnType` take the last signature.
-export function planConductor(snapshot: ConductorSnapshot, policy: PoolPolicy, time: string | Date): ConductorPlan;
-export function planConductor(snapshot: DrainingSnapshot, policy: PoolPolicy, time: string | Date): DrainingPlan {
-  const abilities = { stages: snapshot?.isStagingDenied !== true, drains: snapshot?.evictions !== undefined };
-  if (abilities.drains && (!factShapes.evictions.fits(snapshot.evictions) || Symbol.iterator in snapshot.evictions!))
-    throw new TypeError('planConductor: "evictions" must be a plain object of eviction answers by pod UID.');
-  const { plan, view } = decideConductor(snapshot, policy, requireTimestamp(time, 'planConductor: now'), abilities);
-  const warned = !abilities.drains && view.nodes.some(isUnselected) && { warnings: [...(plan.warnings ?? []), selectsOnly] };
+export function planConductor(
+  snapshot: ConductorSnapshot,
+  policy: PoolPolicy,
+  time: string | Date,
+): ConductorPlan;
+export function planConductor(
+  snapshot: DrainingSnapshot,
+  policy: PoolPolicy,
+  time: string | Date,
+): DrainingPlan {
+  const abilities = {
+    stages: snapshot?.isStagingDenied !== true,
+    drains: snapshot?.evictions !== undefined,
+  };
+  if (
+    abilities.drains &&
+    (!factShapes.evictions.fits(snapshot.evictions) || Symbol.iterator in snapshot.evictions!)
+  )
+    throw new TypeError(
+      'planConductor: "evictions" must be a plain object of eviction answers by pod UID.',
+    );
+  const { plan, view } = decideConductor(
+    snapshot,
+    policy,
+    requireTimestamp(time, 'planConductor: now'),
+    abilities,
+  );
+  const warned = !abilities.drains &&
+    view.nodes.some(isUnselected) && { warnings: [...(plan.warnings ?? []), selectsOnly] };
   return { ...plan, ...warned, nodes: withEvidence(view, plan.nodes) };
 }
 
-const isUnselected = (seen: ObservedNode): boolean => isWaiting(seen) || conductedSince(seen.node) !== undefined;
+const isUnselected = (seen: ObservedNode): boolean =>
+  isWaiting(seen) || conductedSince(seen.node) !== undefined;
 
 const selectsOnly = {
   code: 'SELECTS_ONLY',
@@ -88,7 +117,10 @@ export function decideConductor(
   const view = viewConductor('planConductor', snapshot, stated, now);
   const { maxUnavailable, stored } = view;
   // Only `runningPolicyWrites` takes a check or hook out of a running rollout.
-  const policy = withRecorded(stated, stored.ok && stored.value?.endedAt === undefined ? stored.value?.policy : undefined);
+  const policy = withRecorded(
+    stated,
+    stored.ok && stored.value?.endedAt === undefined ? stored.value?.policy : undefined,
+  );
   const rollout = rolloutOfConductor(view, snapshot, policy, now, abilities);
   const { canGiveBack: drains } = rollout.disruptions.facts;
   const gate = rollout.starts();
@@ -97,31 +129,57 @@ export function decideConductor(
   const judged = judgeConducted(rollout, nodes, course.blocker, gate.start);
 
   const starting = view.nodes.filter(({ name }) => gate.start.includes(name));
-  const leavers = view.otherNodes.filter(({ metadata }) => metadata?.annotations?.[marks.cordonOwner] === view.owner).map(observeNode);
+  const leavers = view.otherNodes
+    .filter(({ metadata }) => metadata?.annotations?.[marks.cordonOwner] === view.owner)
+    .map(observeNode);
   const draining: readonly DrainingWrite[] = !stored.ok
     ? []
-    : [...rollout.nodes.flatMap((each) => drainStep(view, rollout, each)), ...leavers.flatMap((seen) => releaseWrites(seen, view.owner))];
-  const drained = draining.filter(({ purpose }) => purpose === 'select').map(({ object }) => object.name);
+    : [
+        ...rollout.nodes.flatMap((each) => drainStep(view, rollout, each)),
+        ...leavers.flatMap((seen) => releaseWrites(seen, view.owner)),
+      ];
+  const drained = draining
+    .filter(({ purpose }) => purpose === 'select')
+    .map(({ object }) => object.name);
   const record = nextRecord(view, starting, drained, gate, judged.clock, policy, now, drains);
   const isChanged = record !== undefined && stored.ok && record !== stored.value;
   // By the stored soak, so that conductors with different ones don't undo each other's writes.
-  const isSoaking = gate.progress !== undefined && !hasSoaked(gate.progress, { soak: record?.canary?.soakMilliseconds ?? 0 });
+  const isSoaking =
+    gate.progress !== undefined &&
+    !hasSoaked(gate.progress, { soak: record?.canary?.soakMilliseconds ?? 0 });
   const soaking = isSoaking || gate.isTrialDue === true ? gate.progress!.canaries : [];
   const { open, close } = closingWrites(view, snapshot.pool, gate, now);
   const rest = [
-    ...view.nodes.filter((seen) => seen.hasStraySelection).map((seen) => labelWrite('remove-stray-selection', seen)),
-    ...(isChanged ? [recordWrite(snapshot.pool, snapshot.lease ? readableMetadata(snapshot.lease) : undefined, record)] : []),
-    ...starting.map((seen) => (drains ? cordonWrite(seen, view.owner, now) : labelWrite('select', seen))),
+    ...view.nodes
+      .filter((seen) => seen.hasStraySelection)
+      .map((seen) => labelWrite('remove-stray-selection', seen)),
+    ...(isChanged
+      ? [
+          recordWrite(
+            snapshot.pool,
+            snapshot.lease ? readableMetadata(snapshot.lease) : undefined,
+            record,
+          ),
+        ]
+      : []),
+    ...starting.map((seen) =>
+      drains ? cordonWrite(seen, view.owner, now) : labelWrite('select', seen),
+    ),
     // A write to a waiting node would make its selection fail.
-    ...view.nodes.flatMap((seen) => (stored.ok && !isWaiting(seen) ? autoscalerWrite(seen, soaking.includes(seen.name)) : [])),
+    ...view.nodes.flatMap((seen) =>
+      stored.ok && !isWaiting(seen) ? autoscalerWrite(seen, soaking.includes(seen.name)) : [],
+    ),
     ...draining,
   ];
   // A slot is free only once its node is open. A second write to a node would conflict. Closing comes last, because it may be denied.
   const patched = new Set<string | undefined>();
   const others = [...open, ...rest].filter(
-    (write) => nodeOf(write) === undefined || (!patched.has(nodeOf(write)) && patched.add(nodeOf(write))),
+    (write) =>
+      nodeOf(write) === undefined || (!patched.has(nodeOf(write)) && patched.add(nodeOf(write))),
   );
-  const requests = stored.ok ? stagingWrites(view.nodes, gate, [...others, ...close], view.owner, now) : [];
+  const requests = stored.ok
+    ? stagingWrites(view.nodes, gate, [...others, ...close], view.owner, now)
+    : [];
   const wanted = [...others, ...requests, ...close];
   // A stray selection that is not removed still counts against the limit, so no other write depends on those that are left out.
   const writes = wanted.filter((write) => !view.unwritable.has(nodeOf(write) ?? ''));
@@ -132,9 +190,15 @@ export function decideConductor(
   const status = course.isHalted ? course : waitingFor([...unwritten], view, course);
   const warned = gate.warnings?.length ? { warnings: gate.warnings } : {};
   const isDraining = view.nodes.some(({ node }) => conductedSince(node) !== undefined);
-  const nextEviction = isDraining ? Date.parse(now) + requeueDelay(rollout.cluster, true, now)! : NaN;
+  const nextEviction = isDraining
+    ? Date.parse(now) + requeueDelay(rollout.cluster, true, now)!
+    : NaN;
   const rests = nodes.map(({ blocker }) => Date.parse(blocker?.until ?? ''));
-  const isHandingOver = drains && writes.some(({ purpose, object }) => purpose === 'select' && rollout.controlPlane()?.has(object.name));
+  const isHandingOver =
+    drains &&
+    writes.some(
+      ({ purpose, object }) => purpose === 'select' && rollout.controlPlane()?.has(object.name),
+    );
   return {
     view,
     rollout,
@@ -147,9 +211,16 @@ export function decideConductor(
       nodes,
       maxUnavailable,
       record,
-      reliesOn: isHandingOver ? [...new Set([...gate.reliesOn, ...rollout.controlPlane()!.keys()])] : gate.reliesOn,
+      reliesOn: isHandingOver
+        ? [...new Set([...gate.reliesOn, ...rollout.controlPlane()!.keys()])]
+        : gate.reliesOn,
       ...(gate.calls.length > 0 && { calls: gate.calls }),
-      requeueAt: requeueAt(view, gate, [Date.parse(rollout.halt()?.until ?? ''), judged.requeueAt, nextEviction, ...rests], now),
+      requeueAt: requeueAt(
+        view,
+        gate,
+        [Date.parse(rollout.halt()?.until ?? ''), judged.requeueAt, nextEviction, ...rests],
+        now,
+      ),
     },
   };
 }
@@ -160,14 +231,24 @@ const nodeOf = ({ verb, purpose, object }: DrainingWrite): string | undefined =>
 type Status = Pick<ConductorPlan, 'state' | 'blocker'>;
 
 /** A fault may end by itself, so the rollout waits for such nodes. They are named once nothing else is left to do or to wait for. */
-function waitingFor(names: readonly string[], { unwritable, stalled }: ConductorView, status: Status): Status {
+function waitingFor(
+  names: readonly string[],
+  { unwritable, stalled }: ConductorView,
+  status: Status,
+): Status {
   const isOver = status.state === 'done' || status.state === 'held';
   const { code = 'NODES_SKIPPED' } = status.blocker ?? {};
   // The policy takes a node with a slot for one that is being updated.
-  const isStalled = stalled.size > 0 && status.state === 'waiting' && (code === 'CANARY_UPDATING' || code === 'WAVE_UPDATING');
+  const isStalled =
+    stalled.size > 0 &&
+    status.state === 'waiting' &&
+    (code === 'CANARY_UPDATING' || code === 'WAVE_UPDATING');
   if (names.length === 0 || !(isOver || isStalled || code === 'NODES_SKIPPED')) return status;
   const causes = names.map((name) => `${name} (${unwritable.get(name)})`);
-  return { state: isOver ? 'waiting' : status.state, blocker: blocked('NODES_SKIPPED', `cannot write to ${listed(causes, 3)}`) };
+  return {
+    state: isOver ? 'waiting' : status.state,
+    blocker: blocked('NODES_SKIPPED', `cannot write to ${listed(causes, 3)}`),
+  };
 }
 
 /** Returns the stored record itself if nothing has to be written. */
@@ -183,19 +264,34 @@ function nextRecord(
 ): ConductorRecord | undefined {
   const { record, stored, maxUnavailable } = view;
   if (record === undefined || !stored.ok) return undefined;
-  const added = starting.map((seen) => ({ ...newSlot(seen, now), ...(drains && { isDraining: true }) }));
+  const added = starting.map((seen) => ({
+    ...newSlot(seen, now),
+    ...(drains && { isDraining: true }),
+  }));
   const kept = record.slots
     .filter(({ node }) => !gate.start.includes(node))
     .map((slot) => (drained.includes(slot.node) ? handingOver(slot, now) : slot));
-  const slots = [...kept, ...added].map((slot) => (gate.progress?.canaries.includes(slot.node) ? { ...slot, isCanary: true } : slot));
-  const endedAt = record.endedAt ?? (slots.length === 0 && gate.progress === undefined ? now : undefined);
-  const next = { ...record, slots, endedAt, progress: gate.progress && formatProgress(gate.progress) };
+  const slots = [...kept, ...added].map((slot) =>
+    gate.progress?.canaries.includes(slot.node) ? { ...slot, isCanary: true } : slot,
+  );
+  const endedAt =
+    record.endedAt ?? (slots.length === 0 && gate.progress === undefined ? now : undefined);
+  const next = {
+    ...record,
+    slots,
+    endedAt,
+    progress: gate.progress && formatProgress(gate.progress),
+  };
   // What is planned depends on the policy. So that conductors do not undo each other's writes, only one with the stored policy stops the clock.
   const isRunning = clock.stall !== undefined && clock.stall.isPlanned !== true;
   const isDue = clock.isDue && (isRunning || hasPolicy(record, policy));
   if (!isDue && JSON.stringify(next) === JSON.stringify(stored.value)) return stored.value;
   // Settings are for readers only. They cause no write of their own, or conductors with different ones would overwrite each other.
-  return withSettings({ ...next, stall: clock.stall, drainsFirst: drains || undefined }, policy, maxUnavailable);
+  return withSettings(
+    { ...next, stall: clock.stall, drainsFirst: drains || undefined },
+    policy,
+    maxUnavailable,
+  );
 }
 
 function requeueAt(
@@ -208,7 +304,9 @@ function requeueAt(
     ...more,
     Date.parse(gate.requeueAt ?? ''),
     ...[...started.values()].map((slot) => deadlineOf(slot, deadlineMilliseconds)),
-    ...(record !== undefined && seemsAutomatic(record, now) ? [Date.parse(now) + quietMilliseconds] : []),
+    ...(record !== undefined && seemsAutomatic(record, now)
+      ? [Date.parse(now) + quietMilliseconds]
+      : []),
   ].filter((each) => each > Date.parse(now) && each < Infinity);
   return times.length === 0 ? undefined : timestamp(Math.min(...times));
 }

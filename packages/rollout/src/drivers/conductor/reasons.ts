@@ -15,7 +15,13 @@ import { isAboutHealth } from '../../core/gates/policy.js';
 import { isJustBack } from '../../core/observe/kept-slots.js';
 import { setAsideBlocker, type SetAsideNodes } from '../../core/record/set-aside.js';
 import { awaitsItsTurn, inTurn } from '../../core/status/budget-turns.js';
-import { deadlineOf, drainReason, notReadyReason, updateReason, waitReason } from '../../core/status/reasons.js';
+import {
+  deadlineOf,
+  drainReason,
+  notReadyReason,
+  updateReason,
+  waitReason,
+} from '../../core/status/reasons.js';
 import { judgePool } from '../../core/status/status.js';
 import { type Line, lineOf, lostLines, unwritableNodes } from '../../core/status/wait.js';
 import type { ConductorRollout } from './driver.js';
@@ -59,7 +65,12 @@ export function reasonOf(member: PoolNode, context: ReasonContext): Blocker {
   if (recorded !== undefined) return recorded;
   const found = reasonByPhase(member, context);
   const isOverdue = !member.isFailed && conducted?.state === 'failed';
-  return isOverdue ? blocked('OVERDUE', `not back in service in time: ${found.cause}`, { help: found.help, action: found.action }) : found;
+  return isOverdue
+    ? blocked('OVERDUE', `not back in service in time: ${found.cause}`, {
+        help: found.help,
+        action: found.action,
+      })
+    : found;
 }
 
 function reasonByPhase(member: PoolNode, context: ReasonContext): Blocker {
@@ -69,9 +80,13 @@ function reasonByPhase(member: PoolNode, context: ReasonContext): Blocker {
     case 'Candidate':
       return candidateReason(member, context);
     case 'Selected':
-      return blocked('SLOT', 'selected, and the drain starts next', { help: "if it does not, check the Shoot's status" });
+      return blocked('SLOT', 'selected, and the drain starts next', {
+        help: "if it does not, check the Shoot's status",
+      });
     case 'Draining':
-      return conductedSince(member.node) === undefined ? drainingReason(member, context) : context.drainReasonOf(member.name);
+      return conductedSince(member.node) === undefined
+        ? drainingReason(member, context)
+        : context.drainReasonOf(member.name);
     case 'Ready':
     case 'Updating':
     case 'Failed':
@@ -89,7 +104,8 @@ export const isTimedOut = (
   { conducted, updateTimeoutMilliseconds, now }: ReasonContext,
 ): boolean =>
   (phase === 'Ready' || phase === 'Updating') &&
-  (conducted.get(name)?.state === 'failed' || Date.parse(now) - Date.parse(readyMarkSince(found) ?? now) > updateTimeoutMilliseconds);
+  (conducted.get(name)?.state === 'failed' ||
+    Date.parse(now) - Date.parse(readyMarkSince(found) ?? now) > updateTimeoutMilliseconds);
 
 const timeoutReason = ({ name }: PoolNode, { updateTimeoutMilliseconds }: ReasonContext): Blocker =>
   blocked(
@@ -99,7 +115,8 @@ const timeoutReason = ({ name }: PoolNode, { updateTimeoutMilliseconds }: Reason
   );
 
 /** machine-controller-manager taints the nodes of old MachineSets before it labels them, in rolling updates too. */
-export const isOutdated = ({ node }: PoolNode): boolean => node.spec?.taints?.some(({ key }) => key === marks.preferNoSchedule) === true;
+export const isOutdated = ({ node }: PoolNode): boolean =>
+  node.spec?.taints?.some(({ key }) => key === marks.preferNoSchedule) === true;
 
 function idleReason(member: PoolNode, { facts, isRolling, now }: ReasonContext): Blocker {
   const { name, node, away, updatedAt } = member;
@@ -111,7 +128,9 @@ function idleReason(member: PoolNode, { facts, isRolling, now }: ReasonContext):
     );
   if (away === 'not-ready') return blocked('NOT_READY', 'not Ready, so it counts as unavailable');
   if (away === 'cordoned')
-    return blocked('FOREIGN_CORDON', 'cordoned, so it counts as unavailable', { help: 'uncordon it when it can take pods' });
+    return blocked('FOREIGN_CORDON', 'cordoned, so it counts as unavailable', {
+      help: 'uncordon it when it can take pods',
+    });
   if (away === 'starting')
     return blocked('NODE_TAINTED', `the taint ${startingTaint(node)} keeps pods off`, {
       shownAs: isJustBack(member, Date.parse(now)) ? 'STARTING' : undefined,
@@ -119,20 +138,33 @@ function idleReason(member: PoolNode, { facts, isRolling, now }: ReasonContext):
     });
   const hold = holdBlocker(node, now);
   if (hold !== undefined) return hold;
-  const risk = isRolling ? undefined : risksOf(podsToDrain(member.pods), facts()).find(({ effect }) => effect === 'blocks');
+  const risk = isRolling
+    ? undefined
+    : risksOf(podsToDrain(member.pods), facts()).find(({ effect }) => effect === 'blocks');
   if (risk !== undefined) return riskReason(risk, 'the next update may stall because ');
   if (isOutdated(member))
-    return blocked('START', 'outdated', { help: 'it becomes a candidate next, or is replaced if the pool uses rolling updates' });
-  return updatedAt === undefined ? blocked('IDLE', 'no in-place update is pending') : blocked('DONE', 'updated');
+    return blocked('START', 'outdated', {
+      help: 'it becomes a candidate next, or is replaced if the pool uses rolling updates',
+    });
+  return updatedAt === undefined
+    ? blocked('IDLE', 'no in-place update is pending')
+    : blocked('DONE', 'updated');
 }
 
 const riskReason = ({ kind, pod, detail, help }: DrainRisk, lead = ''): Blocker =>
   blockerOf({ code: kind, cause: `${lead}pod ${pod} ${detail}`, help });
 
-function candidateReason({ name, node }: PoolNode, { conducted, blocker, now }: ReasonContext): Blocker {
+function candidateReason(
+  { name, node }: PoolNode,
+  { conducted, blocker, now }: ReasonContext,
+): Blocker {
   const found = holdBlocker(node, now) ?? conducted.get(name)?.blocker ?? blocker;
   return found === undefined
-    ? blocked('SELECTION', 'waiting to be selected', advice({ type: 'select', intro: 'in a manual pool,' }))
+    ? blocked(
+        'SELECTION',
+        'waiting to be selected',
+        advice({ type: 'select', intro: 'in a manual pool,' }),
+      )
     : waitReason(found);
 }
 
@@ -145,20 +177,32 @@ function drainingReason(member: PoolNode, context: ReasonContext): Blocker {
   return { ...leavingReason(member, context, since), ...(until !== undefined && { until }) };
 }
 
-function leavingReason({ pods, isReady }: PoolNode, context: ReasonContext, since: string | undefined): Blocker {
+function leavingReason(
+  { pods, isReady }: PoolNode,
+  context: ReasonContext,
+  since: string | undefined,
+): Blocker {
   const facts = context.facts();
   const leaving = podsToDrain(pods, since);
   const risks = risksOf(leaving, facts).filter(({ effect }) => effect !== 'disrupts');
   function isOrdinary({ kind, pod: name }: DrainRisk): boolean {
-    const pod = kind === 'BUDGET_USED_UP' ? leaving.find((each) => podName(each) === name) : undefined;
-    return pod !== undefined && awaitsItsTurn(context, { pod, budgets: facts.budgetsOf(pod) }, since);
+    const pod =
+      kind === 'BUDGET_USED_UP' ? leaving.find((each) => podName(each) === name) : undefined;
+    return (
+      pod !== undefined && awaitsItsTurn(context, { pod, budgets: facts.budgetsOf(pod) }, since)
+    );
   }
   const risk = risks.find(({ effect }) => effect === 'blocks') ?? risks[0];
-  if (risk !== undefined) return isReady && risks.every(isOrdinary) ? blockerOf({ ...riskReason(risk), ...inTurn }) : riskReason(risk);
+  if (risk !== undefined)
+    return isReady && risks.every(isOrdinary)
+      ? blockerOf({ ...riskReason(risk), ...inTurn })
+      : riskReason(risk);
   const [first] = leaving;
   if (first === undefined) return blocked('DRAIN', 'being drained');
   const others = leaving.length > 1 ? ` and ${leaving.length - 1} more` : '';
-  return blocked('PODS_LEAVING', `waiting for pod ${podName(first)}${others} to leave`, { help: 'no action needed' });
+  return blocked('PODS_LEAVING', `waiting for pod ${podName(first)}${others} to leave`, {
+    help: 'no action needed',
+  });
 }
 
 export function reasonContext(
@@ -171,7 +215,12 @@ export function reasonContext(
   const isDone = nodes.every(({ state }) => state === 'done');
   const ill = blocker?.action?.type === 'accept' ? [blocker.action.node ?? ''] : [];
   return {
-    facts: lazy(() => drainFacts(cluster as NodePool['cluster'], { now, ...(isDrainTimeoutStated && { drainTimeoutMilliseconds }) })),
+    facts: lazy(() =>
+      drainFacts(cluster as NodePool['cluster'], {
+        now,
+        ...(isDrainTimeoutStated && { drainTimeoutMilliseconds }),
+      }),
+    ),
     unplaced: rollout.unplaced,
     drainReasonOf: (node) =>
       drainReason(
@@ -180,7 +229,9 @@ export function reasonContext(
       ),
     blocker,
     conducted: new Map(nodes.map((node) => [node.name, node])),
-    unproven: new Set(isAboutHealth(blocker) ? [...(isDone ? rollout.starts().reliesOn : []), ...ill] : []),
+    unproven: new Set(
+      isAboutHealth(blocker) ? [...(isDone ? rollout.starts().reliesOn : []), ...ill] : [],
+    ),
     unwritable: unwritableNodes(rollout),
     setAside,
     updateTimeoutMilliseconds,
@@ -198,11 +249,20 @@ export function judgeConducted(
 ) {
   const context = reasonContext(rollout, nodes, blocker);
   const members = rollout.nodes.map((each): Line => {
-    const line = lineOf(each, () => reasonOf(poolNodeOf(each.node, rollout.podsOn(each.name)), context));
+    const line = lineOf(each, () =>
+      reasonOf(poolNodeOf(each.node, rollout.podsOn(each.name)), context),
+    );
     // An update from before the pool was changed again is still one.
-    return each.state === 'waiting' && each.step !== undefined ? { ...line, state: 'updating' } : line;
+    return each.state === 'waiting' && each.step !== undefined
+      ? { ...line, state: 'updating' }
+      : line;
   });
   const starts = rollout.starts();
   const stop = blocker?.code === 'NODES_FAILED' ? reasons.nothingToSelect : blocker;
-  return judgePool(rollout, { lines: [...members, ...lostLines(starts, members)], stop, starts, starting });
+  return judgePool(rollout, {
+    lines: [...members, ...lostLines(starts, members)],
+    stop,
+    starts,
+    starting,
+  });
 }

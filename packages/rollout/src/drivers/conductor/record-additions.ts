@@ -18,11 +18,17 @@ const firstKeys: ReadonlySet<string> = new Set(
 const isFirst = ([key, value]: readonly [string, unknown]): boolean =>
   firstKeys.has(key) && !(key === 'drainDespiteImpossibleBudgets' && Array.isArray(value));
 
-export function splitPolicy(policy: PoolPolicy | undefined): { readonly policy?: object; readonly morePolicy?: object } {
+export function splitPolicy(policy: PoolPolicy | undefined): {
+  readonly policy?: object;
+  readonly morePolicy?: object;
+} {
   if (policy === undefined) return {};
   const entries = statedEntries(policy);
   const more = entries.filter((entry) => !isFirst(entry));
-  return { policy: Object.fromEntries(entries.filter(isFirst)), ...(more.length > 0 && { morePolicy: Object.fromEntries(more) }) };
+  return {
+    policy: Object.fromEntries(entries.filter(isFirst)),
+    ...(more.length > 0 && { morePolicy: Object.fromEntries(more) }),
+  };
 }
 
 /** The stored policy, or why it cannot be read. */
@@ -32,7 +38,9 @@ export function joinPolicy(
 ): { readonly policy?: CanonicalPolicy | undefined; readonly policyError?: string } {
   if (policy === undefined && more === undefined) return {};
   const parts = [policy, more].filter((part) => part !== undefined);
-  const checked = checkPolicyInUse(parts.every(isRecord) ? Object.fromEntries(parts.flatMap(statedEntries)) : null);
+  const checked = checkPolicyInUse(
+    parts.every(isRecord) ? Object.fromEntries(parts.flatMap(statedEntries)) : null,
+  );
   if (checked.ok) return { policy: checked.value };
   const [{ field, detail } = { field: '', detail: '' }] = checked.errors;
   return { policy: undefined, policyError: `${field || 'it'} ${detail.split('; ')[0]}` };
@@ -41,10 +49,15 @@ export function joinPolicy(
 /** The first conductors drop these from `progress` with each write, and would be answered with another write for ever. */
 const laterFields: ReadonlySet<string> = new Set(
   `tracked baselines traces unseenSince broken closed lateSince checks checkedAt hooks wasReady ill trial unproven failedWorkloads
-  exposed awaitsFirstPod failedTrials hasTriedRelease unplacedSince proven harms successor`.split(/\s+/),
+  exposed awaitsFirstPod failedTrials hasTriedRelease unplacedSince proven harms successor`.split(
+    /\s+/,
+  ),
 );
 
-export function splitProgress(text: string | undefined): { readonly progress?: string; readonly moreProgress?: object } {
+export function splitProgress(text: string | undefined): {
+  readonly progress?: string;
+  readonly moreProgress?: object;
+} {
   const progress = parseProgress(text);
   const more = Object.entries(progress ?? {}).filter(([key]) => laterFields.has(key));
   if (progress === undefined || more.length === 0) return {};
@@ -53,7 +66,10 @@ export function splitProgress(text: string | undefined): { readonly progress?: s
 }
 
 /** Undefined if a part is damaged. The first conductors leave `more` behind when they end a rollout. */
-export function joinProgress(text: string | undefined, more: unknown): { readonly progress?: string } | undefined {
+export function joinProgress(
+  text: string | undefined,
+  more: unknown,
+): { readonly progress?: string } | undefined {
   if (text === undefined) return {};
   const first = parseProgress(text);
   if (first === undefined || more === undefined) return first && {};

@@ -1,5 +1,14 @@
 import type { Input, ObjectMeta, Result } from '@gardener-inplace/api';
-import { amount, conductorPrefix, flag, list, moment, object, scalar, text } from '@gardener-inplace/node-state/internal';
+import {
+  amount,
+  conductorPrefix,
+  flag,
+  list,
+  moment,
+  object,
+  scalar,
+  text,
+} from '@gardener-inplace/node-state/internal';
 import { parseJson } from '../../objects/helpers.js';
 import type { CanonicalPolicy } from '../../policy/policy.js';
 import { joinPolicy, joinProgress, splitPolicy, splitProgress } from './record-additions.js';
@@ -85,7 +94,9 @@ const maxCharacters = 150_000;
  *
  * @example conductorLease('gpu') // { namespace: 'kube-system', name: 'inplace-conductor-gpu' }
  */
-export const conductorLease = (pool: string): { readonly namespace: string; readonly name: string } => ({
+export const conductorLease = (
+  pool: string,
+): { readonly namespace: string; readonly name: string } => ({
   namespace: 'kube-system',
   name: conductorPrefix + pool,
 });
@@ -135,14 +146,21 @@ const recordShape = object(
  *
  * @returns the error `RECORD_UNREADABLE` for a record that is damaged or has a newer format
  */
-export function readConductorRecord(lease: Input<ConductorLease> | undefined): Result<ConductorRecord | undefined> {
+export function readConductorRecord(
+  lease: Input<ConductorLease> | undefined,
+): Result<ConductorRecord | undefined> {
   const text: unknown = lease?.metadata?.annotations?.[recordAnnotation];
   if (text === undefined) return { ok: true, value: undefined };
   const value = typeof text === 'string' ? parseJson(text) : undefined;
   if (recordShape.fits(value)) {
-    const { morePolicy, moreProgress, ...record } = value as ConductorRecord & Readonly<Record<'morePolicy' | 'moreProgress', unknown>>;
+    const { morePolicy, moreProgress, ...record } = value as ConductorRecord &
+      Readonly<Record<'morePolicy' | 'moreProgress', unknown>>;
     const progress = joinProgress(record.progress, moreProgress);
-    if (progress !== undefined) return { ok: true, value: { ...record, ...joinPolicy(record.policy, morePolicy), ...progress } };
+    if (progress !== undefined)
+      return {
+        ok: true,
+        value: { ...record, ...joinPolicy(record.policy, morePolicy), ...progress },
+      };
   }
   const detail = `the annotation ${recordAnnotation} is damaged or was written by a newer version`;
   return { ok: false, error: { code: 'RECORD_UNREADABLE', value: text, detail } };
@@ -155,6 +173,11 @@ export const formatRecord = ({ policyError: _, ...record }: ConductorRecord): st
 export function trimRecord(record: ConductorRecord, room = maxFinished): ConductorRecord {
   const { finished } = record;
   const head = Math.min(keptFromStart, Math.floor(room / 2));
-  const trimmed = finished.length <= room ? record : { ...record, finished: [...finished.slice(0, head), ...finished.slice(head - room)] };
-  return room < 10 || JSON.stringify(trimmed).length <= maxCharacters ? trimmed : trimRecord(trimmed, Math.floor(room / 2));
+  const trimmed =
+    finished.length <= room
+      ? record
+      : { ...record, finished: [...finished.slice(0, head), ...finished.slice(head - room)] };
+  return room < 10 || JSON.stringify(trimmed).length <= maxCharacters
+    ? trimmed
+    : trimRecord(trimmed, Math.floor(room / 2));
 }

@@ -15,14 +15,24 @@ import { recordWrite } from './writes.js';
  * @throws TypeError if the policy of a running rollout cannot be read. `readConductorRecord` reports that as `policyError`.
  * @example planConductor(snapshot, runningPolicy(snapshot.lease, { maxUnavailable: 3 }), new Date())
  */
-export function runningPolicy(lease: ConductorSnapshot['lease'], changes: PoolPolicy = {}): CanonicalPolicy {
+export function runningPolicy(
+  lease: ConductorSnapshot['lease'],
+  changes: PoolPolicy = {},
+): CanonicalPolicy {
   const stored = readConductorRecord(lease);
   const running = stored.ok && stored.value?.endedAt === undefined ? stored.value : undefined;
   if (running?.policyError !== undefined)
-    throw new TypeError(`runningPolicy: the stored policy cannot be read: ${running.policyError}. Upgrade, or pass a whole policy.`);
+    throw new TypeError(
+      `runningPolicy: the stored policy cannot be read: ${running.policyError}. Upgrade, or pass a whole policy.`,
+    );
   const { canary, ...recorded } = running?.policy ?? {};
   // A new soak implies a canary even if there was none so far, and turning canaries off ends the soak.
-  return { ...(canary ? { canary } : {}), ...recorded, ...(changes.canary === 0 && { soak: '0s' }), ...withParsedWindow(changes) };
+  return {
+    ...(canary ? { canary } : {}),
+    ...recorded,
+    ...(changes.canary === 0 && { soak: '0s' }),
+    ...withParsedWindow(changes),
+  };
 }
 
 /**
@@ -34,23 +44,37 @@ export function runningPolicy(lease: ConductorSnapshot['lease'], changes: PoolPo
  */
 export function runningPolicyWrites(
   snapshot: ConductorSnapshot,
-  plan: Pick<ConductorPlan, 'record' | 'maxUnavailable'> & Partial<Record<keyof ConductorPlan, unknown>>,
+  plan: Pick<ConductorPlan, 'record' | 'maxUnavailable'> &
+    Partial<Record<keyof ConductorPlan, unknown>>,
   policy: PoolPolicy,
 ): readonly ConductorWrite[] {
   const { record, maxUnavailable } = plan;
   if (!snapshot.lease || record === undefined || record.endedAt !== undefined) return [];
   if (hasPolicy(record, policy)) return [];
-  return [recordWrite(snapshot.pool, readableMetadata(snapshot.lease), withSettings(record, policy, maxUnavailable))];
+  return [
+    recordWrite(
+      snapshot.pool,
+      readableMetadata(snapshot.lease),
+      withSettings(record, policy, maxUnavailable),
+    ),
+  ];
 }
 
 export const hasPolicy = (record: ConductorRecord, policy: PoolPolicy): boolean =>
-  record.policyError === undefined && isSame(record.policy ?? {}, withoutDefinitions(canonicalPolicy(policy)));
+  record.policyError === undefined &&
+  isSame(record.policy ?? {}, withoutDefinitions(canonicalPolicy(policy)));
 
 const isSame = (a: PoolPolicy, b: PoolPolicy): boolean =>
-  (Object.keys({ ...a, ...b }) as (keyof PoolPolicy)[]).every((key) => JSON.stringify(a[key]) === JSON.stringify(b[key]));
+  (Object.keys({ ...a, ...b }) as (keyof PoolPolicy)[]).every(
+    (key) => JSON.stringify(a[key]) === JSON.stringify(b[key]),
+  );
 
 /** The record with the settings that `status` and later calls read from it. */
-export function withSettings(record: Omit<ConductorRecord, 'maxUnavailable'>, policy: PoolPolicy, maxUnavailable: number): ConductorRecord {
+export function withSettings(
+  record: Omit<ConductorRecord, 'maxUnavailable'>,
+  policy: PoolPolicy,
+  maxUnavailable: number,
+): ConductorRecord {
   const { canary, soak, policy: canonical } = rulesOf(policy);
   return trimRecord({
     ...record,

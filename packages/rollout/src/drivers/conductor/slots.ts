@@ -27,7 +27,11 @@ export const quietMilliseconds = 10 * 60_000;
  * Brings a record up to date with the nodes: frees slots, notes failures, and gives a slot to nodes that something else selected.
  * The nodes must have been read after the record. Undefined if there has never been a rollout.
  */
-export function syncRecord(stored: ConductorRecord | undefined, nodes: NodesByName, settings: Settings): ConductorRecord | undefined {
+export function syncRecord(
+  stored: ConductorRecord | undefined,
+  nodes: NodesByName,
+  settings: Settings,
+): ConductorRecord | undefined {
   const record = currentRollout(stored, nodes, settings);
   if (record === undefined || record.endedAt !== undefined) return record;
   const slots: ConductorSlot[] = [];
@@ -35,24 +39,45 @@ export function syncRecord(stored: ConductorRecord | undefined, nodes: NodesByNa
   for (const slot of record.slots) {
     const seen = nodes.get(slot.node);
     // The policy's progress keeps the slot of a node that has disappeared.
-    if (seen === undefined || seen.node.metadata?.uid !== slot.uid || isLeftOut(settings.setAside, slot.node)) continue;
+    if (
+      seen === undefined ||
+      seen.node.metadata?.uid !== slot.uid ||
+      isLeftOut(settings.setAside, slot.node)
+    )
+      continue;
     if (isPending(slot, seen)) slots.push(slot);
     else if (isWaiting(seen)) continue;
     else if (isAway(seen)) slots.push(withFailure(slot, seen, settings));
     else if (hasSucceeded(slot, seen)) ended.push(finishedUpdate(slot, seen, settings.now));
   }
-  const synced = { ...record, slots, finished: [...record.finished, ...ended], finishedCount: record.finishedCount + ended.length };
+  const synced = {
+    ...record,
+    slots,
+    finished: [...record.finished, ...ended],
+    finishedCount: record.finishedCount + ended.length,
+  };
   return { ...synced, slots: [...slots, ...foreignSlots(synced, nodes, settings)] };
 }
 
-const hasWork = (nodes: NodesByName): boolean => [...nodes.values()].some(({ isCandidate, step }) => isCandidate || step !== undefined);
+const hasWork = (nodes: NodesByName): boolean =>
+  [...nodes.values()].some(({ isCandidate, step }) => isCandidate || step !== undefined);
 
 /** A forced change in the middle of a rollout makes finished nodes candidates again. That is a new rollout, with new canaries. */
-function currentRollout(stored: ConductorRecord | undefined, nodes: NodesByName, settings: Settings): ConductorRecord | undefined {
+function currentRollout(
+  stored: ConductorRecord | undefined,
+  nodes: NodesByName,
+  settings: Settings,
+): ConductorRecord | undefined {
   const isRunning = stored !== undefined && stored.endedAt === undefined;
-  const isNew = isRunning ? stored.finished.some(({ node }) => nodes.get(node)?.isCandidate) : hasWork(nodes);
+  const isNew = isRunning
+    ? stored.finished.some(({ node }) => nodes.get(node)?.isCandidate)
+    : hasWork(nodes);
   if (!isNew) return stored;
-  const slots = (stored?.slots ?? []).map((slot) => ({ ...slot, isCanary: undefined, isSuperseded: true }));
+  const slots = (stored?.slots ?? []).map((slot) => ({
+    ...slot,
+    isCanary: undefined,
+    isSuperseded: true,
+  }));
   const earlier = isRunning && { firstStartedAt: stored.firstStartedAt ?? stored.startedAt };
   return {
     version: 1,
@@ -70,13 +95,19 @@ function currentRollout(stored: ConductorRecord | undefined, nodes: NodesByName,
  * node, so the slot stays taken until the node changes. No timeout is involved, and so no clock has to be right.
  */
 export const isPending = (slot: ConductorSlot, seen: ObservedNode | undefined): boolean =>
-  seen !== undefined && isWaiting(seen) && seen.node.metadata?.resourceVersion === slot.resourceVersion;
+  seen !== undefined &&
+  isWaiting(seen) &&
+  seen.node.metadata?.resourceVersion === slot.resourceVersion;
 
 /** Notes that a drain is over. The record is stored before the label that hands the node over. */
-export const handingOver = (slot: ConductorSlot, now: string): ConductorSlot => ({ ...slot, drainedAt: slot.drainedAt ?? now });
+export const handingOver = (slot: ConductorSlot, now: string): ConductorSlot => ({
+  ...slot,
+  drainedAt: slot.drainedAt ?? now,
+});
 
 /** Whether the stored slot proves that the conductor has not handed its node over, so that no update has begun. */
-export const isOnlyDrained = ({ isDraining, drainedAt }: ConductorSlot): boolean => isDraining === true && drainedAt === undefined;
+export const isOnlyDrained = ({ isDraining, drainedAt }: ConductorSlot): boolean =>
+  isDraining === true && drainedAt === undefined;
 
 /** Labels also disappear when a change is reverted. That frees the slot, but is not a success. */
 export const hasSucceeded = (slot: ConductorSlot, { success }: ObservedNode): boolean =>
@@ -85,26 +116,47 @@ export const hasSucceeded = (slot: ConductorSlot, { success }: ObservedNode): bo
 export const deadlineOf = (slot: ConductorSlot, deadlineMilliseconds: number): number =>
   slot.isDraining === true
     ? Infinity
-    : Math.max(Date.parse(slot.retriedAt ?? slot.drainedAt ?? slot.startedAt) + deadlineMilliseconds, storedDeadline(slot));
+    : Math.max(
+        Date.parse(slot.retriedAt ?? slot.drainedAt ?? slot.startedAt) + deadlineMilliseconds,
+        storedDeadline(slot),
+      );
 
-const storedDeadline = ({ deadline }: ConductorSlot): number => (deadline === undefined ? 0 : Date.parse(deadline));
+const storedDeadline = ({ deadline }: ConductorSlot): number =>
+  deadline === undefined ? 0 : Date.parse(deadline);
 
 /** Why the update counts as failed at the moment. A retry or a late success ends that. */
-export const failureOf = (slot: ConductorSlot | undefined, seen: ObservedNode): string | undefined =>
-  seen.failure ?? (slot?.failure === overdue ? overdue : undefined);
+export const failureOf = (
+  slot: ConductorSlot | undefined,
+  seen: ObservedNode,
+): string | undefined => seen.failure ?? (slot?.failure === overdue ? overdue : undefined);
 
-function withFailure(given: ConductorSlot, seen: ObservedNode, { now, deadlineMilliseconds }: Settings): ConductorSlot {
-  if (conductedSince(seen.node) !== undefined) return { ...given, isDraining: true, foreignRound: undefined };
-  const slot = given.isDraining === true ? { ...given, isDraining: undefined, drainedAt: now } : given;
+function withFailure(
+  given: ConductorSlot,
+  seen: ObservedNode,
+  { now, deadlineMilliseconds }: Settings,
+): ConductorSlot {
+  if (conductedSince(seen.node) !== undefined)
+    return { ...given, isDraining: true, foreignRound: undefined };
+  const slot =
+    given.isDraining === true ? { ...given, isDraining: undefined, drainedAt: now } : given;
   if (seen.failure !== undefined) {
-    return { ...slot, failedAt: slot.failedAt ?? now, failure: seen.failure.slice(0, maxFailureLength), retriedAt: undefined };
+    return {
+      ...slot,
+      failedAt: slot.failedAt ?? now,
+      failure: seen.failure.slice(0, maxFailureLength),
+      retriedAt: undefined,
+    };
   }
-  if (slot.failure !== undefined && slot.failure !== overdue && slot.retriedAt === undefined) return { ...slot, retriedAt: now };
+  if (slot.failure !== undefined && slot.failure !== overdue && slot.retriedAt === undefined)
+    return { ...slot, retriedAt: now };
   const deadline = deadlineOf(slot, deadlineMilliseconds);
   if (Date.parse(now) < deadline) {
     const wasRaised = slot.failure === overdue && deadline > storedDeadline(slot);
     // A node that was retried has failed before, whatever the timeouts are.
-    const earlier = slot.retriedAt === undefined ? { failedAt: undefined, failure: undefined } : { failure: 'failed before a retry' };
+    const earlier =
+      slot.retriedAt === undefined
+        ? { failedAt: undefined, failure: undefined }
+        : { failure: 'failed before a retry' };
     return wasRaised ? { ...slot, ...earlier, deadline: timestamp(deadline) } : slot;
   }
   const failedAt = slot.failedAt ?? now;
@@ -114,16 +166,34 @@ function withFailure(given: ConductorSlot, seen: ObservedNode, { now, deadlineMi
   return { ...slot, deadline: timestamp(deadline), failedAt, failure: overdue };
 }
 
-function finishedUpdate(slot: ConductorSlot, { succeededAt }: ObservedNode, now: string): ConductedUpdate {
+function finishedUpdate(
+  slot: ConductorSlot,
+  { succeededAt }: ObservedNode,
+  now: string,
+): ConductedUpdate {
   const { node, zone, startedAt, failedAt, failure, isCanary, foreignRound } = slot;
   // The condition's time comes from another clock, in whole seconds.
   const reported = Date.parse(succeededAt ?? now);
-  const updatedAt = reported >= Date.parse(startedAt) && reported < Date.parse(now) ? succeededAt : now;
-  return { node, zone, startedAt, updatedAt, endedAt: now, failedAt, failure, isCanary, foreignRound };
+  const updatedAt =
+    reported >= Date.parse(startedAt) && reported < Date.parse(now) ? succeededAt : now;
+  return {
+    node,
+    zone,
+    startedAt,
+    updatedAt,
+    endedAt: now,
+    failedAt,
+    failure,
+    isCanary,
+    foreignRound,
+  };
 }
 
 /** The slot of a node that is about to be selected. */
-export const newSlot = ({ name, zone, node, success }: ObservedNode, now: string): ConductorSlot => ({
+export const newSlot = (
+  { name, zone, node, success }: ObservedNode,
+  now: string,
+): ConductorSlot => ({
   node: name,
   zone,
   startedAt: now,
@@ -132,17 +202,31 @@ export const newSlot = ({ name, zone, node, success }: ObservedNode, now: string
   earlierSuccess: success,
 });
 
-function foreignSlots({ slots, finished }: ConductorRecord, nodes: NodesByName, settings: Settings): readonly ConductorSlot[] {
+function foreignSlots(
+  { slots, finished }: ConductorRecord,
+  nodes: NodesByName,
+  settings: Settings,
+): readonly ConductorSlot[] {
   const known = new Set(slots.map(({ node }) => node));
   // An automatic pool selects the next node as soon as the labels of the last one are gone, before that one is back in service.
-  const justEnded = [...finished.slice(-2 * settings.maxUnavailable), ...slots.filter(({ node }) => nodes.get(node)?.step === undefined)];
+  const justEnded = [
+    ...finished.slice(-2 * settings.maxUnavailable),
+    ...slots.filter(({ node }) => nodes.get(node)?.step === undefined),
+  ];
   const foreignRound = 1 + Math.max(0, ...justEnded.map((update) => update.foreignRound ?? 0));
   return [...nodes.values()]
-    .filter(({ name, step }) => step !== undefined && !known.has(name) && !isLeftOut(settings.setAside, name))
+    .filter(
+      ({ name, step }) =>
+        step !== undefined && !known.has(name) && !isLeftOut(settings.setAside, name),
+    )
     .slice(0, Math.max(0, maxSlots - slots.length))
     .map((seen) => {
       const earlierSuccess = seen.step === 'updating' ? undefined : seen.success;
-      return withFailure({ ...newSlot(seen, settings.now), earlierSuccess, foreignRound }, seen, settings);
+      return withFailure(
+        { ...newSlot(seen, settings.now), earlierSuccess, foreignRound },
+        seen,
+        settings,
+      );
     });
 }
 
@@ -150,5 +234,6 @@ function foreignSlots({ slots, finished }: ConductorRecord, nodes: NodesByName, 
 export const seemsAutomatic = ({ slots, finished }: ConductorRecord, now: string): boolean =>
   [...slots, ...finished].some(
     ({ foreignRound = 0, failedAt, endedAt = failedAt ?? now }) =>
-      foreignRound >= roundsOfAutomaticPool && Date.parse(now) < Date.parse(endedAt) + quietMilliseconds,
+      foreignRound >= roundsOfAutomaticPool &&
+      Date.parse(now) < Date.parse(endedAt) + quietMilliseconds,
   );

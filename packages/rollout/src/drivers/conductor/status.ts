@@ -15,12 +15,19 @@ import type { BlockerOfConductor, ConductorNode, ConductorPlan } from './types.j
 import { type ConductorView, takesSlot } from './view.js';
 
 /** Every node as it will be once the plan is applied, and those that have disappeared with their slot. */
-export function nodeStatuses(view: ConductorView, rollout: ConductorRollout): readonly ConductorNode[] {
+export function nodeStatuses(
+  view: ConductorView,
+  rollout: ConductorRollout,
+): readonly ConductorNode[] {
   const [gate, { now }] = [rollout.starts(), rollout];
   const nodes = new Map(
     rollout.nodes.map((each) => {
       const obstacle = isWaiting(each) ? nodeBlocker(rollout, each) : undefined;
-      const status = nodeStatus(view, each, firstCause(gate.skipped.get(each.name), obstacle && asConducted(obstacle, each)));
+      const status = nodeStatus(
+        view,
+        each,
+        firstCause(gate.skipped.get(each.name), obstacle && asConducted(obstacle, each)),
+      );
       const stuck = drainOf(rollout, each)?.stuck[0];
       return [each.name, stuck === undefined ? status : { ...status, detail: stuck.cause }];
     }),
@@ -36,7 +43,8 @@ export function nodeStatuses(view: ConductorView, rollout: ConductorRollout): re
       blocker: keptSlotBlocker(name, gate.keptSlots.get(name)!),
     });
   }
-  for (const name of closedNames(gate.progress, now)) nodes.set(name, { ...nodes.get(name)!, isAway: true });
+  for (const name of closedNames(gate.progress, now))
+    nodes.set(name, { ...nodes.get(name)!, isAway: true });
   for (const name of gate.start)
     nodes.set(name, {
       name,
@@ -48,25 +56,46 @@ export function nodeStatuses(view: ConductorView, rollout: ConductorRollout): re
 }
 
 /** Adds what is wrong with each node that is away. The pods of a budget change too often for a plan; `explainNodePool` lists them. */
-export function withEvidence(view: ConductorView, nodes: readonly ConductorNode[]): readonly ConductorNode[] {
-  const { about } = evidenceOf({ nodes: [...view.nodes.map(({ node }) => node), ...view.otherNodes] });
+export function withEvidence(
+  view: ConductorView,
+  nodes: readonly ConductorNode[],
+): readonly ConductorNode[] {
+  const { about } = evidenceOf({
+    nodes: [...view.nodes.map(({ node }) => node), ...view.otherNodes],
+  });
   return nodes.map((each) => {
     const { name, state, isAway, detail, blocker } = each;
     const node = isAway ? view.byName.get(name)?.node : undefined;
     if (node === undefined) return each;
     // The message of a failure is the agent's own.
     const problems = state === 'failed' ? [] : agentProblemsOf(node).slice(0, 1);
-    const facts = [...about({ node }), ...problems.map((problem) => `its agent reports: ${quoted(problem.detail)}`)];
+    const facts = [
+      ...about({ node }),
+      ...problems.map((problem) => `its agent reports: ${quoted(problem.detail)}`),
+    ];
     if (facts.length === 0) return each;
-    return { ...each, detail: [detail ?? [], facts].flat().join('; '), ...(blocker && { blocker: withFacts(blocker, facts) }) };
+    return {
+      ...each,
+      detail: [detail ?? [], facts].flat().join('; '),
+      ...(blocker && { blocker: withFacts(blocker, facts) }),
+    };
   });
 }
 
 /** A pod's mark expires and a window opens, which does not help a node that is blocked for another reason too. */
-const firstCause = (skipped: BlockerOfConductor | undefined, obstacle: BlockerOfConductor | undefined): BlockerOfConductor | undefined =>
-  skipped?.code === 'HELD_BY_POD' || skipped?.code === 'WINDOW_CLOSED' ? (obstacle ?? skipped) : (skipped ?? obstacle);
+const firstCause = (
+  skipped: BlockerOfConductor | undefined,
+  obstacle: BlockerOfConductor | undefined,
+): BlockerOfConductor | undefined =>
+  skipped?.code === 'HELD_BY_POD' || skipped?.code === 'WINDOW_CLOSED'
+    ? (obstacle ?? skipped)
+    : (skipped ?? obstacle);
 
-function nodeStatus(view: ConductorView, seen: ObservedNode, blocker: BlockerOfConductor | undefined): ConductorNode {
+function nodeStatus(
+  view: ConductorView,
+  seen: ObservedNode,
+  blocker: BlockerOfConductor | undefined,
+): ConductorNode {
   const { name, zone, step, isCandidate, outOfService } = seen;
   const slot = view.started.get(name);
   const base = { name, zone, isAway: takesSlot(view, seen) };
@@ -74,22 +103,36 @@ function nodeStatus(view: ConductorView, seen: ObservedNode, blocker: BlockerOfC
   const failure = failureOf(slot, seen);
   if (failure !== undefined) return { ...base, state: 'failed', detail: failure };
   if (step !== undefined) return { ...base, state: step };
-  if (slot !== undefined) return { ...base, state: isCandidate ? 'selected' : 'returning', detail: outOfService };
-  return isCandidate ? { ...base, state: 'waiting', detail: outOfService, blocker } : { ...base, state: 'done', detail: outOfService };
+  if (slot !== undefined)
+    return { ...base, state: isCandidate ? 'selected' : 'returning', detail: outOfService };
+  return isCandidate
+    ? { ...base, state: 'waiting', detail: outOfService, blocker }
+    : { ...base, state: 'done', detail: outOfService };
 }
 
 /** Whether the conductor can go on, and why it starts no node. Unlike in the pool's status, a wait without a failure never stops it. */
-export function courseOf({ maxUnavailable }: ConductorView, rollout: ConductorRollout, nodes: readonly ConductorNode[]) {
+export function courseOf(
+  { maxUnavailable }: ConductorView,
+  rollout: ConductorRollout,
+  nodes: readonly ConductorNode[],
+) {
   const found = rollout.halt();
   // The conductor has always named the limit, and the failures that stop it, in its own words.
-  const halt = ['NO_FREE_SLOT', 'NOTHING_TO_SELECT', 'FAILURE_BUDGET_SPENT'].includes(found?.code ?? '')
+  const halt = ['NO_FREE_SLOT', 'NOTHING_TO_SELECT', 'FAILURE_BUDGET_SPENT'].includes(
+    found?.code ?? '',
+  )
     ? undefined
     : (found as BlockerOfConductor | undefined);
-  if (halt !== undefined && needsPerson(halt)) return { state: 'stopped', blocker: halt, isHalted: true } as const;
+  if (halt !== undefined && needsPerson(halt))
+    return { state: 'stopped', blocker: halt, isHalted: true } as const;
   const { blocker } = rollout.starts();
   const byPolicy = blocker !== undefined && needsPerson(blocker) ? blocker : (halt ?? blocker);
   if (isStoppedByWorkload(rollout, nodes))
-    return { state: 'stopped', blocker: byPolicy ?? (rollout.starts().alarm as BlockerOfConductor), isHalted: false } as const;
+    return {
+      state: 'stopped',
+      blocker: byPolicy ?? (rollout.starts().alarm as BlockerOfConductor),
+      isHalted: false,
+    } as const;
   return { ...sumUp(nodes, maxUnavailable, byPolicy), isHalted: false };
 }
 
@@ -99,7 +142,8 @@ function isStoppedByWorkload(rollout: ConductorRollout, nodes: readonly Conducto
   if (recovery === undefined || recovery.areWorkloadsRecovering) return false;
 
   const hasCallsLeft = hasTrait(blocker, 'call') || calls.some(({ kind }) => kind === 'hook');
-  const isUnderWay = ({ name, state }: ConductorNode): boolean => !['waiting', 'done', 'failed'].includes(state) && !keptSlots.has(name);
+  const isUnderWay = ({ name, state }: ConductorNode): boolean =>
+    !['waiting', 'done', 'failed'].includes(state) && !keptSlots.has(name);
   if (hasCallsLeft || nodes.some(isUnderWay)) return false;
 
   const dueNodes = new Set(recovery.dueNodes);
@@ -116,44 +160,71 @@ function sumUp(
   byPolicy: BlockerOfConductor | undefined,
 ): Pick<ConductorPlan, 'state' | 'blocker'> {
   const open = nodes.filter(({ state }) => state !== 'done');
-  if (open.length === 0) return { state: byPolicy === undefined ? 'done' : 'waiting', blocker: byPolicy };
+  if (open.length === 0)
+    return { state: byPolicy === undefined ? 'done' : 'waiting', blocker: byPolicy };
   const waiting = open.filter(({ state }) => state === 'waiting');
   const failed = open.filter(({ state }) => state === 'failed');
-  const blocker = byPolicy ?? (waiting.length === 0 ? undefined : (noFreeSlot(nodes, limit) ?? skipped(waiting)));
+  const blocker =
+    byPolicy ?? (waiting.length === 0 ? undefined : (noFreeSlot(nodes, limit) ?? skipped(waiting)));
   if (open.length > waiting.length + failed.length) return { state: 'rolling', blocker };
   // A conductor that ended now would leave a call unmade.
   if (hasTrait(byPolicy, 'call')) return { state: 'waiting', blocker };
 
-  const areAllHeld = waiting.every((node) => node.blocker?.code === 'HELD' || node.blocker?.code === 'SET_ASIDE');
+  const areAllHeld = waiting.every(
+    (node) => node.blocker?.code === 'HELD' || node.blocker?.code === 'SET_ASIDE',
+  );
   if (areAllHeld && failed.length === 0)
-    return isAboutHealth(byPolicy) ? { state: 'waiting', blocker } : { state: 'held', blocker: skipped(waiting) };
+    return isAboutHealth(byPolicy)
+      ? { state: 'waiting', blocker }
+      : { state: 'held', blocker: skipped(waiting) };
   if (blocker !== undefined && needsPerson(blocker)) return { state: 'stopped', blocker };
   if (!areAllHeld && failed.length < Math.max(1, limit)) return { state: 'waiting', blocker };
-  const judged = failed.every((node) => node.blocker !== undefined) ? failed[0]?.blocker : undefined;
+  const judged = failed.every((node) => node.blocker !== undefined)
+    ? failed[0]?.blocker
+    : undefined;
   return {
     state: 'stopped',
-    blocker: judged ?? blocked('NODES_FAILED', `the update failed on ${describe(failed)}`, { action: retryAdvice().action }),
+    blocker:
+      judged ??
+      blocked('NODES_FAILED', `the update failed on ${describe(failed)}`, {
+        action: retryAdvice().action,
+      }),
   };
 }
 
-function noFreeSlot(nodes: readonly ConductorNode[], limit: number): BlockerOfConductor | undefined {
+function noFreeSlot(
+  nodes: readonly ConductorNode[],
+  limit: number,
+): BlockerOfConductor | undefined {
   // Under a limit of 0, no node is to blame.
   const away = nodes.filter(({ isAway }) => isAway && limit > 0);
   if (away.length < limit) return undefined;
-  const isDown = ({ state, detail }: ConductorNode): boolean => (state === 'waiting' || state === 'done') && detail !== undefined;
+  const isDown = ({ state, detail }: ConductorNode): boolean =>
+    (state === 'waiting' || state === 'done') && detail !== undefined;
   // A retry does not help a node that is lost or worse than before.
   const holders = away
     .filter((node) => !isDown(node))
-    .map(({ name, state, detail = state, blocker }) => ({ name, detail, needsRetry: state === 'failed' && blocker === undefined }));
-  return limitUsedUp({ maxUnavailable: limit, surge: 0 }, holders, away.filter(isDown).map(withCause));
+    .map(({ name, state, detail = state, blocker }) => ({
+      name,
+      detail,
+      needsRetry: state === 'failed' && blocker === undefined,
+    }));
+  return limitUsedUp(
+    { maxUnavailable: limit, surge: 0 },
+    holders,
+    away.filter(isDown).map(withCause),
+  );
 }
 
 function skipped(waiting: readonly ConductorNode[]): BlockerOfConductor | undefined {
   if (waiting.some(({ blocker }) => blocker === undefined)) return undefined;
   const causes = waiting.filter(({ blocker }) => blocker?.code !== 'OTHER_ZONE_FIRST');
-  return causes.length === 0 ? undefined : blocked('NODES_SKIPPED', `no node can start: ${describe(causes)}`);
+  return causes.length === 0
+    ? undefined
+    : blocked('NODES_SKIPPED', `no node can start: ${describe(causes)}`);
 }
 
-const withCause = ({ name, state, detail, blocker }: ConductorNode): string => `${name} (${detail ?? blocker?.detail ?? state})`;
+const withCause = ({ name, state, detail, blocker }: ConductorNode): string =>
+  `${name} (${detail ?? blocker?.detail ?? state})`;
 
 const describe = (nodes: readonly ConductorNode[]): string => listed(nodes.map(withCause), 3);

@@ -71,7 +71,14 @@ export interface ConductorNode {
   readonly name: string;
   readonly zone: string | undefined;
   /** `returning`: updated, but not yet taking pods, or worse than before. `done`: needs no update. */
-  readonly state: 'waiting' | 'selected' | 'draining' | 'updating' | 'returning' | 'failed' | 'done';
+  readonly state:
+    | 'waiting'
+    | 'selected'
+    | 'draining'
+    | 'updating'
+    | 'returning'
+    | 'failed'
+    | 'done';
   /** Whether the node counts against the limit. A waiting node does so while it is closed to new pods. */
   readonly isAway: boolean;
   /** Why the node failed or takes no pods, or what holds its drain up. */
@@ -100,12 +107,18 @@ export type ConductorWrite = Extract<Write, { readonly verb: 'create' | 'patch' 
 };
 
 /** A write of a conductor that drains. A refused eviction is no failure: remember the answer, and go on. */
-export type DrainingWrite = ConductorWrite | (Extract<Write, { readonly verb: 'evict' | 'check-drained' }> & { readonly purpose: 'drain' });
+export type DrainingWrite =
+  | ConductorWrite
+  | (Extract<Write, { readonly verb: 'evict' | 'check-drained' }> & { readonly purpose: 'drain' });
 
 /** With the last eviction responses by pod UID, or `{}` while there are none, a conductor drains each node before it selects it. */
-export type DrainingSnapshot = ConductorSnapshot & { readonly evictions?: Readonly<Record<string, EvictionAnswer>> | undefined };
+export type DrainingSnapshot = ConductorSnapshot & {
+  readonly evictions?: Readonly<Record<string, EvictionAnswer>> | undefined;
+};
 
-export type DrainingPlan = Omit<ConductorPlan, 'writes'> & { readonly writes: readonly DrainingWrite[] };
+export type DrainingPlan = Omit<ConductorPlan, 'writes'> & {
+  readonly writes: readonly DrainingWrite[];
+};
 
 /** What a conductor does next, and why. */
 export interface ConductorPlan {

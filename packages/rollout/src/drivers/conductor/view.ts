@@ -1,4 +1,10 @@
-import { marks, type Node, type Pod, type PodDisruptionBudget, requireOptions } from '@gardener-inplace/api';
+import {
+  marks,
+  type Node,
+  type Pod,
+  type PodDisruptionBudget,
+  requireOptions,
+} from '@gardener-inplace/api';
 import { readableMetadata } from '@gardener-inplace/node-state/internal';
 import { readNodeObjects } from '../../drain/cluster.js';
 import type { PersistentVolume } from '../../drain/local-volumes.js';
@@ -8,7 +14,12 @@ import { limitOfPolicy } from '../../core/gates/limit.js';
 import { parseProgress } from '../../core/record/progress.js';
 import { isLeftOut, type SetAsideNodes, setAsideNodes } from '../../core/record/set-aside.js';
 import { isAway, type ObservedNode, observeNode } from './observe.js';
-import { conductorLease, type ConductorRecord, type ConductorSlot, readConductorRecord } from './record.js';
+import {
+  conductorLease,
+  type ConductorRecord,
+  type ConductorSlot,
+  readConductorRecord,
+} from './record.js';
 import { isPending, syncRecord } from './slots.js';
 import type { ConductorSnapshot } from './types.js';
 
@@ -38,17 +49,27 @@ export interface ConductorView {
   readonly unwritable: ReadonlyMap<string, string>;
 }
 
-export function viewConductor(caller: string, snapshot: ConductorSnapshot, policy: PoolPolicy, now: string): ConductorView {
+export function viewConductor(
+  caller: string,
+  snapshot: ConductorSnapshot,
+  policy: PoolPolicy,
+  now: string,
+): ConductorView {
   requireOptions(caller, snapshot, ['pool', 'nodes', 'pods', 'budgets'], ['lease']);
   requireValidPolicy(caller, policy);
   refuseStayingPods(policy);
   const { nodes: all, pods, budgets, volumes } = readNodeObjects(caller, snapshot);
   const otherNodes = all.filter(({ metadata }) => metadata?.labels?.[marks.pool] !== snapshot.pool);
-  const nodes = all.filter(({ metadata }) => metadata?.labels?.[marks.pool] === snapshot.pool).map(observeNode);
+  const nodes = all
+    .filter(({ metadata }) => metadata?.labels?.[marks.pool] === snapshot.pool)
+    .map(observeNode);
   const byName = new Map(nodes.map((seen) => [seen.name, seen]));
   const { drainTimeoutMilliseconds, updateTimeoutMilliseconds } = resolvePolicy(policy);
   const limits = {
-    maxUnavailable: Math.min(limitOfPolicy(policy, nodes.length), policy.manualMaximumParallel ?? Infinity),
+    maxUnavailable: Math.min(
+      limitOfPolicy(policy, nodes.length),
+      policy.manualMaximumParallel ?? Infinity,
+    ),
     deadlineMilliseconds: drainTimeoutMilliseconds + updateTimeoutMilliseconds,
   };
   const stored = readConductorRecord(snapshot.lease);
@@ -62,9 +83,13 @@ export function viewConductor(caller: string, snapshot: ConductorSnapshot, polic
   const record = syncRecord(before, byName, { ...limits, setAside, now });
   const slots = record?.slots ?? [];
   const unwritable = new Map(Object.entries(snapshot.unwritable ?? {}));
-  const unused = slots.filter((slot) => isPending(slot, byName.get(slot.node))).map(({ node }) => node);
+  const unused = slots
+    .filter((slot) => isPending(slot, byName.get(slot.node)))
+    .map(({ node }) => node);
   const progressOfSlots = {
-    started: new Map(slots.filter(({ node }) => !unused.includes(node)).map((slot) => [slot.node, slot])),
+    started: new Map(
+      slots.filter(({ node }) => !unused.includes(node)).map((slot) => [slot.node, slot]),
+    ),
     pending: new Set(unused.filter((name) => !unwritable.has(name))),
     stalled: new Set(unused.filter((name) => unwritable.has(name))),
   };
@@ -84,5 +109,9 @@ export function viewConductor(caller: string, snapshot: ConductorSnapshot, polic
 }
 
 /** Whether the node counts against the limit by its marks or its slot. */
-export const takesSlot = ({ started, stalled, setAside }: ConductorView, seen: ObservedNode): boolean =>
-  (isAway(seen) || started.has(seen.name) || stalled.has(seen.name)) && !isLeftOut(setAside, seen.name);
+export const takesSlot = (
+  { started, stalled, setAside }: ConductorView,
+  seen: ObservedNode,
+): boolean =>
+  (isAway(seen) || started.has(seen.name) || stalled.has(seen.name)) &&
+  !isLeftOut(setAside, seen.name);

@@ -7,21 +7,46 @@ import { conductorLease, type ConductorRecord, formatRecord, recordAnnotation } 
 import type { ConductorWrite } from './types.js';
 
 /** Without a version a patch would apply unconditionally. No stored object has version 1, so it fails instead. */
-const precondition = ({ resourceVersion }: ObjectMeta = {}): ObjectMeta => ({ resourceVersion: resourceVersion || '1' });
+const precondition = ({ resourceVersion }: ObjectMeta = {}): ObjectMeta => ({
+  resourceVersion: resourceVersion || '1',
+});
 
 /** Stores the record. Of two conductors that read the same Lease, or none, only one succeeds. */
-export function recordWrite(pool: string, lease: ObjectMeta | undefined, record: ConductorRecord): ConductorWrite {
+export function recordWrite(
+  pool: string,
+  lease: ObjectMeta | undefined,
+  record: ConductorRecord,
+): ConductorWrite {
   return leaseWrite(pool, lease, { [recordAnnotation]: formatRecord(record) });
 }
 
-export function leaseWrite(pool: string, lease: ObjectMeta | undefined, annotations: Readonly<Record<string, string>>): ConductorWrite {
+export function leaseWrite(
+  pool: string,
+  lease: ObjectMeta | undefined,
+  annotations: Readonly<Record<string, string>>,
+): ConductorWrite {
   const object = conductorLease(pool);
-  const address = { purpose: 'record', store: 'target', resource: resources.leases, object } as const;
-  if (lease !== undefined) return { ...address, verb: 'patch', type: 'merge', body: { metadata: { ...precondition(lease), annotations } } };
+  const address = {
+    purpose: 'record',
+    store: 'target',
+    resource: resources.leases,
+    object,
+  } as const;
+  if (lease !== undefined)
+    return {
+      ...address,
+      verb: 'patch',
+      type: 'merge',
+      body: { metadata: { ...precondition(lease), annotations } },
+    };
   return {
     ...address,
     verb: 'create',
-    body: { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata: { ...object, annotations } },
+    body: {
+      apiVersion: 'coordination.k8s.io/v1',
+      kind: 'Lease',
+      metadata: { ...object, annotations },
+    },
   };
 }
 
@@ -34,14 +59,24 @@ const protectionAnnotation = 'inplace.gardener.cloud/canary-protection';
  * Keeps the cluster autoscaler away from a canary, which is empty and so the first node that it would remove, or lets it back. While
  * the pool's controller has set the annotation too, it is that controller's to remove.
  */
-export function autoscalerWrite({ name, node }: ObservedNode, isSoaking: boolean): readonly ConductorWrite[] {
-  const { autoscalerScaleDownDisabled: key, autoscalerScaleDownDisabledByUs: byController, autoscalerPrevious } = marks;
+export function autoscalerWrite(
+  { name, node }: ObservedNode,
+  isSoaking: boolean,
+): readonly ConductorWrite[] {
+  const {
+    autoscalerScaleDownDisabled: key,
+    autoscalerScaleDownDisabledByUs: byController,
+    autoscalerPrevious,
+  } = marks;
   const found = node.metadata?.annotations ?? {};
   const replaced = found[protectionAnnotation];
   if (isSoaking ? found[key] === 'true' : replaced === undefined) return [];
   const annotations = isSoaking
     ? { [key]: 'true', [protectionAnnotation]: replaced ?? found[key] ?? '' }
-    : { [found[byController] === undefined ? key : autoscalerPrevious]: replaced || null, [protectionAnnotation]: null };
+    : {
+        [found[byController] === undefined ? key : autoscalerPrevious]: replaced || null,
+        [protectionAnnotation]: null,
+      };
   return [nodeWrite('autoscaler', { name, node }, { annotations })];
 }
 
@@ -56,15 +91,24 @@ export function stagingWrites(
   return nodes.flatMap((seen) => {
     const { report, request } = stagingOf(seen.node);
     const isLeftOver = request?.owner === owner && (report === undefined || !seen.isCandidate);
-    if (!(isLeftOver || toStage.includes(seen.name)) || earlier.some(({ object }) => object.name === seen.name)) return [];
+    if (
+      !(isLeftOver || toStage.includes(seen.name)) ||
+      earlier.some(({ object }) => object.name === seen.name)
+    )
+      return [];
     return nodeWrite('stage', seen, {
-      annotations: { [marks.stagingRequest]: isLeftOver ? null : requestText(seen.node, owner, now) },
+      annotations: {
+        [marks.stagingRequest]: isLeftOver ? null : requestText(seen.node, owner, now),
+      },
     });
   });
 }
 
 /** Sets or removes the label. The patch fails if the node has changed at all: if it was held, say, or is no longer a candidate. */
-export const labelWrite = (purpose: 'select' | 'remove-stray-selection', seen: ObservedNode): ConductorWrite =>
+export const labelWrite = (
+  purpose: 'select' | 'remove-stray-selection',
+  seen: ObservedNode,
+): ConductorWrite =>
   nodeWrite(purpose, seen, { labels: { [marks.selected]: purpose === 'select' ? 'true' : null } });
 
 export const nodeWrite = (

@@ -13,8 +13,12 @@ import { isGrowthOff, isSameTemplate } from './template.js';
 export function agentSecretOf(pool: SnapshotInput): ObjectName | undefined {
   const { deployments, nodes } = sortedSnapshot(readPartOf(pool));
   // The planner copies a node template without looking inside, so its metadata has not been checked yet.
-  const templates = deployments.map(({ spec }) => readableMetadata(spec.template.spec.nodeTemplate));
-  const named = [...templates, ...nodes.map(({ metadata }) => metadata)].map((metadata) => metadata?.labels?.[marks.nodeAgentSecretName]);
+  const templates = deployments.map(({ spec }) =>
+    readableMetadata(spec.template.spec.nodeTemplate),
+  );
+  const named = [...templates, ...nodes.map(({ metadata }) => metadata)].map(
+    (metadata) => metadata?.labels?.[marks.nodeAgentSecretName],
+  );
   const name = named.find((each) => each !== undefined);
   return name === undefined ? undefined : { namespace: 'kube-system', name };
 }
@@ -31,19 +35,37 @@ export function needsChecksum(pool: SnapshotInput): boolean {
 /** Machines and pods do not matter here, so callers may leave them out. */
 const readPartOf = (pool: SnapshotInput): PoolSnapshot =>
   readSnapshot(
-    'nodes' in pool ? { deployments: pool.deployments, machineSets: pool.machineSets ?? [], machines: [], nodes: pool.nodes } : pool,
+    'nodes' in pool
+      ? {
+          deployments: pool.deployments,
+          machineSets: pool.machineSets ?? [],
+          machines: [],
+          nodes: pool.nodes,
+        }
+      : pool,
   ).snapshot;
 
 const isTemplateNew = ({ deployments, machineSets }: PoolSnapshot): boolean =>
   deployments.some((deployment) => {
     const { metadata, spec } = deployment;
-    const sets = machineSets.filter((set) => set.metadata?.ownerReferences?.some(({ uid }) => uid === metadata?.uid));
-    return !sets.some((set) => !isGrowthOff(set) && set.spec.template !== undefined && isSameTemplate(set.spec.template, spec.template));
+    const sets = machineSets.filter((set) =>
+      set.metadata?.ownerReferences?.some(({ uid }) => uid === metadata?.uid),
+    );
+    return !sets.some(
+      (set) =>
+        !isGrowthOff(set) &&
+        set.spec.template !== undefined &&
+        isSameTemplate(set.spec.template, spec.template),
+    );
   });
 
 function needsChecksumToConfirm(node: Node): boolean {
   const { claim, candidate, selected, attempt, results } = readMarks(node);
   const isTaken = claim !== undefined || (candidate && selected);
   const isFinishedByAnotherAgent = results.includes('successful') && attempt?.ended === undefined;
-  return isTaken && (isFinishedByAnotherAgent || !(attempt?.target !== undefined && attempt.target === claim?.target));
+  return (
+    isTaken &&
+    (isFinishedByAnotherAgent ||
+      !(attempt?.target !== undefined && attempt.target === claim?.target))
+  );
 }

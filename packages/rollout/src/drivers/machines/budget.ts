@@ -8,30 +8,40 @@ import { isDeleted } from './ownership.js';
 import { type DeploymentView, hasSlot, leftOut, type Member, type PoolView } from './view.js';
 
 /** Number of extra machines that a deployment gets during an update, rounded up. Always 0 in manual pools. */
-export const surgeOf = ({ object: deployment }: DeploymentView): number => limitsOf(deployment)?.surge ?? 0;
+export const surgeOf = ({ object: deployment }: DeploymentView): number =>
+  limitsOf(deployment)?.surge ?? 0;
 
 /** The true size of a set: its machines that are not being deleted. */
-export const numberOwned = ({ owned }: DeploymentView, set: MachineSet | undefined): number => (set && owned.get(set)) ?? 0;
+export const numberOwned = ({ owned }: DeploymentView, set: MachineSet | undefined): number =>
+  (set && owned.get(set)) ?? 0;
 
 /** Whether a set has a size of 0 and no machines, not even terminating ones. */
 export const isEmpty = ({ members }: DeploymentView, set: MachineSet): boolean =>
   (set.spec.replicas ?? 0) === 0 && !members.some((member) => member.set === set);
 
-export const numberLiving = ({ owned }: DeploymentView): number => [...owned.values()].reduce((sum, each) => sum + each, 0);
+export const numberLiving = ({ owned }: DeploymentView): number =>
+  [...owned.values()].reduce((sum, each) => sum + each, 0);
 
 /** Machines with the desired template that are not being deleted. */
-export const numberUpdated = (deployment: DeploymentView): number => numberOwned(deployment, deployment.newSet);
+export const numberUpdated = (deployment: DeploymentView): number =>
+  numberOwned(deployment, deployment.newSet);
 
 /** Whether a deployment is being deleted. Its running updates may finish, and no other begins. */
-export const isLeaving = ({ object: deployment }: DeploymentView): boolean => deployment.metadata?.deletionTimestamp !== undefined;
+export const isLeaving = ({ object: deployment }: DeploymentView): boolean =>
+  deployment.metadata?.deletionTimestamp !== undefined;
 
 /** Whether a machine is available and will stay so: it has no slot in the record, and is neither scaled down nor being deleted. */
 export const isWorking = (view: PoolView, member: Member): boolean =>
-  member.isAvailable && !member.isScaledDown && !isDeleted(member.deployment.object) && !hasSlot(view, member);
+  member.isAvailable &&
+  !member.isScaledDown &&
+  !isDeleted(member.deployment.object) &&
+  !hasSlot(view, member);
 
 /** Whether a deployment has old machines, and fewer updated ones than its replicas. */
 export const isRolling = (deployment: DeploymentView): boolean =>
-  !isLeaving(deployment) && deployment.members.some(({ isUpdated }) => !isUpdated) && numberUpdated(deployment) < deployment.replicas;
+  !isLeaving(deployment) &&
+  deployment.members.some(({ isUpdated }) => !isUpdated) &&
+  numberUpdated(deployment) < deployment.replicas;
 
 /** Surge machines are created first, and stay until enough machines are updated. */
 export const wantedMachines = (deployment: DeploymentView): number =>
@@ -56,7 +66,9 @@ export function isBudgetRaised(view: PoolView, policy: ResolvedPolicy): boolean 
 
 /** Both limits as stated, before the raise to 1. Undefined if there is nothing to limit. */
 function limitsOfPool(view: PoolView, policy: ResolvedPolicy): Fenceposts | undefined {
-  const limits = view.deployments.map(({ object }) => limitsOf(object)).filter((each) => each !== undefined);
+  const limits = view.deployments
+    .map(({ object }) => limitsOf(object))
+    .filter((each) => each !== undefined);
   if (view.replicas === 0 || limits.length === 0) return undefined;
   const unavailable =
     policy.maxUnavailable === undefined
@@ -68,7 +80,8 @@ function limitsOfPool(view: PoolView, policy: ResolvedPolicy): Fenceposts | unde
 /** The limit of a pool. Nodes that are down or being updated use it up, and available surge machines add to it. */
 export function budgetOf(view: PoolView, policy: ResolvedPolicy): Budget {
   const aside = leftOut(view);
-  const sum = (count: (deployment: DeploymentView) => number): number => view.deployments.reduce((total, each) => total + count(each), 0);
+  const sum = (count: (deployment: DeploymentView) => number): number =>
+    view.deployments.reduce((total, each) => total + count(each), 0);
   return useOfLimit({
     replicas: view.replicas,
     maxUnavailable: maxUnavailableOf(view, policy),
@@ -76,6 +89,8 @@ export function budgetOf(view: PoolView, policy: ResolvedPolicy): Budget {
     selected: view.slots.size - countOf(aside, (member) => hasSlot(view, member)),
     // Machines that a lower number of replicas leaves over are not surge: they are about to go.
     wantedSurge: sum(surgeOf),
-    leaving: sum((deployment) => Math.max(0, numberLiving(deployment) - wantedMachines(deployment))),
+    leaving: sum((deployment) =>
+      Math.max(0, numberLiving(deployment) - wantedMachines(deployment)),
+    ),
   });
 }

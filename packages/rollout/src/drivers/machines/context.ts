@@ -25,17 +25,27 @@ export interface StepContext extends UpdateContext<MachineNode> {
 }
 
 /** Whether a machine has failed and is kept for inspection. It is down, but the pool is not expected to replace it. */
-export const isFailedAndKept = ({ preservation }: Pick<StepContext, 'preservation'>, member: Member): boolean =>
-  member.machinePhase === 'Failed' && preservation.kept.has(member);
+export const isFailedAndKept = (
+  { preservation }: Pick<StepContext, 'preservation'>,
+  member: Member,
+): boolean => member.machinePhase === 'Failed' && preservation.kept.has(member);
 
-export const isDrainForced = ({ metadata }: Machine): boolean => metadata?.labels?.[marks.forceDrain]?.toLowerCase() === 'true';
+export const isDrainForced = ({ metadata }: Machine): boolean =>
+  metadata?.labels?.[marks.forceDrain]?.toLowerCase() === 'true';
 
 /** A drain for a reverted template cannot be called off if an agent has been at work: the node may be half updated. */
-function mustBeUpdatedBack({ phase, machinePhase, deployment: { hash } }: Member, found: NodeMarks): boolean {
+function mustBeUpdatedBack(
+  { phase, machinePhase, deployment: { hash } }: Member,
+  found: NodeMarks,
+): boolean {
   const { claim, attempt } = found;
   if (phase !== 'Draining' || claim === undefined || claim.target === hash) return false;
   if (machinePhase.startsWith('InPlaceUpdat')) return true;
-  return attempt?.target !== undefined && attempt.target !== hash && !(Date.parse(attempt.started) < (lastUpdateTimes(found)?.begun ?? 0));
+  return (
+    attempt?.target !== undefined &&
+    attempt.target !== hash &&
+    !(Date.parse(attempt.started) < (lastUpdateTimes(found)?.begun ?? 0))
+  );
 }
 
 export function machineNodeOf(view: PoolView, member: Member): MachineNode | undefined {

@@ -3,7 +3,15 @@ import { isAutoPreserved, isJustMoved, isPreserved, preservedUntil } from './pre
 import { scaledDownMachines } from './scaled-down.js';
 
 const deletionMark = 'machine.sapcloud.io/marked-for-deletion-time';
-const phaseRank = ['Terminating', 'Failed', 'CrashLoopBackOff', 'Unknown', 'Pending', 'Available', 'Running'];
+const phaseRank = [
+  'Terminating',
+  'Failed',
+  'CrashLoopBackOff',
+  'Unknown',
+  'Pending',
+  'Available',
+  'Running',
+];
 
 type Key = (machine: Machine) => number | string;
 
@@ -15,10 +23,15 @@ type Key = (machine: Machine) => number | string;
  * @param deployment the machines' deployment, which lists the autoscaler's choices. Default: none were chosen.
  * @source machine-controller-manager, controller_utils.go
  */
-export function deletionOrder(machines: readonly Machine[], now: string, deployment?: MachineDeployment): readonly Machine[] {
+export function deletionOrder(
+  machines: readonly Machine[],
+  now: string,
+  deployment?: MachineDeployment,
+): readonly Machine[] {
   const chosen = deployment === undefined ? new Set<string>() : scaledDownMachines(deployment);
   const isChosen: Key = ({ metadata }) => (chosen.has(metadata?.name ?? '') ? 0 : 1);
-  const preservation: Key = (machine) => (isPreserved(machine, now) ? (isAutoPreserved(machine) ? 1 : 2) : 0);
+  const preservation: Key = (machine) =>
+    isPreserved(machine, now) ? (isAutoPreserved(machine) ? 1 : 2) : 0;
   const keys: readonly Key[] = [
     preservation,
     (machine) => preservedUntil(machine, now) ?? 0,

@@ -5,7 +5,14 @@ import type { ResolvedPolicy } from '../../policy/policy.js';
 import type { Slot } from '../../core/record/record.js';
 import type { NodeGroup } from '../../core/types.js';
 import { budgetOf, isWorking } from './budget.js';
-import { type DeploymentView, hasSlot, leftOut, type Member, nodeNameOf, type PoolView } from './view.js';
+import {
+  type DeploymentView,
+  hasSlot,
+  leftOut,
+  type Member,
+  nodeNameOf,
+  type PoolView,
+} from './view.js';
 
 /** How much of a MachineDeployment's own limit is in use. */
 export interface DeploymentLimit extends Pick<NodeGroup, 'coversUnavailable'> {
@@ -43,8 +50,18 @@ export function deploymentLimits(
         const own = asPool(view, deployment, notBack);
         const budget = budgetOf(own, policy);
         const { maxUnavailable, surge, free } = budget;
-        const away = own.members.filter((member) => !isWorking(own, member) && !aside.includes(member));
-        return [deployment, { limit: { maxUnavailable, surge }, free, coversUnavailable: coversUnavailable(budget), away }];
+        const away = own.members.filter(
+          (member) => !isWorking(own, member) && !aside.includes(member),
+        );
+        return [
+          deployment,
+          {
+            limit: { maxUnavailable, surge },
+            free,
+            coversUnavailable: coversUnavailable(budget),
+            away,
+          },
+        ];
       }),
   );
 }
@@ -52,10 +69,22 @@ export function deploymentLimits(
 const anySlot: Slot = { uid: '', target: '', since: '' };
 
 /** The deployment as if it were the whole pool, so that percentages, surge and nodes that are down count as they do there. */
-function asPool(view: PoolView, deployment: DeploymentView, notBack: ReadonlySet<string>): PoolView {
+function asPool(
+  view: PoolView,
+  deployment: DeploymentView,
+  notBack: ReadonlySet<string>,
+): PoolView {
   const { members, replicas } = deployment;
-  const taken = members.filter((member) => hasSlot(view, member) || notBack.has(nodeNameOf(member)));
-  return { ...view, deployments: [deployment], members, replicas, slots: new Map(taken.map((member) => [nodeNameOf(member), anySlot])) };
+  const taken = members.filter(
+    (member) => hasSlot(view, member) || notBack.has(nodeNameOf(member)),
+  );
+  return {
+    ...view,
+    deployments: [deployment],
+    members,
+    replicas,
+    slots: new Map(taken.map((member) => [nodeNameOf(member), anySlot])),
+  };
 }
 
 /** The deployments as the core's groups. With surge, the last old machines of each are deleted instead of updated. */
@@ -68,7 +97,9 @@ export function deploymentGroups(
   return new Map(
     view.deployments.map((deployment) => {
       const limit = limits.get(deployment);
-      const remaining = deployment.replicas - countOf(deployment.members, (member) => member.isUpdated || hasSlot(view, member));
+      const remaining =
+        deployment.replicas -
+        countOf(deployment.members, (member) => member.isUpdated || hasSlot(view, member));
       // With no update left to start, its old machines wait for the pool, not for this limit.
       const blocker =
         limit?.free === 0 && remaining > 0
@@ -78,14 +109,26 @@ export function deploymentGroups(
               limit.away.map(({ node, machine }) => nameOf(node ?? machine)),
             )
           : undefined;
-      return [deployment, { free: limit?.free ?? Infinity, coversUnavailable: limit?.coversUnavailable ?? true, remaining, blocker }];
+      return [
+        deployment,
+        {
+          free: limit?.free ?? Infinity,
+          coversUnavailable: limit?.coversUnavailable ?? true,
+          remaining,
+          blocker,
+        },
+      ];
     }),
   );
 }
 
 export function usedUp({ object }: DeploymentView, limit: Limit, away: readonly string[]): Blocker {
   const users = listed(away) || 'machines that are missing';
-  return blocked('NO_FREE_SLOT', `${limitText(limit)} of MachineDeployment ${nameOf(object)} is used up by ${users}`, {
-    help: 'wait for them or repair them, or raise its maxUnavailable',
-  });
+  return blocked(
+    'NO_FREE_SLOT',
+    `${limitText(limit)} of MachineDeployment ${nameOf(object)} is used up by ${users}`,
+    {
+      help: 'wait for them or repair them, or raise its maxUnavailable',
+    },
+  );
 }

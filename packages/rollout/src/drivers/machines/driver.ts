@@ -22,16 +22,30 @@ import { markMachineUpdating, mirrorOnMachine } from './steps/machine-phase.js';
 import { appliedConfiguration, judgeSuccess, whyUnconfirmed } from './success.js';
 import { followTargets } from './targets.js';
 import { hashOfSet, wantedOf } from './template.js';
-import { type DeploymentView, hasSlot, leftOut, type Member, nodeNameOf, type PoolView, setAsideOf, viewPool } from './view.js';
+import {
+  type DeploymentView,
+  hasSlot,
+  leftOut,
+  type Member,
+  nodeNameOf,
+  type PoolView,
+  setAsideOf,
+  viewPool,
+} from './view.js';
 
 /** A controller asks for the plan, the calls and the status of one checked snapshot. They share their work. */
-const lastContexts = new WeakMap<CheckedSnapshot, readonly [question: string, context: StepContext]>();
+const lastContexts = new WeakMap<
+  CheckedSnapshot,
+  readonly [question: string, context: StepContext]
+>();
 
 /** The rollout of a pool of MachineDeployments. */
 export function contextOf(snapshot: SnapshotInput, stated: PoolPolicy, now: string): StepContext {
-  if (!(snapshot instanceof CheckedSnapshot) || !data.fits(stated)) return createContext(snapshot, stated, now);
+  if (!(snapshot instanceof CheckedSnapshot) || !data.fits(stated))
+    return createContext(snapshot, stated, now);
   const question = now + JSON.stringify(stated);
-  if (lastContexts.get(snapshot)?.[0] !== question) lastContexts.set(snapshot, [question, createContext(snapshot, stated, now)]);
+  if (lastContexts.get(snapshot)?.[0] !== question)
+    lastContexts.set(snapshot, [question, createContext(snapshot, stated, now)]);
   return lastContexts.get(snapshot)![1];
 }
 
@@ -41,12 +55,33 @@ function createContext(snapshot: SnapshotInput, stated: PoolPolicy, now: string)
   const policy = resolvePolicy(stated);
   const memberNodes = view.members.map((member) => machineNodeOf(view, member));
   const nodes = memberNodes.filter((each) => each !== undefined);
-  const { replicas: size, isAuto, isPaused, record, slots, snapshot: cluster, podsOf: podsOn } = view;
-  const pool = { nodes, size, isAuto, isPaused, record, slots, cluster, podsOn, setAside: setAsideOf(view) };
+  const {
+    replicas: size,
+    isAuto,
+    isPaused,
+    record,
+    slots,
+    snapshot: cluster,
+    podsOf: podsOn,
+  } = view;
+  const pool = {
+    nodes,
+    size,
+    isAuto,
+    isPaused,
+    record,
+    slots,
+    cluster,
+    podsOn,
+    setAside: setAsideOf(view),
+  };
   const facts = { view, policy, now, preservation: preservationOf(view, now) };
   const byMember = lazy(() => new Map(nodes.map((each) => [each.member, each])));
   const rollout = createRollout(pool, driverOf(pool, facts), policy, now);
-  return Object.assign(rollout, facts, { memberNodes, nodeOf: (member: Member) => byMember().get(member) });
+  return Object.assign(rollout, facts, {
+    memberNodes,
+    nodeOf: (member: Member) => byMember().get(member),
+  });
 }
 
 function driverOf(
@@ -61,8 +96,14 @@ function driverOf(
     unreadable: view.isUnclear ? malformedDeployment : unreadableRecord(view),
     prerequisite: () => surgeBlocker(view),
     objection({ member }) {
-      if (member.isScaledDown) return { code: 'SCALED_DOWN', cause: 'the cluster autoscaler chose its machine for deletion' };
-      return member.deployment.isAuto && isFailedAndKept(facts, member) ? whyPreserved(member) : undefined;
+      if (member.isScaledDown)
+        return {
+          code: 'SCALED_DOWN',
+          cause: 'the cluster autoscaler chose its machine for deletion',
+        };
+      return member.deployment.isAuto && isFailedAndKept(facts, member)
+        ? whyPreserved(member)
+        : undefined;
     },
     gates: [
       (node) => {
@@ -73,15 +114,24 @@ function driverOf(
     groupOf: ({ member }) => groups().get(member.deployment)!,
     unavailable() {
       const aside = leftOut(view);
-      return view.members.filter((member) => !member.isAvailable && !hasSlot(view, member) && !aside.includes(member)).map(describeOutage);
+      return view.members
+        .filter(
+          (member) => !member.isAvailable && !hasSlot(view, member) && !aside.includes(member),
+        )
+        .map(describeOutage);
     },
 
     absent: () => view.members.filter(hasLostItsNode).map(nodeNameOf),
 
     followTargets: (rules) => followTargets(view, rules, now),
-    isKnownTarget: ({ member }, target) => target === member.deployment.hash || setWithHash(member, target) !== undefined,
+    isKnownTarget: ({ member }, target) =>
+      target === member.deployment.hash || setWithHash(member, target) !== undefined,
     staging: { checksum: snapshot.expected?.checksum },
-    disruptions: disruptionsOfPool(pool, policy, policy.drainDespiteImpossibleBudgets ? rolloutStart(view) : Infinity),
+    disruptions: disruptionsOfPool(
+      pool,
+      policy,
+      policy.drainDespiteImpossibleBudgets ? rolloutStart(view) : Infinity,
+    ),
 
     hasMachineController: snapshot.isMachineControllerRunning,
 
@@ -99,27 +149,39 @@ function driverOf(
     removalOf: removalsOf(view),
     missingCount: missingNodes(view),
     deadlineOf: (_, since) =>
-      Date.parse(since) + timeoutOf(view.members[0]?.machine.spec.inPlaceUpdateTimeout, policy.updateTimeoutMilliseconds),
+      Date.parse(since) +
+      timeoutOf(
+        view.members[0]?.machine.spec.inPlaceUpdateTimeout,
+        policy.updateTimeoutMilliseconds,
+      ),
   };
 }
 
 const hasLostItsNode = ({ node, isGoing, machinePhase }: Member): boolean =>
   node === undefined && !isGoing && !['', 'Pending', 'CrashLoopBackOff'].includes(machinePhase);
 
-const malformedDeployment = blocked('UNREADABLE', 'a MachineDeployment of the pool is malformed, so the rollout is stopped');
+const malformedDeployment = blocked(
+  'UNREADABLE',
+  'a MachineDeployment of the pool is malformed, so the rollout is stopped',
+);
 
 /** Why no node starts if a record is there but cannot be read whole. machine-controller-manager reads none. */
 const unreadableRecord = ({ damagedHolder, snapshot }: PoolView) =>
   damagedHolder === undefined || snapshot.leader === 'machine-controller-manager'
     ? undefined
-    : recordUnreadable(`the annotation ${marks.poolRecord} of MachineDeployment ${nameOf(damagedHolder)}`);
+    : recordUnreadable(
+        `the annotation ${marks.poolRecord} of MachineDeployment ${nameOf(damagedHolder)}`,
+      );
 
-export const setWithHash = ({ deployment }: Member, hash: string | undefined): MachineSet | undefined =>
-  deployment.sets.find((set) => hashOfSet(set) === hash);
+export const setWithHash = (
+  { deployment }: Member,
+  hash: string | undefined,
+): MachineSet | undefined => deployment.sets.find((set) => hashOfSet(set) === hash);
 
 /** Surge machines have to be up before an old machine is taken out of service. */
 function surgeBlocker(view: PoolView): Blocker<'WAITING_FOR_SURGE'> | undefined {
-  const isDown = ({ isUpdated, isAvailable, holdsSlot }: Member): boolean => isUpdated && !isAvailable && !holdsSlot;
+  const isDown = ({ isUpdated, isAvailable, holdsSlot }: Member): boolean =>
+    isUpdated && !isAvailable && !holdsSlot;
   const isWaiting = (deployment: DeploymentView): boolean =>
     surgeOf(deployment) > 0 &&
     isRolling(deployment) &&
@@ -127,7 +189,8 @@ function surgeBlocker(view: PoolView): Blocker<'WAITING_FOR_SURGE'> | undefined 
       deployment.members.some((member) => isDown(member) && !leftOut(view).includes(member)));
   if (!view.deployments.some(isWaiting)) return undefined;
   const lacking = view.members.filter(isDown).map(describeOutage);
-  const state = lacking.length === 0 ? ' and have not been created yet' : `; not available: ${listed(lacking)}`;
+  const state =
+    lacking.length === 0 ? ' and have not been created yet' : `; not available: ${listed(lacking)}`;
   return blocked('WAITING_FOR_SURGE', `surge machines come first${state}`, {
     help: lacking.length === 0 ? undefined : 'if this lasts, repair them',
   });
@@ -144,13 +207,20 @@ function rolloutStart({ deployments }: PoolView): number {
     const outdated = all.filter((set) => set !== newSet && (owned.get(set) ?? 0) > 0);
     return outdated.length === 0 || newSet === undefined ? [] : [newSet, ...outdated.slice(1)];
   });
-  return Math.min(...sets.map((set) => Date.parse(wantedOf(set)?.since ?? set.metadata?.creationTimestamp ?? '') || Infinity));
+  return Math.min(
+    ...sets.map(
+      (set) =>
+        Date.parse(wantedOf(set)?.since ?? set.metadata?.creationTimestamp ?? '') || Infinity,
+    ),
+  );
 }
 
 /** Why a tracked node is leaving or gone, as far as the machines show it. */
 function removalsOf(view: PoolView): Driver['removalOf'] {
   const goingFirst = (a: Member, b: Member): number => Number(b.isGoing) - Number(a.isGoing);
-  const members = lazy(() => new Map(view.members.toSorted(goingFirst).map((each) => [nodeNameOf(each), each])));
+  const members = lazy(
+    () => new Map(view.members.toSorted(goingFirst).map((each) => [nodeNameOf(each), each])),
+  );
   return (name, uid) => {
     const member = members().get(name);
     if (member === undefined) {
@@ -161,14 +231,18 @@ function removalsOf(view: PoolView): Driver['removalOf'] {
     }
     const { node, state, phase, deployment } = member;
     const isLeavingPool = member.isGoing || member.isScaledDown || isLeaving(deployment);
-    if (node === undefined || state === undefined) return isLeavingPool && missingNodes(view) === 0 ? undefined : 'unexplained';
-    return isLeavingPool || whyBeingRemoved(node) !== undefined ? removalOfLeaving(node, { ...state, phase }, uid) : undefined;
+    if (node === undefined || state === undefined)
+      return isLeavingPool && missingNodes(view) === 0 ? undefined : 'unexplained';
+    return isLeavingPool || whyBeingRemoved(node) !== undefined
+      ? removalOfLeaving(node, { ...state, phase }, uid)
+      : undefined;
   };
 }
 
 /** Replicas without a node, which the pool's limit counts as down. */
 function missingNodes(view: PoolView): number {
   const setAside = setAsideOf(view);
-  const isThere = (member: Member): boolean => !member.isGoing && (member.node !== undefined || isLeftOut(setAside, nodeNameOf(member)));
+  const isThere = (member: Member): boolean =>
+    !member.isGoing && (member.node !== undefined || isLeftOut(setAside, nodeNameOf(member)));
   return Math.max(0, view.replicas - countOf(view.members, isThere));
 }

@@ -5,13 +5,20 @@ import { countOf, nameOf } from '../../objects/helpers.js';
 import { reasons } from '../../objects/reasons.js';
 import type { SelectionStop } from '../../core/gates/gates.js';
 import { isDownOutsideUpdate } from '../../core/gates/limit.js';
-import { budgetReason, doneReason, untilDrained, updateReasonIn } from '../../core/status/reasons.js';
+import {
+  budgetReason,
+  doneReason,
+  untilDrained,
+  updateReasonIn,
+} from '../../core/status/reasons.js';
 import type { StepContext } from './context.js';
 import { atLeastOne, limitsOf } from './fenceposts.js';
 import { type DeploymentView, type Member, nodeNameOf, type PoolView } from './view.js';
 
-const isSelected = ({ node }: Member): boolean => node?.metadata?.labels?.[marks.selected] !== undefined;
-const isRunning = ({ machinePhase }: Member): boolean => machinePhase === 'Running' || machinePhase === 'Available';
+const isSelected = ({ node }: Member): boolean =>
+  node?.metadata?.labels?.[marks.selected] !== undefined;
+const isRunning = ({ machinePhase }: Member): boolean =>
+  machinePhase === 'Running' || machinePhase === 'Available';
 
 /**
  * How many nodes of a deployment machine-controller-manager selects next. It subtracts a node that is away twice, as one that is selected
@@ -19,16 +26,33 @@ const isRunning = ({ machinePhase }: Member): boolean => machinePhase === 'Runni
  *
  * @source machine-controller-manager, deployment_inplace.go (reconcileOldMachineSetsInPlace, selectNumOfMachineForUpdate)
  */
-function numberManagerSelects({ object: deployment, replicas, newSet, oldSets, members, isAuto }: DeploymentView): number {
+function numberManagerSelects({
+  object: deployment,
+  replicas,
+  newSet,
+  oldSets,
+  members,
+  isAuto,
+}: DeploymentView): number {
   const limits = limitsOf(deployment);
-  if (!isAuto || newSet === undefined || limits === undefined || deployment.spec.paused === true) return 0;
+  if (!isAuto || newSet === undefined || limits === undefined || deployment.spec.paused === true)
+    return 0;
   const old = oldSets.reduce((sum, { spec }) => sum + (spec.replicas ?? 0), 0);
   const updated = newSet.spec.replicas ?? 0;
   const least = replicas - Math.min(atLeastOne(limits), replicas);
   const inOldSets = members.filter(({ isUpdated }) => !isUpdated);
   const selected = countOf(inOldSets, isSelected);
-  const down = Math.max(0, updated - countOf(members, (member) => member.isUpdated && isRunning(member)));
-  if (old === 0 || updated === replicas || selected + updated >= replicas || old + updated - least - down - selected <= 0) return 0;
+  const down = Math.max(
+    0,
+    updated - countOf(members, (member) => member.isUpdated && isRunning(member)),
+  );
+  if (
+    old === 0 ||
+    updated === replicas ||
+    selected + updated >= replicas ||
+    old + updated - least - down - selected <= 0
+  )
+    return 0;
   const spare = countOf(members, isRunning) - selected - least;
   const waiting = countOf(inOldSets, (member) => member.phase === 'Candidate');
   return Math.max(0, Math.min(spare, replicas - updated, waiting));
@@ -40,13 +64,17 @@ export function managerStop(view: PoolView): SelectionStop | undefined {
   if (view.isPaused) return 'PAUSED';
   if (!view.isAuto) return 'MANUAL';
   if (view.deployments.some((deployment) => numberManagerSelects(deployment) > 0)) return undefined;
-  return view.members.some(({ phase }) => phase === 'Candidate') ? 'NO_FREE_SLOT' : 'NOTHING_TO_SELECT';
+  return view.members.some(({ phase }) => phase === 'Candidate')
+    ? 'NO_FREE_SLOT'
+    : 'NOTHING_TO_SELECT';
 }
 
 export const whyNoNode = (member: Member): Blocker =>
   blocked(
     'NODE_MISSING',
-    nodeNameOf(member) === '' ? 'the machine has no node yet' : `the Node object ${nodeNameOf(member)} was not found`,
+    nodeNameOf(member) === ''
+      ? 'the machine has no node yet'
+      : `the Node object ${nodeNameOf(member)} was not found`,
   );
 
 /** What a node waits for under machine-controller-manager. */
@@ -59,13 +87,20 @@ export function managerReason(member: Member, context: StepContext): Blocker {
   const isWaiting = phase === 'Candidate' || (phase === 'Idle' && !isUpdated);
   const hold = isWaiting ? holdBlocker(node, context.now) : undefined;
   if (hold !== undefined)
-    return isAuto ? blocked('HOLD_IGNORED', 'held, but machine-controller-manager ignores holds in automatic pools') : hold;
+    return isAuto
+      ? blocked(
+          'HOLD_IGNORED',
+          'held, but machine-controller-manager ignores holds in automatic pools',
+        )
+      : hold;
   const stall = isWaiting || phase === 'Draining' ? budgetReason(context, name) : undefined;
   if (stall !== undefined) return stall;
   switch (phase) {
     case 'Idle':
       if (isUpdated) return doneReason(context, each);
-      return each.isPaused ? reasons.paused : blocked('START', 'machine-controller-manager makes it a candidate next');
+      return each.isPaused
+        ? reasons.paused
+        : blocked('START', 'machine-controller-manager makes it a candidate next');
     case 'Candidate':
       if (!isAuto) return reasons.manual;
       return numberManagerSelects(member.deployment) > 0
@@ -86,10 +121,15 @@ export function managerReason(member: Member, context: StepContext): Blocker {
 
 function whoIsInTheWay({ members, object }: DeploymentView, context: StepContext): Blocker {
   const away = members.filter((member) => isSelected(member) || !isRunning(member));
-  if (away.length === 0) return blocked('NO_FREE_SLOT', 'machine-controller-manager selects no more nodes now');
-  const named = away.map((member) => `${nameOf(member.node ?? member.machine)} (${member.phase === 'Failed' ? 'failed' : 'away'})`);
+  if (away.length === 0)
+    return blocked('NO_FREE_SLOT', 'machine-controller-manager selects no more nodes now');
+  const named = away.map(
+    (member) =>
+      `${nameOf(member.node ?? member.machine)} (${member.phase === 'Failed' ? 'failed' : 'away'})`,
+  );
   const cause = `machine-controller-manager selects no more nodes while these are unavailable: ${named.slice(0, 5).join(', ')}`;
-  const isOrdinary = object.spec.paused !== true && away.every((member) => isOnItsWay(member, context));
+  const isOrdinary =
+    object.spec.paused !== true && away.every((member) => isOnItsWay(member, context));
   return blocked('NO_FREE_SLOT', cause, { shownAs: isOrdinary ? 'QUEUED' : undefined });
 }
 

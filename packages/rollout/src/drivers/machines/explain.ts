@@ -9,7 +9,14 @@ import { type SelectionStop, selectionStops } from '../../core/gates/gates.js';
 import { keptSlotBlocker } from '../../core/observe/tracks.js';
 import { type Evidence, evidenceOf, quoted } from '../../core/status/evidence.js';
 import { notesOn, selectionStop } from '../../core/status/explain.js';
-import { absentNodeReport, budgetWith, type NodeReport, nodeReport, type PoolWarning, setAsideWarnings } from '../../core/status/report.js';
+import {
+  absentNodeReport,
+  budgetWith,
+  type NodeReport,
+  nodeReport,
+  type PoolWarning,
+  setAsideWarnings,
+} from '../../core/status/report.js';
 import type { PoolStatus } from '../../core/status/status.js';
 import { agreed, poolVersions, type PoolVersions } from '../../core/status/versions.js';
 import type { Starts } from '../../core/outcome.js';
@@ -68,7 +75,8 @@ export function explain(pool: SnapshotInput, policy: PoolPolicy, time: string | 
   const starts = isManaged || view.record?.progress === undefined ? undefined : context.starts();
   const keptSlots: Starts['keptSlots'] = starts?.keptSlots ?? new Map();
   // The machine of a node that is gone for good may stay.
-  const isOver = ({ node, isUpdated, phase }: Member): boolean => node === undefined || (isUpdated && phase === 'Idle');
+  const isOver = ({ node, isUpdated, phase }: Member): boolean =>
+    node === undefined || (isUpdated && phase === 'Idle');
   const shown = view.members.map(nodeNameOf);
   const stop = isManaged ? undefined : selectionStop(context);
   const evidence = evidenceOf(context.cluster);
@@ -76,9 +84,13 @@ export function explain(pool: SnapshotInput, policy: PoolPolicy, time: string | 
   const poolStatus = status();
   return {
     budget: budgetWith(keptSlots, context),
-    updated: countOf(view.members, (member) => member.isUpdated && !member.holdsSlot && !keptSlots.has(nodeNameOf(member))),
+    updated: countOf(
+      view.members,
+      (member) => member.isUpdated && !member.holdsSlot && !keptSlots.has(nodeNameOf(member)),
+    ),
     failed: poolStatus.counts.failed,
-    isComplete: poolStatus.state === 'done' && starts?.progress === undefined && view.members.every(isOver),
+    isComplete:
+      poolStatus.state === 'done' && starts?.progress === undefined && view.members.every(isOver),
     poolStatus,
     ...versionsIn(view),
     ...(view.record?.progress?.checks && { checks: view.record.progress.checks }),
@@ -89,7 +101,15 @@ export function explain(pool: SnapshotInput, policy: PoolPolicy, time: string | 
       ...setAsideWarnings(context.setAside, shown),
     ],
     nodes: [
-      ...view.members.map((member) => memberReport(member, context, evidence, reasonOf(member), keptSlots.has(nodeNameOf(member)))),
+      ...view.members.map((member) =>
+        memberReport(
+          member,
+          context,
+          evidence,
+          reasonOf(member),
+          keptSlots.has(nodeNameOf(member)),
+        ),
+      ),
       ...[...keptSlots]
         .filter(([name]) => !shown.includes(name))
         .map(([name, keptSlot]) => absentNodeReport(name, keptSlotBlocker(name, keptSlot))),
@@ -105,7 +125,11 @@ export function explain(pool: SnapshotInput, policy: PoolPolicy, time: string | 
  *
  * @example statusOfPool(snapshot, policy, now).needsPerson?.detail
  */
-export const statusOfPool = (pool: SnapshotInput, policy: PoolPolicy, time: string | Date): PoolStatus =>
+export const statusOfPool = (
+  pool: SnapshotInput,
+  policy: PoolPolicy,
+  time: string | Date,
+): PoolStatus =>
   judgeMachines(contextOf(pool, policy, requireTimestamp(time, 'statusOfPool: now'))).status();
 
 /** The type of the pool's gates lets none of them return a code that is missing here. Every other blocker is the policy's. */
@@ -116,21 +140,47 @@ function selectionOf(code: string): SelectionStop {
 
 function versionsIn({ members, deployments, snapshot }: PoolView): Pick<PoolReport, 'versions'> {
   return poolVersions(
-    members.flatMap(({ node, phase, isUpdated }) => (node === undefined || isUpdated ? [] : { node, phase })),
-    members.flatMap(({ node, isUpdated, holdsSlot }) => (node !== undefined && isUpdated && !holdsSlot ? node : [])),
-    snapshot.expected?.kubeletVersion ?? agreed(deployments.map(({ object }) => templateVersionOf(object))),
+    members.flatMap(({ node, phase, isUpdated }) =>
+      node === undefined || isUpdated ? [] : { node, phase },
+    ),
+    members.flatMap(({ node, isUpdated, holdsSlot }) =>
+      node !== undefined && isUpdated && !holdsSlot ? node : [],
+    ),
+    snapshot.expected?.kubeletVersion ??
+      agreed(deployments.map(({ object }) => templateVersionOf(object))),
   );
 }
 
-function memberReport(member: Member, context: StepContext, evidence: Evidence, reason: Blocker, keepsSlot: boolean): NodeReport {
+function memberReport(
+  member: Member,
+  context: StepContext,
+  evidence: Evidence,
+  reason: Blocker,
+  keepsSlot: boolean,
+): NodeReport {
   const { machine, phase } = member;
   const each = context.nodeOf(member);
   // A missing node may be there under another name.
-  const absent = { metadata: { name: nodeNameOf(member) }, spec: { providerID: machine.spec.providerID ?? '' } };
-  const blocker = withFacts(reason, [...lastOperation(member, reason), ...(each === undefined ? evidence.about({ node: absent }) : [])]);
-  const facts = { machine: nameOf(machine), phase, isUpdated: member.isUpdated && !keepsSlot, blocker };
+  const absent = {
+    metadata: { name: nodeNameOf(member) },
+    spec: { providerID: machine.spec.providerID ?? '' },
+  };
+  const blocker = withFacts(reason, [
+    ...lastOperation(member, reason),
+    ...(each === undefined ? evidence.about({ node: absent }) : []),
+  ]);
+  const facts = {
+    machine: nameOf(machine),
+    phase,
+    isUpdated: member.isUpdated && !keepsSlot,
+    blocker,
+  };
   if (each === undefined)
-    return { ...absentNodeReport('', blocker), ...facts, ...(nodeNameOf(member) !== '' && { missingNode: nodeNameOf(member) }) };
+    return {
+      ...absentNodeReport('', blocker),
+      ...facts,
+      ...(nodeNameOf(member) !== '' && { missingNode: nodeNameOf(member) }),
+    };
   const {
     name,
     node,
@@ -153,6 +203,9 @@ function memberReport(member: Member, context: StepContext, evidence: Evidence, 
 /** The machine controller notes on the Machine why it cannot create, drain or delete it. */
 function lastOperation({ machine }: Member, { code }: Blocker): readonly string[] {
   const { state, description } = machine.status?.lastOperation ?? {};
-  const isAboutMachine = code === 'NODE_MISSING' || code === 'MACHINE_CONTROLLER' || code === 'DELETION';
-  return isAboutMachine && description && state !== 'Successful' ? [`its Machine reports: ${quoted(description)}`] : [];
+  const isAboutMachine =
+    code === 'NODE_MISSING' || code === 'MACHINE_CONTROLLER' || code === 'DELETION';
+  return isAboutMachine && description && state !== 'Successful'
+    ? [`its Machine reports: ${quoted(description)}`]
+    : [];
 }

@@ -38,21 +38,36 @@ export function resolveFenceposts(limits: StatedLimits): Result<Fenceposts> {
 }
 
 /** `maxUnavailable`, raised to 1 if both limits are 0, since the rollout could not start otherwise. */
-export const atLeastOne = ({ surge, unavailable }: Fenceposts): number => (surge === 0 && unavailable === 0 ? 1 : unavailable);
+export const atLeastOne = ({ surge, unavailable }: Fenceposts): number =>
+  surge === 0 && unavailable === 0 ? 1 : unavailable;
 
-function resolveLimits({ replicas, maxSurge = 0, maxUnavailable = 0 }: StatedLimits): Result<Fenceposts> {
+function resolveLimits({
+  replicas,
+  maxSurge = 0,
+  maxUnavailable = 0,
+}: StatedLimits): Result<Fenceposts> {
   const surge = resolveIntOrPercent(maxSurge, replicas, 'up');
   if (!surge.ok) return surge;
   const unavailable = resolveIntOrPercent(maxUnavailable, replicas, 'down');
   if (!unavailable.ok) return unavailable;
-  return { ok: true, value: { surge: Math.max(0, surge.value), unavailable: Math.max(0, unavailable.value) } };
+  return {
+    ok: true,
+    value: { surge: Math.max(0, surge.value), unavailable: Math.max(0, unavailable.value) },
+  };
 }
 
 /** A deployment's limits as written. Undefined for the strategy `Recreate`, which has none. */
-export function statedLimitsOf({ spec: { strategy, replicas = 0 } }: MachineDeployment): StatedLimits | undefined {
+export function statedLimitsOf({
+  spec: { strategy, replicas = 0 },
+}: MachineDeployment): StatedLimits | undefined {
   if (strategy?.type === 'Recreate') return undefined;
-  const stated = strategy?.type === 'RollingUpdate' ? strategy.rollingUpdate : strategy?.inPlaceUpdate;
-  return { replicas: Math.max(0, replicas), maxSurge: stated?.maxSurge, maxUnavailable: stated?.maxUnavailable };
+  const stated =
+    strategy?.type === 'RollingUpdate' ? strategy.rollingUpdate : strategy?.inPlaceUpdate;
+  return {
+    replicas: Math.max(0, replicas),
+    maxSurge: stated?.maxSurge,
+    maxUnavailable: stated?.maxUnavailable,
+  };
 }
 
 /** A deployment's limits as numbers, before `atLeastOne`. A manual pool has no surge. Undefined for the strategy `Recreate`. */
@@ -62,5 +77,8 @@ export function limitsOf(deployment: MachineDeployment): Fenceposts | undefined 
   const { replicas } = stated;
   const resolved = resolveLimits(stated);
   const { surge, unavailable } = resolved.ok ? resolved.value : { surge: 0, unavailable: 0 };
-  return { surge: orchestrationTypeOf(deployment).value === 'Manual' ? 0 : Math.min(surge, replicas), unavailable };
+  return {
+    surge: orchestrationTypeOf(deployment).value === 'Manual' ? 0 : Math.min(surge, replicas),
+    unavailable,
+  };
 }

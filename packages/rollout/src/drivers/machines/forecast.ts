@@ -24,22 +24,36 @@ import type { DeploymentView, Member } from './view.js';
  *
  * @example planRollout(snapshot, { canary: 1, soak: '1h' }, { now: '2026-11-30T12:00:00Z' }).endsAt // '2026-11-30T13:40:00Z'
  */
-export function planRollout(start: SnapshotInput, policy: PoolPolicy, assumptions: Input<RolloutAssumptions>): RolloutForecast {
+export function planRollout(
+  start: SnapshotInput,
+  policy: PoolPolicy,
+  assumptions: Input<RolloutAssumptions>,
+): RolloutForecast {
   const now = timestamp(requireTime(assumptions?.now, 'planRollout: now'));
   const context = afterTurns(contextOf(start, policy, now));
   const { view } = context;
   const limits = deploymentLimits(view, context.policy, new Set());
   // A deployment that is listed twice is one.
-  const deployments = [...new Map(view.deployments.map((each) => [nameOf(each.object), each])).values()];
+  const deployments = [
+    ...new Map(view.deployments.map((each) => [nameOf(each.object), each])).values(),
+  ];
   const staying = new Set(deployments.flatMap((deployment) => stayingMembers(context, deployment)));
-  const groups = new Map(deployments.map((each) => [each, groupOf(context, each, staying, limits.has(each))]));
+  const groups = new Map(
+    deployments.map((each) => [each, groupOf(context, each, staying, limits.has(each))]),
+  );
   // The set of a new template may not exist yet, but it is created first.
-  const nodes = context.nodes.filter(({ member }) => staying.has(member)).map((each) => ({ ...each, target: each.member.deployment.hash }));
+  const nodes = context.nodes
+    .filter(({ member }) => staying.has(member))
+    .map((each) => ({ ...each, target: each.member.deployment.hash }));
   const input = forecastInput({ ...context, nodes }, ({ member }) => ({
     group: groups.get(member.deployment),
     ...((member.machinePhase === 'Failed' || member.isScaledDown) && { isDown: true }),
   }));
-  const forecast = simulate('planRollout', { ...input, groups: [...groups.values()] }, { ...assumptions, now });
+  const forecast = simulate(
+    'planRollout',
+    { ...input, groups: [...groups.values()] },
+    { ...assumptions, now },
+  );
   const hasMachines = staying.size > 0 || [...groups.values()].some(({ joining }) => joining > 0);
   return { ...forecast, isComplete: forecast.isComplete && !view.isUnclear && hasMachines };
 }
@@ -51,7 +65,9 @@ export function planRollout(start: SnapshotInput, policy: PoolPolicy, assumption
 function afterTurns(context: StepContext): StepContext {
   const { view, policy, now } = context;
   const decisions = view.isUnclear ? [] : [...planRollbacks(context), ...planUpdates(context)];
-  const turns = decisions.filter(({ kind }) => kind === 'rollback' || kind === 'repair' || kind === 'mark-ready');
+  const turns = decisions.filter(
+    ({ kind }) => kind === 'rollback' || kind === 'repair' || kind === 'mark-ready',
+  );
   if (turns.length === 0) return context;
   const rehearsal = rehearse(view.snapshot);
   for (const { writes } of turns) writes.every((write) => rehearsal.perform(write, now));
@@ -62,7 +78,9 @@ function afterTurns(context: StepContext): StepContext {
 function stayingMembers(context: StepContext, deployment: DeploymentView): readonly Member[] {
   const living = distinct(deployment.members.filter(({ isGoing }) => !isGoing));
   if (context.view.isUnclear) return living;
-  const kept = living.filter((member) => !isLost(member, context) && !(member.isScaledDown && mayBeDeleted(member, context)));
+  const kept = living.filter(
+    (member) => !isLost(member, context) && !(member.isScaledDown && mayBeDeleted(member, context)),
+  );
   const count = countOf(kept, ({ isScaledDown }) => !isScaledDown) - wantedMachines(deployment);
   const surplus = new Set(count > 0 ? surplusOf(context, deployment, kept, count, Infinity) : []);
   return kept.filter((member) => !surplus.has(member));
@@ -77,14 +95,19 @@ function groupOf(
   const { replicas, object } = deployment;
   const members = deployment.members.filter((member) => staying.has(member));
   const wanted = object.spec.paused === true ? replicas : wantedMachines(deployment);
-  const missing = Math.min(wanted - members.length, replicas - countOf(members, ({ isUpdated }) => isUpdated));
+  const missing = Math.min(
+    wanted - members.length,
+    replicas - countOf(members, ({ isUpdated }) => isUpdated),
+  );
   const created = view.isUnclear || isLeaving(deployment) ? 0 : Math.max(0, missing);
   const maxUnavailable = maxUnavailableOf({ ...view, deployments: [deployment], replicas }, policy);
   return {
     size: replicas,
     surge: surgeOf(deployment),
     joining: created + countOf(members, isStarting),
-    limit: hasLimit ? { maxUnavailable, usedUp: (limit, away) => usedUp(deployment, limit, away) } : undefined,
+    limit: hasLimit
+      ? { maxUnavailable, usedUp: (limit, away) => usedUp(deployment, limit, away) }
+      : undefined,
   };
 }
 

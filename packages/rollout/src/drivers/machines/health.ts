@@ -45,9 +45,16 @@ export function judgeHealth(input: HealthInput): HealthVerdict | undefined {
   const { machine, node, now, healthTimeoutMilliseconds, machines, missing, isMeltdown } = input;
   const { phase = '', lastUpdateTime } = machine.status?.currentStatus ?? {};
   const isOver =
-    phase === 'InPlaceUpdateFailed' || ((phase === 'Unknown' || phase === 'InPlaceUpdateSuccessful') && !isHealthy(machine, node));
-  if (!isOver || machine.spec.disableHealthTimeout === true || lastUpdateTime === undefined) return undefined;
-  if (phase === 'InPlaceUpdateFailed' && node !== undefined && decodeNode(node).phase === 'Succeeded') return undefined;
+    phase === 'InPlaceUpdateFailed' ||
+    ((phase === 'Unknown' || phase === 'InPlaceUpdateSuccessful') && !isHealthy(machine, node));
+  if (!isOver || machine.spec.disableHealthTimeout === true || lastUpdateTime === undefined)
+    return undefined;
+  if (
+    phase === 'InPlaceUpdateFailed' &&
+    node !== undefined &&
+    decodeNode(node).phase === 'Succeeded'
+  )
+    return undefined;
   const timeout = timeoutOf(machine.spec.healthTimeout, healthTimeoutMilliseconds);
   // A malformed time never counts as expired.
   if (!(Date.parse(now) - Date.parse(lastUpdateTime) > timeout)) return undefined;
@@ -60,11 +67,18 @@ export function judgeHealth(input: HealthInput): HealthVerdict | undefined {
   if (isMeltdown) return { phase, operation, blocked: 'too many nodes are down at once' };
   if (missing > 0) return { phase, operation, blocked: 'missing machines are created first' };
   const replaced = machines.find((other) => other !== machine && isBeingReplaced(other, now));
-  if (replaced !== undefined) return { phase, operation, blocked: `machine ${replaced.metadata?.name} is being replaced` };
+  if (replaced !== undefined)
+    return { phase, operation, blocked: `machine ${replaced.metadata?.name} is being replaced` };
   return { phase: 'Failed', operation };
 }
 
-const steady: readonly string[] = ['Running', 'Unknown', 'InPlaceUpdating', 'InPlaceUpdateSuccessful', 'InPlaceUpdateFailed'];
+const steady: readonly string[] = [
+  'Running',
+  'Unknown',
+  'InPlaceUpdating',
+  'InPlaceUpdateSuccessful',
+  'InPlaceUpdateFailed',
+];
 
 const isBeingReplaced = (machine: Machine, now: string): boolean =>
   machine.metadata?.deletionTimestamp !== undefined ||

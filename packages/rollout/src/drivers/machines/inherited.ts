@@ -1,4 +1,9 @@
-import { compareQuantities, type MachineConfiguration, type MachineSpec, parseDuration } from '@gardener-inplace/api';
+import {
+  compareQuantities,
+  type MachineConfiguration,
+  type MachineSpec,
+  parseDuration,
+} from '@gardener-inplace/api';
 import { patchBetween } from '../../objects/merge.js';
 
 type Inherited = keyof MachineConfiguration | 'nodeTemplate';
@@ -18,7 +23,8 @@ const sameQuantity: Same = (a, b) => {
 };
 
 /** In a node template, resource amounts are compared as quantities and all other values literally. */
-const sameTemplate = (a: unknown, b: unknown, within: string): boolean => a === b || (quantityMaps.includes(within) && sameQuantity(a, b));
+const sameTemplate = (a: unknown, b: unknown, within: string): boolean =>
+  a === b || (quantityMaps.includes(within) && sameQuantity(a, b));
 
 /** How each setting is compared. Another controller may write `1h0m0s` where a user wrote `60m`. */
 const fields: Readonly<Record<Inherited, Same>> = {
@@ -35,17 +41,31 @@ const fields: Readonly<Record<Inherited, Same>> = {
 
 /** The inherited settings that a template sets. */
 export const statedBy = (parent: MachineSpec): readonly Inherited[] =>
-  (Object.keys(fields) as readonly Inherited[]).filter((field) => (parent[field] ?? undefined) !== undefined);
+  (Object.keys(fields) as readonly Inherited[]).filter(
+    (field) => (parent[field] ?? undefined) !== undefined,
+  );
 
 /**
  * The merge patch that copies the parent's settings to `spec`. Undefined if it has them already. Settings that the parent omits are kept.
  */
-export function inheritedChange(spec: MachineSpec, parent: MachineSpec, stated = statedBy(parent)): object | undefined {
+export function inheritedChange(
+  spec: MachineSpec,
+  parent: MachineSpec,
+  stated = statedBy(parent),
+): object | undefined {
   // Compare the JSON first. That is fast, and nearly always equal.
-  const isSameText = (field: Inherited): boolean => JSON.stringify(spec[field]) === JSON.stringify(parent[field]);
-  const differing = stated.filter((field) => !isSameText(field) && !fields[field](spec[field], parent[field]));
+  const isSameText = (field: Inherited): boolean =>
+    JSON.stringify(spec[field]) === JSON.stringify(parent[field]);
+  const differing = stated.filter(
+    (field) => !isSameText(field) && !fields[field](spec[field], parent[field]),
+  );
   if (differing.length === 0) return undefined;
   return Object.fromEntries(
-    differing.map((field) => [field, field === 'nodeTemplate' ? patchBetween(spec[field], parent[field], sameTemplate) : parent[field]]),
+    differing.map((field) => [
+      field,
+      field === 'nodeTemplate'
+        ? patchBetween(spec[field], parent[field], sameTemplate)
+        : parent[field],
+    ]),
   );
 }

@@ -1,4 +1,10 @@
-import type { LabelSelector, Machine, MachineDeployment, MachineSet, ObjectMeta } from '@gardener-inplace/api';
+import type {
+  LabelSelector,
+  Machine,
+  MachineDeployment,
+  MachineSet,
+  ObjectMeta,
+} from '@gardener-inplace/api';
 import { matches } from '@gardener-inplace/api/helpers';
 import { controllerOf, isTerminating } from '../../objects/helpers.js';
 
@@ -9,7 +15,8 @@ interface Owned {
 /** The same finalizer as machine-controller-manager's, so that either controller can finish a deletion. */
 export const finalizer = 'machine.sapcloud.io/machine-controller-manager';
 
-export const hasFinalizer = ({ metadata }: Owned, name = finalizer): boolean => metadata?.finalizers?.includes(name) === true;
+export const hasFinalizer = ({ metadata }: Owned, name = finalizer): boolean =>
+  metadata?.finalizers?.includes(name) === true;
 
 /** Whether a deployment or set waits for its machines to be deleted. `kubectl delete --cascade=orphan` asks to keep them. */
 export const isDeleted = (object: MachineDeployment | MachineSet): boolean =>
@@ -19,7 +26,10 @@ export const isDeleted = (object: MachineDeployment | MachineSet): boolean =>
 export const controllerUidOf = (object: Owned): string | undefined => controllerOf(object)?.uid;
 
 /** The sets of a deployment, each once. A set may be listed twice, and counting its machines twice would show a surplus. */
-export function setsOwnedBy({ metadata }: MachineDeployment, sets: readonly MachineSet[]): readonly MachineSet[] {
+export function setsOwnedBy(
+  { metadata }: MachineDeployment,
+  sets: readonly MachineSet[],
+): readonly MachineSet[] {
   const owned = sets.filter((set) => controllerUidOf(set) === metadata?.uid);
   return [...new Map(owned.map((set) => [set.metadata?.uid ?? set, set])).values()];
 }
@@ -34,7 +44,10 @@ export const ownerReference = (kind: 'MachineDeployment' | 'MachineSet', { metad
 });
 
 /** Whether an object has no controller and matches the owner's selector, as after a restore from a backup. */
-export const mayAdopt = (owner: MachineDeployment | MachineSet, object: MachineSet | Machine): boolean =>
+export const mayAdopt = (
+  owner: MachineDeployment | MachineSet,
+  object: MachineSet | Machine,
+): boolean =>
   controllerUidOf(object) === undefined &&
   !isTerminating(object) &&
   !isTerminating(owner) &&
@@ -43,4 +56,5 @@ export const mayAdopt = (owner: MachineDeployment | MachineSet, object: MachineS
 
 /** An empty selector selects nothing here. */
 const selects = (selector: LabelSelector = {}, labels: Readonly<Record<string, string>>): boolean =>
-  Object.keys(selector.matchLabels ?? {}).length + (selector.matchExpressions?.length ?? 0) > 0 && matches(selector, labels);
+  Object.keys(selector.matchLabels ?? {}).length + (selector.matchExpressions?.length ?? 0) > 0 &&
+  matches(selector, labels);

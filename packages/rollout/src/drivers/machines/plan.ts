@@ -86,7 +86,11 @@ const steps: readonly Step[] = [
  * @source GEP-0031 "Machine Controller Manager"; architecture "state-machine"
  * @example for (const { writes } of planPool(snapshot, {}, '2026-11-30T12:00:00Z')) await apply(writes);
  */
-export function planPool(snapshot: SnapshotInput, policy: PoolPolicy, time: string | Date): readonly Decision[] {
+export function planPool(
+  snapshot: SnapshotInput,
+  policy: PoolPolicy,
+  time: string | Date,
+): readonly Decision[] {
   return decisionsOf(contextOf(snapshot, policy, requireTimestamp(time, 'planPool: now')));
 }
 
@@ -96,14 +100,19 @@ export function planPool(snapshot: SnapshotInput, policy: PoolPolicy, time: stri
  *
  * @example for (const call of dueCalls({ ...snapshot, answers }, policy, now)) start(call);
  */
-export function dueCalls(snapshot: SnapshotInput, policy: PoolPolicy, time: string | Date): readonly Call[] {
+export function dueCalls(
+  snapshot: SnapshotInput,
+  policy: PoolPolicy,
+  time: string | Date,
+): readonly Call[] {
   const now = requireTimestamp(time, 'dueCalls: now');
   if (!policy.checks?.length && !policy.hooks?.length) return [];
   const context = contextOf(snapshot, policy, now);
   return isOurs(context) && context.driver.unreadable === undefined ? context.starts().calls : [];
 }
 
-const isOurs = ({ view }: StepContext): boolean => !view.isUnclear && view.snapshot.leader !== 'machine-controller-manager';
+const isOurs = ({ view }: StepContext): boolean =>
+  !view.isUnclear && view.snapshot.leader !== 'machine-controller-manager';
 
 export function decisionsOf(context: StepContext): readonly Decision[] {
   if (!isOurs(context)) return [];
@@ -120,7 +129,12 @@ export function decisionsOf(context: StepContext): readonly Decision[] {
  *
  * @example planNodeDrain(snapshot, {}, now, 'node-1')?.waiting
  */
-export function planNodeDrain(snapshot: SnapshotInput, policy: PoolPolicy, time: string | Date, node: string): DrainPlan | undefined {
+export function planNodeDrain(
+  snapshot: SnapshotInput,
+  policy: PoolPolicy,
+  time: string | Date,
+  node: string,
+): DrainPlan | undefined {
   const context = contextOf(snapshot, policy, requireTimestamp(time, 'planNodeDrain: now'));
   const each = context.nodes.find(({ name }) => name === node);
   return each && drainOf(context, each)?.plan;
@@ -138,10 +152,19 @@ export function requeueAfter(found: SnapshotInput, time: string | Date): number 
   const { members, deployments, snapshot, record } = viewPool(found);
   const isMoving = members.some(
     ({ phase, machinePhase, node, isReady }) =>
-      phase !== 'Idle' || machinePhase === 'InPlaceUpdateSuccessful' || machinePhase === 'Failed' || (node !== undefined && !isReady),
+      phase !== 'Idle' ||
+      machinePhase === 'InPlaceUpdateSuccessful' ||
+      machinePhase === 'Failed' ||
+      (node !== undefined && !isReady),
   );
   const isIncomplete = deployments.some(({ replicas, members: own }) => own.length !== replicas);
-  const delay = requeueDelay(snapshot, isMoving || isIncomplete || (record?.progress ?? record?.stall) !== undefined, now);
-  const removals = deployments.map((deployment) => oldSetKeptUntil(deployment, now) - Date.parse(now)).filter((wait) => wait > 0);
+  const delay = requeueDelay(
+    snapshot,
+    isMoving || isIncomplete || (record?.progress ?? record?.stall) !== undefined,
+    now,
+  );
+  const removals = deployments
+    .map((deployment) => oldSetKeptUntil(deployment, now) - Date.parse(now))
+    .filter((wait) => wait > 0);
   return removals.length === 0 ? delay : Math.min(delay ?? Infinity, ...removals);
 }

@@ -25,15 +25,20 @@ export interface Preservation {
  * @source machine-controller-manager, machineset.go
  */
 export function preservationOf(view: PoolView, now: string): Preservation {
-  const living = view.members.filter(({ isGoing, deployment }) => !isGoing && !isDeleted(deployment.object));
+  const living = view.members.filter(
+    ({ isGoing, deployment }) => !isGoing && !isDeleted(deployment.object),
+  );
   const kept = living.filter(({ machine, node }) => isKept(machine, node, now));
   const automatic = kept.filter(({ machine }) => isAutoPreserved(machine));
-  const failed = living.filter(({ machine, node }) => mayBeAutoPreserved(machine, node)).sort(newestFirst);
+  const failed = living
+    .filter(({ machine, node }) => mayBeAutoPreserved(machine, node))
+    .sort(newestFirst);
   const starting: Member[] = [];
   const ending: Member[] = [];
   for (const { object, sets } of view.deployments)
     for (const set of sets) {
-      const ofSet = (members: readonly Member[]): readonly Member[] => members.filter((member) => member.set === set);
+      const ofSet = (members: readonly Member[]): readonly Member[] =>
+        members.filter((member) => member.set === set);
       const marked = new Map(ofSet(automatic).map((member) => [member.machine, member]));
       const room = Math.max(0, object.spec.autoPreserveFailedMachineMax ?? 0) - marked.size;
       if (room >= 0) starting.push(...ofSet(failed).slice(0, room));
@@ -47,10 +52,15 @@ export function preservationOf(view: PoolView, now: string): Preservation {
   return { kept: new Set([...kept, ...starting]), starting, ending };
 }
 
-const ageOf = ({ machine }: Member): string => `${machine.metadata?.creationTimestamp ?? ''}/${nameOf(machine)}`;
+const ageOf = ({ machine }: Member): string =>
+  `${machine.metadata?.creationTimestamp ?? ''}/${nameOf(machine)}`;
 const newestFirst = (a: Member, b: Member): number => (ageOf(a) < ageOf(b) ? 1 : -1);
 
-export function planPreservation({ preservation }: { readonly preservation: Preservation }): readonly Decision[] {
+export function planPreservation({
+  preservation,
+}: {
+  readonly preservation: Preservation;
+}): readonly Decision[] {
   const annotate = ({ machine }: Member, value: string | null, why: string): Decision => ({
     kind: 'judge',
     subject: `Machine/${nameOf(machine)}`,
@@ -58,8 +68,16 @@ export function planPreservation({ preservation }: { readonly preservation: Pres
     writes: [machinePatch(machine, { metadata: { annotations: { [marks.preserve]: value } } })],
   });
   return [
-    ...preservation.starting.map((member) => annotate(member, autoPreserved, 'the machine failed, and is preserved for inspection')),
-    ...preservation.ending.map((member) => annotate(member, null, 'more machines are preserved than autoPreserveFailedMachineMax allows')),
+    ...preservation.starting.map((member) =>
+      annotate(member, autoPreserved, 'the machine failed, and is preserved for inspection'),
+    ),
+    ...preservation.ending.map((member) =>
+      annotate(
+        member,
+        null,
+        'more machines are preserved than autoPreserveFailedMachineMax allows',
+      ),
+    ),
   ];
 }
 

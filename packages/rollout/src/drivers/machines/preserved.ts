@@ -5,7 +5,8 @@ import { type Machine, marks, type Node } from '@gardener-inplace/api';
  *
  * @source machine-controller-manager, machine_util.go
  */
-export const isPreserved = (machine: Machine, now: string): boolean => preservedUntil(machine, now) !== undefined;
+export const isPreserved = (machine: Machine, now: string): boolean =>
+  preservedUntil(machine, now) !== undefined;
 
 /** When a machine's preservation ends, in milliseconds since the epoch. Undefined if it is not preserved. */
 export const preservedUntil = (machine: Machine, now: string): number | undefined => {
@@ -19,11 +20,13 @@ const requests: readonly string[] = ['now', 'when-failed', autoPreserved];
 /** The provider's copy of the node's annotation. It shows that the annotation was removed from the node. */
 const lastNodeRequest = 'node.machine.sapcloud.io/last-applied-node-preserve-value';
 
-const requestOn = (object: Machine | Node | undefined): string => object?.metadata?.annotations?.[marks.preserve] ?? '';
+const requestOn = (object: Machine | Node | undefined): string =>
+  object?.metadata?.annotations?.[marks.preserve] ?? '';
 
 /** The node's annotation overrides the machine's, even once it has been removed. */
 const isDecidedByNode = (machine: Machine, node: Node | undefined): boolean =>
-  node !== undefined && (requestOn(node) !== '' || Boolean(machine.metadata?.annotations?.[lastNodeRequest]));
+  node !== undefined &&
+  (requestOn(node) !== '' || Boolean(machine.metadata?.annotations?.[lastNodeRequest]));
 
 /**
  * Whether a machine must not be deleted for having failed, and goes last in a scale-down. The provider sets the expiry only some time
@@ -53,4 +56,5 @@ export const mayBeAutoPreserved = (machine: Machine, node: Node | undefined): bo
  *
  * @source machine-controller-manager, machineset.go
  */
-export const isJustMoved = ({ metadata }: Machine): boolean => metadata?.labels?.[marks.updateResult] === 'successful';
+export const isJustMoved = ({ metadata }: Machine): boolean =>
+  metadata?.labels?.[marks.updateResult] === 'successful';

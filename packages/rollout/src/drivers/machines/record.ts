@@ -3,7 +3,9 @@ import { parseJson } from '../../objects/helpers.js';
 import { type PoolRecord, recordOf, wholeRecordOf } from '../../core/record/record.js';
 
 /** The deployment that holds the pool's record: the first by name that is not being deleted. */
-export const recordHolder = (deployments: readonly MachineDeployment[]): MachineDeployment | undefined =>
+export const recordHolder = (
+  deployments: readonly MachineDeployment[],
+): MachineDeployment | undefined =>
   deployments.toSorted((a, b) => (rankOf(a) < rankOf(b) ? -1 : 1))[0];
 
 /** A deployment that is being deleted hands the record over while it can still be read. */
@@ -22,7 +24,8 @@ export const readRecord = ({ metadata }: MachineDeployment): PoolRecord | undefi
  * The slots of all records of a pool. A former holder's record counts until it is taken over. If two name the same node, the current
  * holder's entry wins.
  */
-export const poolRecordOf = (deployments: readonly MachineDeployment[]): PoolRecord | undefined => readRecords(deployments).record;
+export const poolRecordOf = (deployments: readonly MachineDeployment[]): PoolRecord | undefined =>
+  readRecords(deployments).record;
 
 /** The result of `poolRecordOf`, and the first deployment whose record cannot be read whole. */
 export function readRecords(deployments: readonly MachineDeployment[]) {
@@ -41,14 +44,21 @@ export function readRecords(deployments: readonly MachineDeployment[]) {
   }
   const first = own ?? former[0];
   if (first === undefined || former.length === 0) return { record: first, damaged };
-  const record: PoolRecord = { ...first, selected: Object.assign({}, ...former.map(({ selected }) => selected), own?.selected) };
+  const record: PoolRecord = {
+    ...first,
+    selected: Object.assign({}, ...former.map(({ selected }) => selected), own?.selected),
+  };
   return { record, damaged };
 }
 
 /** Deployments that still have a record although another one is the holder now. */
-export function formerHolders(deployments: readonly MachineDeployment[]): readonly MachineDeployment[] {
+export function formerHolders(
+  deployments: readonly MachineDeployment[],
+): readonly MachineDeployment[] {
   const holder = recordHolder(deployments);
-  return deployments.filter((each) => each !== holder && each.metadata?.annotations?.[marks.poolRecord] !== undefined);
+  return deployments.filter(
+    (each) => each !== holder && each.metadata?.annotations?.[marks.poolRecord] !== undefined,
+  );
 }
 
 /** The nodes in the records of a pool. They belong into its snapshot even if their machine has left the pool. */

@@ -37,7 +37,9 @@ export function rehearse(found: Input<PoolSnapshot>): Rehearsal {
   // A rehearsal always runs our planner, whichever controller manages the real pool.
   const { leader: _, ...snapshot } = read;
   // An unreadable deployment is kept as it is, so that it blocks the plan here as it does in the cluster.
-  const start = isUnclear ? { ...snapshot, deployments: toPlain<readonly MachineDeployment[]>(found.deployments) } : snapshot;
+  const start = isUnclear
+    ? { ...snapshot, deployments: toPlain<readonly MachineDeployment[]>(found.deployments) }
+    : snapshot;
   const tables = new Map<string, Map<string, Stored>>([
     ['machinedeployments', table(start.deployments)],
     ['machinesets', table(start.machineSets)],
@@ -46,16 +48,20 @@ export function rehearse(found: Input<PoolSnapshot>): Rehearsal {
     ['pods', table(start.pods ?? [], 'pods')],
   ]);
   let version = 1;
-  const all = <T extends Stored>(plural: string): readonly T[] => [...(tables.get(plural)?.values() ?? [])] as T[];
+  const all = <T extends Stored>(plural: string): readonly T[] =>
+    [...(tables.get(plural)?.values() ?? [])] as T[];
   /** The namespace may be left out. */
   const find = (plural: string, object: Write['object']): Stored | undefined =>
     tables.get(plural)?.get(keyOf(plural, object)) ??
-    (object.namespace === undefined ? all(plural).find(({ metadata }) => metadata?.name === object.name) : undefined);
+    (object.namespace === undefined
+      ? all(plural).find(({ metadata }) => metadata?.name === object.name)
+      : undefined);
   const store = (plural: string, object: Stored): void => {
     version += 1;
-    tables
-      .get(plural)
-      ?.set(keyOf(plural, object.metadata ?? {}), { ...object, metadata: { ...object.metadata, resourceVersion: String(version) } });
+    tables.get(plural)?.set(keyOf(plural, object.metadata ?? {}), {
+      ...object,
+      metadata: { ...object.metadata, resourceVersion: String(version) },
+    });
   };
   const current = (): PoolSnapshot => ({
     ...start,
@@ -87,16 +93,21 @@ export function rehearse(found: Input<PoolSnapshot>): Rehearsal {
       return true;
     }
     if (found === undefined) return false;
-    if (write.verb === 'check-unchanged') return found.metadata?.resourceVersion === write.resourceVersion;
+    if (write.verb === 'check-unchanged')
+      return found.metadata?.resourceVersion === write.resourceVersion;
     if (write.verb === 'delete' || write.verb === 'evict') {
       if (found.metadata?.uid !== write.uid) return false;
-      if (write.verb === 'evict' && drainBlockers([found as Pod], start.budgets ?? []).length > 0) return false;
+      if (write.verb === 'evict' && drainBlockers([found as Pod], start.budgets ?? []).length > 0)
+        return false;
       return rows.delete(keyOf(plural, found.metadata ?? {}));
     }
     const expected = (write.body as Stored).metadata?.resourceVersion;
     if (expected !== undefined && expected !== found.metadata?.resourceVersion) return false;
-    const patched = (write.type === 'strategic' ? strategicPatch(found, write.body) : mergePatch(found, write.body)) as Stored;
-    if (isTerminating(patched) && patched.metadata?.finalizers?.length === 0) return rows.delete(keyOf(plural, found.metadata ?? {}));
+    const patched = (
+      write.type === 'strategic' ? strategicPatch(found, write.body) : mergePatch(found, write.body)
+    ) as Stored;
+    if (isTerminating(patched) && patched.metadata?.finalizers?.length === 0)
+      return rows.delete(keyOf(plural, found.metadata ?? {}));
     store(plural, patched);
     return true;
   };
@@ -115,6 +126,12 @@ const table = (objects: readonly Stored[], plural = ''): Map<string, Stored> =>
   new Map(
     objects.map((object, index) => [
       keyOf(plural, readableMetadata(object)),
-      { ...object, metadata: { ...readableMetadata(object), resourceVersion: readableMetadata(object).resourceVersion ?? `0${index}` } },
+      {
+        ...object,
+        metadata: {
+          ...readableMetadata(object),
+          resourceVersion: readableMetadata(object).resourceVersion ?? `0${index}`,
+        },
+      },
     ]),
   );

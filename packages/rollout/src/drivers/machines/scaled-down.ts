@@ -3,7 +3,8 @@ import { nameOf } from '../../objects/helpers.js';
 import type { Decision } from '../../objects/write.js';
 import { deploymentPatch } from './writes.js';
 
-const entriesOf = ({ metadata }: MachineDeployment): readonly string[] => metadata?.annotations?.[marks.triggerDeletion]?.split(',') ?? [];
+const entriesOf = ({ metadata }: MachineDeployment): readonly string[] =>
+  metadata?.annotations?.[marks.triggerDeletion]?.split(',') ?? [];
 
 /** An entry is `name~time`, with the time of the autoscaler's decision. machine-controller-manager also accepts a name alone. */
 const machineOf = (entry: string): string => entry.split('~', 1)[0]!.trim();
@@ -24,7 +25,9 @@ export function forgetDeleted(
 ): readonly Decision[] {
   const entries = entriesOf(deployment);
   if (entries.length === 0) return [];
-  const living = new Set(members.filter(({ isGoing }) => !isGoing).map(({ machine }) => nameOf(machine)));
+  const living = new Set(
+    members.filter(({ isGoing }) => !isGoing).map(({ machine }) => nameOf(machine)),
+  );
   const left = entries.filter((entry) => living.has(machineOf(entry)));
   if (left.length === entries.length) return [];
   const value = left.length === 0 ? null : left.join(',');
@@ -33,7 +36,11 @@ export function forgetDeleted(
       kind: 'record',
       subject: `MachineDeployment/${nameOf(deployment)}`,
       why: 'the cluster autoscaler selected these machines for deletion',
-      writes: [deploymentPatch(deployment, { metadata: { annotations: { [marks.triggerDeletion]: value } } })],
+      writes: [
+        deploymentPatch(deployment, {
+          metadata: { annotations: { [marks.triggerDeletion]: value } },
+        }),
+      ],
     },
   ];
 }

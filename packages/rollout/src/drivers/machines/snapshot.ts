@@ -10,7 +10,15 @@ import {
 } from '@gardener-inplace/api';
 import { warnOfKind } from '@gardener-inplace/api/helpers';
 import type { Leader, ObjectInput } from '@gardener-inplace/node-state';
-import { flag, list, map, object, readAs, type Shape, text } from '@gardener-inplace/node-state/internal';
+import {
+  flag,
+  list,
+  map,
+  object,
+  readAs,
+  type Shape,
+  text,
+} from '@gardener-inplace/node-state/internal';
 import { volumeList } from '../../drain/local-volumes.js';
 import type { EvictionAnswer } from '../../drain/plan.js';
 import type { Heartbeats } from '../../node/heartbeats.js';
@@ -95,7 +103,10 @@ const facts = {
 const factEntries = Object.entries(facts) as readonly (readonly [keyof typeof facts, Shape])[];
 
 const requiredLists = ['deployments', 'machineSets', 'machines', 'nodes'] as const;
-type ObjectLists = Pick<PoolSnapshot, (typeof requiredLists)[number] | 'pods' | 'otherPods' | 'otherNodes' | 'budgets'>;
+type ObjectLists = Pick<
+  PoolSnapshot,
+  (typeof requiredLists)[number] | 'pods' | 'otherPods' | 'otherNodes' | 'budgets'
+>;
 
 /** A `PoolSnapshot` whose objects are raw, checked by `readObject`, or a mix of both. */
 export type SnapshotObjects = Input<Omit<PoolSnapshot, keyof ObjectLists>> & {
@@ -147,7 +158,8 @@ export function requireLists(objects: Partial<SnapshotObjects>): void {
  * @example const pool = readSnapshot({ deployments, machineSets, machines, nodes, pods });
  */
 export function readSnapshot(input: SnapshotInput): CheckedSnapshot {
-  const found: Partial<SnapshotObjects> | CheckedSnapshot = typeof input === 'object' && input !== null ? input : {};
+  const found: Partial<SnapshotObjects> | CheckedSnapshot =
+    typeof input === 'object' && input !== null ? input : {};
   if (isChecked in found) return found;
   requireLists(typeof input === 'string' ? input : found);
   const deployments = readList('MachineDeployment', found.deployments, 'deployments');
@@ -178,9 +190,13 @@ export function readSnapshot(input: SnapshotInput): CheckedSnapshot {
   );
 }
 
-const byObject = (a: Unreadable, b: Unreadable): number => Number(a.object > b.object) - Number(a.object < b.object);
+const byObject = (a: Unreadable, b: Unreadable): number =>
+  Number(a.object > b.object) - Number(a.object < b.object);
 
-function readFacts(found: Partial<SnapshotObjects>): { readonly values: object; readonly unreadable: readonly Unreadable[] } {
+function readFacts(found: Partial<SnapshotObjects>): {
+  readonly values: object;
+  readonly unreadable: readonly Unreadable[];
+} {
   const values: Record<string, unknown> = {};
   const unreadable: Unreadable[] = [];
   for (const [name, shape] of factEntries) {

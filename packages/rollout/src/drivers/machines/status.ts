@@ -12,22 +12,32 @@ import { healthOf } from './steps/health.js';
 import { type Member, nodeNameOf } from './view.js';
 import { isPolicyMissing } from './warnings.js';
 
-const incomplete = blocked('NODE_MISSING', 'the pool has too few or too many machines, or a machine has no node');
-const unproven = blocked('POLICY', "the controller's stored state shows that the rollout is not over", {
-  help: "pass the controller's policy",
-});
+const incomplete = blocked(
+  'NODE_MISSING',
+  'the pool has too few or too many machines, or a machine has no node',
+);
+const unproven = blocked(
+  'POLICY',
+  "the controller's stored state shows that the rollout is not over",
+  {
+    help: "pass the controller's policy",
+  },
+);
 
 /** @param starting the nodes that get their slot with this plan */
 export function judgeMachines(context: StepContext, starting?: readonly string[]) {
   const { view } = context;
   const isManaged = view.snapshot.leader === 'machine-controller-manager';
-  const isIdle = view.record?.progress === undefined && view.members.every(({ isUpdated, phase }) => isUpdated && phase === 'Idle');
+  const isIdle =
+    view.record?.progress === undefined &&
+    view.members.every(({ isUpdated, phase }) => isUpdated && phase === 'Idle');
   const starts = isManaged || isIdle ? undefined : context.starts();
   const stop = isManaged || isIdle ? undefined : selectionStop(context)?.blocker;
   const reasonOf = (member: Member): Blocker =>
     isManaged
       ? managerReason(member, context)
-      : (recordedReason(context, starts, nodeNameOf(member), context.nodeOf(member)) ?? memberReason(member, context, stop));
+      : (recordedReason(context, starts, nodeNameOf(member), context.nodeOf(member)) ??
+        memberReason(member, context, stop));
   const members = view.members.map((member, index): Line => {
     const each = context.memberNodes[index];
     const reason = (): Blocker => reasonOf(member);
@@ -39,8 +49,12 @@ export function judgeMachines(context: StepContext, starting?: readonly string[]
       reason,
     };
   });
-  const isOver = starts === undefined || view.record?.progress === undefined || !isPolicyMissing(view, context.policy);
-  const unfinished = view.members.length !== view.replicas ? incomplete : isOver ? undefined : unproven;
+  const isOver =
+    starts === undefined ||
+    view.record?.progress === undefined ||
+    !isPolicyMissing(view, context.policy);
+  const unfinished =
+    view.members.length !== view.replicas ? incomplete : isOver ? undefined : unproven;
   const input = {
     lines: [...members, ...lostLines(starts, members)],
     stop: isManaged ? reasons.nothingToSelect : stop,

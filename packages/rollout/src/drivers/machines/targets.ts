@@ -14,7 +14,11 @@ const changeAllowance = 2 * minute;
  * Ties the stored progress to the templates that it is about. Gardener changes the deployments of a pool one after another, so one that
  * changes before the soak has ended joins the rollout. If it changes later, the soak does not cover it.
  */
-export function followTargets({ deployments, record, isAuto }: PoolView, { canary }: Rules, now: string): Targets {
+export function followTargets(
+  { deployments, record, isAuto }: PoolView,
+  { canary }: Rules,
+  now: string,
+): Targets {
   const { progress, templateHash } = record ?? {};
   const stored = progress?.targets;
   const storedOf = ({ object }: DeploymentView): string | undefined => own(stored, nameOf(object));
@@ -23,22 +27,45 @@ export function followTargets({ deployments, record, isAuto }: PoolView, { canar
     stored === undefined
       ? deployments.every(({ hash }) => hash !== templateHash)
       : deployments.some((each) => (storedOf(each) ?? each.hash) !== each.hash);
-  const behind = isNewRollout && isAuto ? deployments.filter((each) => storedOf(each) === each.hash && !isLeaving(each)) : [];
+  const behind =
+    isNewRollout && isAuto
+      ? deployments.filter((each) => storedOf(each) === each.hash && !isLeaving(each))
+      : [];
   const hasPassed = stageOfSoak(progress) === 'passed';
   // The canary of the new template would vouch for the old one.
-  const unproven = behind.find(({ members }) => canary > 0 && (!hasPassed || members.some(isInRollout)));
+  const unproven = behind.find(
+    ({ members }) => canary > 0 && (!hasPassed || members.some(isInRollout)),
+  );
   const since = progress?.changingSince ?? now;
-  const until = behind.length > 0 && unproven === undefined ? timestamp(Date.parse(since) + changeAllowance) : undefined;
+  const until =
+    behind.length > 0 && unproven === undefined
+      ? timestamp(Date.parse(since) + changeAllowance)
+      : undefined;
   if (behind[0] !== undefined && (until === undefined || Date.parse(now) < Date.parse(until))) {
     const cause = `the pool has a new target, but MachineDeployment ${nameOf((unproven ?? behind[0]).object)} still has its old template`;
-    const help = until === undefined ? 'if this lasts, change it too' : `the rollout waits until ${shownTime(until)} at most`;
-    return { targets: stored, progress, changing: { since, blocker: blocked('POOL_CHANGING', cause, { help, until }) } };
+    const help =
+      until === undefined
+        ? 'if this lasts, change it too'
+        : `the rollout waits until ${shownTime(until)} at most`;
+    return {
+      targets: stored,
+      progress,
+      changing: { since, blocker: blocked('POOL_CHANGING', cause, { help, until }) },
+    };
   }
-  const rolling = deployments.filter((each) => each.isAuto === isAuto && (storedOf(each) !== undefined || each.members.some(isInRollout)));
-  const targets = Object.fromEntries(
-    rolling.map(({ object, hash }) => [nameOf(object), hash] as const).sort(([a], [b]) => (a < b ? -1 : 1)),
+  const rolling = deployments.filter(
+    (each) =>
+      each.isAuto === isAuto && (storedOf(each) !== undefined || each.members.some(isInRollout)),
   );
-  const late = stored !== undefined && hasPassed ? rolling.find((each) => storedOf(each) === undefined) : undefined;
+  const targets = Object.fromEntries(
+    rolling
+      .map(({ object, hash }) => [nameOf(object), hash] as const)
+      .sort(([a], [b]) => (a < b ? -1 : 1)),
+  );
+  const late =
+    stored !== undefined && hasPassed
+      ? rolling.find((each) => storedOf(each) === undefined)
+      : undefined;
   if (progress === undefined || late === undefined) return { targets, isNewRollout, progress };
   const why = `MachineDeployment ${nameOf(late.object)} got its template after the soak`;
   return { targets, isNewRollout, progress: beginAgain(progress, [], why) };

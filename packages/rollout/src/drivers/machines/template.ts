@@ -1,4 +1,10 @@
-import { type MachineDeployment, type MachineSet, type MachineTemplate, marks, type ObjectMeta } from '@gardener-inplace/api';
+import {
+  type MachineDeployment,
+  type MachineSet,
+  type MachineTemplate,
+  marks,
+  type ObjectMeta,
+} from '@gardener-inplace/api';
 import { fnv32a } from '@gardener-inplace/api/helpers';
 import { readableMetadata } from '@gardener-inplace/node-state/internal';
 
@@ -40,15 +46,21 @@ export function machineNameOf(set: MachineSet, ordinal: number): string {
 }
 
 /** The template hash of a set, or its name if the label is missing. */
-export const hashOfSet = ({ metadata }: MachineSet): string => metadata?.labels?.[marks.templateHash] ?? metadata?.name ?? '';
+export const hashOfSet = ({ metadata }: MachineSet): string =>
+  metadata?.labels?.[marks.templateHash] ?? metadata?.name ?? '';
 
 /** The pool label of the deployment or its template, or else the deployment's name. */
 export const poolNameOf = ({ metadata, spec }: MachineDeployment): string =>
-  metadata?.labels?.[marks.pool] ?? spec.template.metadata?.labels?.[marks.pool] ?? metadata?.name ?? '';
+  metadata?.labels?.[marks.pool] ??
+  spec.template.metadata?.labels?.[marks.pool] ??
+  metadata?.name ??
+  '';
 
 /** The Kubernetes version in the labels of a deployment's node template, if it has one. */
 export const templateVersionOf = ({ spec }: MachineDeployment): string | undefined =>
-  readableMetadata(spec.template.spec.nodeTemplate as { readonly metadata?: ObjectMeta } | undefined).labels?.[marks.kubernetesVersion];
+  readableMetadata(
+    spec.template.spec.nodeTemplate as { readonly metadata?: ObjectMeta } | undefined,
+  ).labels?.[marks.kubernetesVersion];
 
 /** When a set's template became the current one. */
 export interface Wanted {
@@ -59,23 +71,32 @@ export interface Wanted {
 }
 
 /** The annotation `wanted-since` for a set that gets this revision. */
-export const wantedNote = (revision: string, since: string, checksum: string | undefined): Readonly<Record<string, string>> => ({
+export const wantedNote = (
+  revision: string,
+  since: string,
+  checksum: string | undefined,
+): Readonly<Record<string, string>> => ({
   [marks.wantedSince]: [revision, since, ...(checksum === undefined ? [] : [checksum])].join(' '),
 });
 
-export const revisionOf = ({ metadata }: MachineSet): string => metadata?.annotations?.[marks.revision] || '0';
+export const revisionOf = ({ metadata }: MachineSet): string =>
+  metadata?.annotations?.[marks.revision] || '0';
 
 /**
  * Parses the annotation `wanted-since`. Undefined if it belongs to another revision: when a template returns, machine-controller-manager
  * raises the revision but does not update the annotation.
  */
 export function wantedOf(set: MachineSet): Wanted | undefined {
-  const [revision, since = '', checksum] = set.metadata?.annotations?.[marks.wantedSince]?.split(' ') ?? [];
-  return revision !== revisionOf(set) || Number.isNaN(Date.parse(since)) ? undefined : { since, checksum };
+  const [revision, since = '', checksum] =
+    set.metadata?.annotations?.[marks.wantedSince]?.split(' ') ?? [];
+  return revision !== revisionOf(set) || Number.isNaN(Date.parse(since))
+    ? undefined
+    : { since, checksum };
 }
 
 /** Scale-up is disabled on old sets. When a template returns, it is enabled in the patch that renews `wanted-since`. */
-export const isGrowthOff = (set: MachineSet): boolean => set.metadata?.labels?.[marks.scaleUpDisabled] !== undefined;
+export const isGrowthOff = (set: MachineSet): boolean =>
+  set.metadata?.labels?.[marks.scaleUpDisabled] !== undefined;
 
 /** JSON with sorted keys, and without null or empty fields. */
 function canonical(value: unknown): string {
@@ -84,7 +105,8 @@ function canonical(value: unknown): string {
     let members = '';
     for (const key of Object.keys(value).sort()) {
       const text = canonical((value as Readonly<Record<string, unknown>>)[key]);
-      if (text !== 'null' && text !== '{}' && text !== '[]') members += `${members && ','}${JSON.stringify(key)}:${text}`;
+      if (text !== 'null' && text !== '{}' && text !== '[]')
+        members += `${members && ','}${JSON.stringify(key)}:${text}`;
     }
     return `{${members}}`;
   }

@@ -25,7 +25,9 @@ import { hashOfSet, isSameTemplate, templateHashOf } from './template.js';
 
 /** The phase of a node, or `Failed` if the deadline of its machine has passed. */
 function phaseBeside(machine: Machine | undefined, marked: Phase): Phase {
-  const isOverdue = machine?.status?.currentStatus?.phase === 'InPlaceUpdateFailed' && (marked === 'Ready' || marked === 'Updating');
+  const isOverdue =
+    machine?.status?.currentStatus?.phase === 'InPlaceUpdateFailed' &&
+    (marked === 'Ready' || marked === 'Updating');
   return isOverdue ? 'Failed' : marked;
 }
 
@@ -33,7 +35,8 @@ function phaseBeside(machine: Machine | undefined, marked: Phase): Phase {
  * Whether a node is being updated and will return without help, so that other drains may wait for it. A failed node needs a person.
  */
 export const isAwayForUpdate = (node: Node, machine?: Machine): boolean =>
-  node.metadata?.annotations?.[marks.target] !== undefined && phaseBeside(machine, decodeNode(node).phase) !== 'Failed';
+  node.metadata?.annotations?.[marks.target] !== undefined &&
+  phaseBeside(machine, decodeNode(node).phase) !== 'Failed';
 
 /** A machine with everything that belongs to it. */
 export interface Member {
@@ -114,7 +117,8 @@ export const hasSlot = ({ slots }: PoolView, { node }: Pick<Member, 'node'>): bo
   slots.size > 0 && node !== undefined && slots.has(node.metadata?.name ?? '');
 
 /** The name of a member's node, even if that does not exist. */
-export const nodeNameOf = ({ machine }: Pick<Member, 'machine'>): string => machine.metadata?.labels?.[marks.machineNode] ?? '';
+export const nodeNameOf = ({ machine }: Pick<Member, 'machine'>): string =>
+  machine.metadata?.labels?.[marks.machineNode] ?? '';
 
 /** The nodes that a person has set aside. */
 export const setAsideOf = ({ snapshot, record }: PoolView): SetAsideNodes =>
@@ -127,11 +131,15 @@ export const setAsideOf = ({ snapshot, record }: PoolView): SetAsideNodes =>
 /** The members that take no slot and do not count as down, because a person has set them aside. */
 export function leftOut(view: PoolView): readonly Member[] {
   const setAside = setAsideOf(view);
-  return setAside.size === 0 ? [] : view.members.filter((member) => !member.isGoing && isLeftOut(setAside, nodeNameOf(member)));
+  return setAside.size === 0
+    ? []
+    : view.members.filter((member) => !member.isGoing && isLeftOut(setAside, nodeNameOf(member)));
 }
 
 const byAge = (a: MachineSet, b: MachineSet): number => {
-  const [x, y] = [a, b].map(({ metadata }) => `${metadata?.creationTimestamp ?? ''}/${metadata?.name ?? ''}`) as [string, string];
+  const [x, y] = [a, b].map(
+    ({ metadata }) => `${metadata?.creationTimestamp ?? ''}/${metadata?.name ?? ''}`,
+  ) as [string, string];
   return x < y ? -1 : 1;
 };
 
@@ -145,7 +153,9 @@ export function viewPool(found: SnapshotInput): PoolView {
   const nodes = new Map<string, Node>();
   for (const node of snapshot.nodes) nodes.set(node.metadata?.name ?? '', node);
   const machinesBySet = groupBy(snapshot.machines, (machine) => controllerUidOf(machine) ?? '');
-  const deployments = snapshot.deployments.map((deployment) => viewDeployment(deployment, snapshot, nodes, machinesBySet));
+  const deployments = snapshot.deployments.map((deployment) =>
+    viewDeployment(deployment, snapshot, nodes, machinesBySet),
+  );
   const members = ([] as Member[]).concat(...deployments.map((deployment) => deployment.members));
   const memberNodes = new Set(members.map(({ node }) => node));
   const orphanedNodes = snapshot.nodes.filter((node) => !memberNodes.has(node));
@@ -153,7 +163,11 @@ export function viewPool(found: SnapshotInput): PoolView {
   const { record, damaged } = readRecords(snapshot.deployments);
   const holders = members
     .filter((member) => member.holdsSlot)
-    .map(({ node, state, deployment }) => ({ node: node!, marks: state!.marks, target: deployment.hash }));
+    .map(({ node, state, deployment }) => ({
+      node: node!,
+      marks: state!.marks,
+      target: deployment.hash,
+    }));
   return {
     snapshot,
     deployments,
@@ -183,7 +197,10 @@ function viewDeployment(
   const sets = setsOwnedBy(object, snapshot.machineSets)
     .filter((set) => !isTerminating(set))
     .sort(byAge);
-  const newSet = sets.find(({ spec }) => spec.template !== undefined && isSameTemplate(spec.template, object.spec.template));
+  const newSet = sets.find(
+    ({ spec }) =>
+      spec.template !== undefined && isSameTemplate(spec.template, object.spec.template),
+  );
   const members: Member[] = [];
   const owned = new Map<MachineSet, number>();
   const deployment: DeploymentView = {
@@ -201,7 +218,9 @@ function viewDeployment(
   };
   for (const set of sets) {
     const decode = snapshot.leader === 'machine-controller-manager' ? decodeUnclaimed : decodeNode;
-    const ofSet = (machinesBySet.get(set.metadata?.uid ?? '') ?? []).map((machine) => viewMember(machine, set, deployment, nodes, decode));
+    const ofSet = (machinesBySet.get(set.metadata?.uid ?? '') ?? []).map((machine) =>
+      viewMember(machine, set, deployment, nodes, decode),
+    );
     owned.set(
       set,
       countOf(ofSet, ({ isGoing }) => !isGoing),

@@ -18,7 +18,8 @@ export const warningsOf = (context: StepContext, status: PoolStatus): readonly P
 
 const nobodyLeads: PoolWarning = {
   code: 'NOBODY_LEADS',
-  detail: 'neither gardener-inplace-controller nor machine-controller-manager is running, so the rollout cannot progress',
+  detail:
+    'neither gardener-inplace-controller nor machine-controller-manager is running, so the rollout cannot progress',
   help: 'start one of them',
 };
 
@@ -30,19 +31,29 @@ const settingWarnings = ({ view, policy }: StepContext): readonly PoolWarning[] 
     const limits = unreadable({ maxUnavailable, maxSurge });
     return limits.length === 0
       ? []
-      : [limitUnreadable(`${limits.join(' and ')} of MachineDeployment/${nameOf(deployment)}`, 'both its limits count')];
+      : [
+          limitUnreadable(
+            `${limits.join(' and ')} of MachineDeployment/${nameOf(deployment)}`,
+            'both its limits count',
+          ),
+        ];
   }),
-  ...unreadable({ maxUnavailable: policy.maxUnavailable }).map((limit) => limitUnreadable(`${limit} of the policy`, 'it counts')),
+  ...unreadable({ maxUnavailable: policy.maxUnavailable }).map((limit) =>
+    limitUnreadable(`${limit} of the policy`, 'it counts'),
+  ),
   ...policyWarnings(policy, 'machines', view.isAuto ? 'Auto' : 'Manual'),
 ];
 
 /** The controller stores progress that the given policy would not. */
 export const isPolicyMissing = ({ record }: PoolView, policy: ResolvedPolicy): boolean =>
-  record?.progress?.expected !== undefined && record.progress.podHoldSince === undefined && !needsHistory(rulesOf(policy));
+  record?.progress?.expected !== undefined &&
+  record.progress.podHoldSince === undefined &&
+  !needsHistory(rulesOf(policy));
 
 const policyUnknown: PoolWarning = {
   code: 'POLICY_UNKNOWN',
-  detail: 'the controller follows a rollout policy, so nodes may wait for reasons that are not shown here',
+  detail:
+    'the controller follows a rollout policy, so nodes may wait for reasons that are not shown here',
   help: "pass the controller's policy",
 };
 

@@ -1,7 +1,16 @@
-import { type Machine, type MachineDeployment, type MachineSet, marks, resources } from '@gardener-inplace/api';
+import {
+  type Machine,
+  type MachineDeployment,
+  type MachineSet,
+  marks,
+  resources,
+} from '@gardener-inplace/api';
 import type { Write } from '../../objects/write.js';
 
-const control = <T extends Machine | MachineSet | MachineDeployment>(resource: (typeof resources)[keyof typeof resources], object: T) => ({
+const control = <T extends Machine | MachineSet | MachineDeployment>(
+  resource: (typeof resources)[keyof typeof resources],
+  object: T,
+) => ({
   store: 'control' as const,
   resource,
   object: { namespace: object.metadata?.namespace, name: object.metadata?.name ?? '' },
@@ -11,28 +20,46 @@ const control = <T extends Machine | MachineSet | MachineDeployment>(resource: (
 export const unchanged = (
   resource: typeof resources.machineSets | typeof resources.machineDeployments,
   object: MachineSet | MachineDeployment,
-): Write => ({ ...control(resource, object), verb: 'check-unchanged', resourceVersion: object.metadata?.resourceVersion ?? '' });
+): Write => ({
+  ...control(resource, object),
+  verb: 'check-unchanged',
+  resourceVersion: object.metadata?.resourceVersion ?? '',
+});
 
 /** Deletes the object only if it has not changed since it was read. */
-export const deletion = (resource: typeof resources.machineSets | typeof resources.machines, object: MachineSet | Machine): Write => ({
+export const deletion = (
+  resource: typeof resources.machineSets | typeof resources.machines,
+  object: MachineSet | Machine,
+): Write => ({
   ...control(resource, object),
   verb: 'delete',
   uid: object.metadata?.uid ?? '',
   ...versioned(object),
 });
 
-const versioned = (object: Machine | MachineSet | MachineDeployment, metadata: object = {}): object => ({
-  ...(object.metadata?.resourceVersion === undefined ? {} : { resourceVersion: object.metadata.resourceVersion }),
+const versioned = (
+  object: Machine | MachineSet | MachineDeployment,
+  metadata: object = {},
+): object => ({
+  ...(object.metadata?.resourceVersion === undefined
+    ? {}
+    : { resourceVersion: object.metadata.resourceVersion }),
   ...metadata,
 });
 
-export const machinePatch = (machine: Machine, body: { readonly metadata?: object; readonly spec?: object }): Write => ({
+export const machinePatch = (
+  machine: Machine,
+  body: { readonly metadata?: object; readonly spec?: object },
+): Write => ({
   ...control(resources.machines, machine),
   verb: 'patch',
   type: 'merge',
   body: {
     ...body,
-    metadata: versioned(machine, { ...(machine.metadata?.uid === undefined ? {} : { uid: machine.metadata.uid }), ...body.metadata }),
+    metadata: versioned(machine, {
+      ...(machine.metadata?.uid === undefined ? {} : { uid: machine.metadata.uid }),
+      ...body.metadata,
+    }),
   },
 });
 
@@ -44,7 +71,10 @@ export const machineStatus = (machine: Machine, status: object): Write => ({
   body: { metadata: versioned(machine), status },
 });
 
-export const setPatch = (set: MachineSet, body: { readonly metadata?: object; readonly spec?: object }): Write => ({
+export const setPatch = (
+  set: MachineSet,
+  body: { readonly metadata?: object; readonly spec?: object },
+): Write => ({
   ...control(resources.machineSets, set),
   verb: 'patch',
   type: 'merge',
@@ -78,7 +108,10 @@ export const isNotedOtherwise = (set: MachineSet, wanted: number): boolean =>
  */
 export const setSize = (set: MachineSet, replicas: number, wanted: number): Write => {
   const noted = replicaAnnotationsOf(set).map(([key]) => [key, String(wanted)] as const);
-  return setPatch(set, { ...(noted.length === 0 ? {} : { metadata: { annotations: Object.fromEntries(noted) } }), spec: { replicas } });
+  return setPatch(set, {
+    ...(noted.length === 0 ? {} : { metadata: { annotations: Object.fromEntries(noted) } }),
+    spec: { replicas },
+  });
 };
 
 export const deploymentStatus = (deployment: MachineDeployment, status: object): Write => ({
@@ -89,7 +122,10 @@ export const deploymentStatus = (deployment: MachineDeployment, status: object):
   body: { metadata: versioned(deployment), status },
 });
 
-export const deploymentPatch = (deployment: MachineDeployment, body: { readonly metadata?: object; readonly spec?: object }): Write => ({
+export const deploymentPatch = (
+  deployment: MachineDeployment,
+  body: { readonly metadata?: object; readonly spec?: object },
+): Write => ({
   ...control(resources.machineDeployments, deployment),
   verb: 'patch',
   type: 'merge',

@@ -20,14 +20,28 @@ export function awaitedPool(
   nodes: readonly Node[],
 ): { blocker: Blocker; isPlanned?: true } | undefined {
   for (const name of pool.spec.after ?? []) {
-    const wait = (but: string, help?: string) => ({ blocker: blocked('OTHER_POOL_FIRST', `pool ${name} goes first, ${but}`, { help }) });
+    const wait = (but: string, help?: string) => ({
+      blocker: blocked('OTHER_POOL_FIRST', `pool ${name} goes first, ${but}`, { help }),
+    });
     const other = pools.find((each) => nameOf(each) === name);
-    if (other === undefined) return wait('but does not exist', 'create it, or remove it from after');
-    const [complete, stuck, setAside] = [findCondition(other, 'Complete'), findCondition(other, 'Blocked'), setAsideOf(other, nodes)];
-    const members = nodes.filter((node) => selectsNode(other, node) && !isLeftOut(setAside, nameOf(node)));
+    if (other === undefined)
+      return wait('but does not exist', 'create it, or remove it from after');
+    const [complete, stuck, setAside] = [
+      findCondition(other, 'Complete'),
+      findCondition(other, 'Blocked'),
+      setAsideOf(other, nodes),
+    ];
+    const members = nodes.filter(
+      (node) => selectsNode(other, node) && !isLeftOut(setAside, nameOf(node)),
+    );
     const isDue = (node: Node) =>
-      hostStateOf(poolView(node, name).node) !== 'up-to-date' && patchesAhead(node, other.spec.kubernetesVersion) !== 1;
-    if (complete?.status !== 'True' || complete.observedGeneration !== other.metadata?.generation || members.some(isDue))
+      hostStateOf(poolView(node, name).node) !== 'up-to-date' &&
+      patchesAhead(node, other.spec.kubernetesVersion) !== 1;
+    if (
+      complete?.status !== 'True' ||
+      complete.observedGeneration !== other.metadata?.generation ||
+      members.some(isDue)
+    )
       return stuck?.status === 'True'
         ? wait(`and needs manual action (${quoted(stuck.message ?? '')})`)
         : { ...wait('and is not complete'), isPlanned: true };
@@ -35,13 +49,16 @@ export function awaitedPool(
     // Another pool may be rebooting it.
     if (down !== undefined && ['Updating', 'Succeeded'].includes(decodeNode(down).phase))
       return { ...wait(`and its node ${nameOf(down)} is being updated`), isPlanned: true };
-    if (down !== undefined) return wait(`and its node ${nameOf(down)} is not ready`, 'repair that node, or set it aside');
+    if (down !== undefined)
+      return wait(`and its node ${nameOf(down)} is not ready`, 'repair that node, or set it aside');
   }
   return undefined;
 }
 
 export function poolsBefore(pool: InPlacePool, pools: readonly InPlacePool[]): ReadonlySet<string> {
   const names = new Set(pool.spec.after);
-  for (const name of names) for (const earlier of pools.find((each) => nameOf(each) === name)?.spec.after ?? []) names.add(earlier);
+  for (const name of names)
+    for (const earlier of pools.find((each) => nameOf(each) === name)?.spec.after ?? [])
+      names.add(earlier);
   return names;
 }

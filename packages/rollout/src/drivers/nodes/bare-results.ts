@@ -2,7 +2,12 @@
 import { marks, type Node } from '@gardener-inplace/api';
 import { annotationsOf } from '@gardener-inplace/api/helpers';
 import { formatAttempt } from '@gardener-inplace/node-state/agent';
-import { hasOpenAttempt, isReadyMarkCurrent, isRunOver, timeoutMessage } from '@gardener-inplace/node-state/internal';
+import {
+  hasOpenAttempt,
+  isReadyMarkCurrent,
+  isRunOver,
+  timeoutMessage,
+} from '@gardener-inplace/node-state/internal';
 import { isoTime, timeOf } from '../../objects/time.js';
 import { annotateNode, decide, type Decision } from '../../objects/write.js';
 import type { RolloutNode } from '../../core/node.js';
@@ -15,65 +20,101 @@ import { isOutdatedClaim } from '../../core/steps/update.js';
  */
 const unansweredAnnotation = 'inplace.gardener.cloud/unanswered-targets';
 
-const unansweredTargets = (node: Node): readonly string[] => annotationsOf(node)[unansweredAnnotation]?.split(' ') ?? [];
+const unansweredTargets = (node: Node): readonly string[] =>
+  annotationsOf(node)[unansweredAnnotation]?.split(' ') ?? [];
 
 /** What the node has to show before its result is acted on. */
 export function planBareResult(rollout: UpdateContext, each: RolloutNode): Decision | undefined {
   const claimed = each.marks.claim?.target;
   if (claimed === undefined) return undefined;
-  if (each.phase === 'Failed' && each.marks.failureMessage === timeoutMessage) return expectLateResult(each, claimed);
+  if (each.phase === 'Failed' && each.marks.failureMessage === timeoutMessage)
+    return expectLateResult(each, claimed);
   if (each.phase === 'Failed') return forgetLastUpdate(each, claimed);
   if (each.phase !== 'Succeeded') return undefined;
-  return settleUnanswered(rollout, each, claimed) ?? confirmSuccess(each, rollout.now) ?? forgetLastUpdate(each, claimed);
+  return (
+    settleUnanswered(rollout, each, claimed) ??
+    confirmSuccess(each, rollout.now) ??
+    forgetLastUpdate(each, claimed)
+  );
 }
 
 /** An uncordon takes the ready mark away, and with it the last sign that an agent may be installing a replaced target. */
 export const planReplacedTarget = (each: RolloutNode): Decision | undefined =>
-  each.phase === 'Ready' && isOutdatedClaim(each) ? expectLateResult(each, each.marks.claim!.target) : undefined;
+  each.phase === 'Ready' && isOutdatedClaim(each)
+    ? expectLateResult(each, each.marks.claim!.target)
+    : undefined;
 
 function expectLateResult(each: RolloutNode, claimed: string): Decision | undefined {
   const { name, node, marks: found } = each;
   const targets = unansweredTargets(node);
-  if (found.attempt?.target === claimed || targets.includes(claimed)) return forgetLastUpdate(each, claimed);
+  if (found.attempt?.target === claimed || targets.includes(claimed))
+    return forgetLastUpdate(each, claimed);
   const write = annotateNode(node, { [unansweredAnnotation]: [...targets, claimed].join(' ') });
   return decide('configure', `Node/${name}`, 'its agent may still be at work', [write]);
 }
 
 /** Without its ready mark, a bare success is rejected, and the agent is asked again. */
-function settleUnanswered(rollout: UpdateContext, each: RolloutNode, claimed: string): Decision | undefined {
+function settleUnanswered(
+  rollout: UpdateContext,
+  each: RolloutNode,
+  claimed: string,
+): Decision | undefined {
   const { name, node, marks: found } = each;
   const targets = unansweredTargets(node);
   if (targets.length === 0) return undefined;
   if (found.ready && targets.some((target) => target !== claimed))
-    return decide('acknowledge', `Node/${name}`, 'the success may answer an earlier target', markNode(rollout, each, ['close gate']));
-  return decide('configure', `Node/${name}`, 'its agent has answered', [annotateNode(node, { [unansweredAnnotation]: null })]);
+    return decide(
+      'acknowledge',
+      `Node/${name}`,
+      'the success may answer an earlier target',
+      markNode(rollout, each, ['close gate']),
+    );
+  return decide('configure', `Node/${name}`, 'its agent has answered', [
+    annotateNode(node, { [unansweredAnnotation]: null }),
+  ]);
 }
 
 /**
  * The agent of GEP-0031 only sets a label. A ready mark is written only to a node without a result, so a success beside the current one
  * answers it. The mark is about to go, and so the attempt is recorded for the agent.
  */
-function confirmSuccess({ name, node, target, marks: found }: RolloutNode, now: string): Decision | undefined {
+function confirmSuccess(
+  { name, node, target, marks: found }: RolloutNode,
+  now: string,
+): Decision | undefined {
   const { claim, attempt, readySince } = found;
   if (claim === undefined) return undefined;
   // The phase goes by the label's presence, but `false` must not pass for a success.
   const saysYes = ['true', ''].includes(node.metadata?.labels?.[marks.updateSuccessful] ?? 'true');
   const isAnswer = saysYes && claim.target === target && isReadyMarkCurrent(found);
-  const isForAnotherTarget = (attempt?.target ?? target) !== target && (hasOpenAttempt(found) || isRunOver(found));
+  const isForAnotherTarget =
+    (attempt?.target ?? target) !== target && (hasOpenAttempt(found) || isRunOver(found));
   const isNamed = attempt?.ended !== undefined && attempt.target === target;
   if (!isAnswer || isForAnotherTarget || isNamed) return undefined;
   const bootID = node.status?.nodeInfo?.bootID || 'unknown';
   const claimedAt = timeOf(claim.since) ?? 0;
   const ended = Date.parse(now) > claimedAt ? now : isoTime(claimedAt + 1);
-  const text = formatAttempt({ target: claim.target, bootID, started: readySince ?? claim.since, ended });
-  return decide('configure', `Node/${name}`, 'its agent has set the success label', [annotateNode(node, { [marks.attempt]: text })]);
+  const text = formatAttempt({
+    target: claim.target,
+    bootID,
+    started: readySince ?? claim.since,
+    ended,
+  });
+  return decide('configure', `Node/${name}`, 'its agent has set the success label', [
+    annotateNode(node, { [marks.attempt]: text }),
+  ]);
 }
 
 /** Without an attempt, nothing else would show that the node may no longer run the target that it had reached. */
-function forgetLastUpdate({ name, node, marks: found }: RolloutNode, claimed: string): Decision | undefined {
+function forgetLastUpdate(
+  { name, node, marks: found }: RolloutNode,
+  claimed: string,
+): Decision | undefined {
   const { attempt } = found;
   const reached = annotationsOf(node)[marks.reachedTarget];
-  const isAboutLastUpdate = attempt === undefined || (attempt.target === reached && attempt.ended !== undefined && !isRunOver(found));
+  const isAboutLastUpdate =
+    attempt === undefined ||
+    (attempt.target === reached && attempt.ended !== undefined && !isRunOver(found));
   if (reached === undefined || reached === claimed || !isAboutLastUpdate) return undefined;
   const write = annotateNode(node, { [marks.reachedTarget]: null, [marks.attempt]: null });
   return decide('configure', `Node/${name}`, `it may no longer run ${reached}`, [write]);

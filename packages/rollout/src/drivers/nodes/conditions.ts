@@ -5,7 +5,8 @@ import { findCondition } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';
 import { type PoolStatus, withNode } from '../../core/status/status.js';
 
-const camelCase = (code: string): string => code.toLowerCase().replace(/(?:^|_)(.)/g, (_, letter: string) => letter.toUpperCase());
+const camelCase = (code: string): string =>
+  code.toLowerCase().replace(/(?:^|_)(.)/g, (_, letter: string) => letter.toUpperCase());
 const longestMessage = 2000;
 
 type Wording = readonly [reason: string, message: string];
@@ -16,7 +17,9 @@ const steps: ReadonlySet<string> = new Set(['QUEUED', 'READY', 'MOVE']);
 /** No conductor runs an InPlacePool, so the usual advice for a manual pool does not fit. */
 const wordingOf = (blocker: Blocker, code: string): Wording => [
   steps.has(code) ? 'Updating' : camelCase(code),
-  blocker.code === 'MANUAL' ? 'waiting for you to select the next node' : sentenceOf(blocker).slice(0, longestMessage),
+  blocker.code === 'MANUAL'
+    ? 'waiting for you to select the next node'
+    : sentenceOf(blocker).slice(0, longestMessage),
 ];
 
 /** Whether the stored status calls this generation complete. An earlier release kept no other note of that. */
@@ -32,20 +35,41 @@ export function conditionsOf(
   hasCompleted: boolean,
   now: string,
 ): readonly InPlacePoolCondition[] {
-  const condition = (type: string, holds: boolean, [reason, message]: Wording): InPlacePoolCondition => {
+  const condition = (
+    type: string,
+    holds: boolean,
+    [reason, message]: Wording,
+  ): InPlacePoolCondition => {
     const [status, before] = [holds ? 'True' : 'False', findCondition(pool, type)] as const;
-    const lastTransitionTime = before?.status === status ? before.lastTransitionTime : timestamp(Math.floor(Date.parse(now) / 1000) * 1000);
-    return { type, status, observedGeneration: pool.metadata?.generation ?? 0, lastTransitionTime, reason, message };
+    const lastTransitionTime =
+      before?.status === status
+        ? before.lastTransitionTime
+        : timestamp(Math.floor(Date.parse(now) / 1000) * 1000);
+    return {
+      type,
+      status,
+      observedGeneration: pool.metadata?.generation ?? 0,
+      lastTransitionTime,
+      reason,
+      message,
+    };
   };
   const wait =
-    stuck ?? (blocker?.code === 'START' || blocker?.code === 'SLOT' ? undefined : blocker && withNode(blocker, blocker.action?.node));
+    stuck ??
+    (blocker?.code === 'START' || blocker?.code === 'SLOT'
+      ? undefined
+      : blocker && withNode(blocker, blocker.action?.node));
   const open: Wording =
-    wait === undefined ? ['Updating', 'nodes are being updated'] : wordingOf(wait, stuck?.code ?? wait.shownAs ?? wait.code);
+    wait === undefined
+      ? ['Updating', 'nodes are being updated']
+      : wordingOf(wait, stuck?.code ?? wait.shownAs ?? wait.code);
   const progress: Wording = state === 'done' ? ['UpToDate', 'every node is up to date'] : open;
   const alarm: Wording = stuck === undefined ? ['NotBlocked', 'no manual action is needed'] : open;
   const isReady = hasCompleted && stuck === undefined;
   const readiness: Wording =
-    isReady && state !== 'done' ? ['RolledOut', 'this generation has been complete, and no manual action is needed'] : progress;
+    isReady && state !== 'done'
+      ? ['RolledOut', 'this generation has been complete, and no manual action is needed']
+      : progress;
   return [
     condition('Complete', state === 'done', progress),
     condition('Blocked', stuck !== undefined, alarm),

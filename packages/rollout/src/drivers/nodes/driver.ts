@@ -28,7 +28,13 @@ import { limitOfPolicy, useOfLimit } from '../../core/gates/limit.js';
 import type { NodeFacts } from '../../core/node.js';
 import { hasSlot, removalOfLeaving, withUpdateState } from '../../core/observe/nodes.js';
 import { noProgress, type PoolMemory, readProgress } from '../../core/record/progress.js';
-import { formatRecord, type PoolRecord, progressByHand, slotsOf, wholeRecordOf } from '../../core/record/record.js';
+import {
+  formatRecord,
+  type PoolRecord,
+  progressByHand,
+  slotsOf,
+  wholeRecordOf,
+} from '../../core/record/record.js';
 import { isLeftOut, setAsideNodes } from '../../core/record/set-aside.js';
 import type { UpdateDriver } from '../../core/steps/driver.js';
 import type { Budget, Pool } from '../../core/types.js';
@@ -79,7 +85,8 @@ export function parseNodesRecord(stored: string): NodesRecord | undefined {
   const record = wholeRecordOf(value);
   if (record === undefined || !isRecord(value) || value['version'] !== 1) return undefined;
   const { startedAt, id, completed, onlyRequests, memory, queued } = value;
-  if (memory !== undefined && !(isRecord(memory) && readProgress({ ...noProgress, ...memory }))) return undefined;
+  if (memory !== undefined && !(isRecord(memory) && readProgress({ ...noProgress, ...memory })))
+    return undefined;
   return {
     ...record,
     memory,
@@ -110,35 +117,73 @@ export interface Overlay {
 }
 
 /** The rollout of a pool of nodes without Machines. */
-export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, now: string, options: NodesOptions, overlay?: Overlay) {
-  const { target, evictions, replicas, shootInfo, answers, unwritable, heartbeats, resourceSlices } = snapshot;
+export function rolloutOfNodes(
+  snapshot: NodesSnapshot,
+  policy: ResolvedPolicy,
+  now: string,
+  options: NodesOptions,
+  overlay?: Overlay,
+) {
+  const {
+    target,
+    evictions,
+    replicas,
+    shootInfo,
+    answers,
+    unwritable,
+    heartbeats,
+    resourceSlices,
+  } = snapshot;
   const facts = { evictions, replicas, shootInfo, answers, unwritable, heartbeats, resourceSlices };
   const { nodes: given, pods, budgets, volumes } = readNodeObjects('planNodes', snapshot);
   const names = new Set(given.map(nameOf));
-  const outside = readNodeObjects('planNodes', { nodes: snapshot.otherNodes ?? [] }).nodes.filter((node) => !names.has(nameOf(node)));
+  const outside = readNodeObjects('planNodes', { nodes: snapshot.otherNodes ?? [] }).nodes.filter(
+    (node) => !names.has(nameOf(node)),
+  );
   const record = snapshot.record === undefined ? undefined : parseNodesRecord(snapshot.record);
   const isOfPool = (node: Node): boolean => names.has(nameOf(node)) || hasOurClaim(record, node);
-  const decided = setAsideNodes([{ annotations: snapshot.steering ?? {} }], [...given, ...outside], record?.progress, isOfPool);
+  const decided = setAsideNodes(
+    [{ annotations: snapshot.steering ?? {} }],
+    [...given, ...outside],
+    record?.progress,
+    isOfPool,
+  );
   const setAside = new Map([...decided, ...Object.entries(snapshot.setAside ?? {})]);
   const stateOf = (node: Node) => ({ node, target, ...(overlay?.stateOf ?? decodeNode)(node) });
-  const claimed = outside.filter((node) => overlay?.hasClaimed(node) ?? hasOurClaim(record, node)).map(stateOf);
+  const claimed = outside
+    .filter((node) => overlay?.hasClaimed(node) ?? hasOurClaim(record, node))
+    .map(stateOf);
   // A label must not erase a failure or leave a request to reboot unanswered, so such a node stays in the pool until a person sets it aside.
   const stays = (each: (typeof claimed)[number]): boolean =>
     isHalfUpdated(each) || (isAtWork(each) && marks.reboot in annotationsOf(each.node));
   const kept = claimed.filter((each) => stays(each) && !setAside.has(nameOf(each.node)));
   const left = claimed.filter((each) => !stays(each));
   for (const { node } of kept) names.add(nameOf(node));
-  const [states, others] = [[...given.map(stateOf), ...kept], outside.filter((node) => !names.has(nameOf(node)))];
+  const [states, others] = [
+    [...given.map(stateOf), ...kept],
+    outside.filter((node) => !names.has(nameOf(node))),
+  ];
   const byName = new Map([...given, ...outside].map((node) => [nameOf(node), node]));
-  const slots = new Map(slotsOf(record, (name) => byName.get(name), [...states.filter(({ phase }) => holdsSlot(phase)), ...left]));
+  const slots = new Map(
+    slotsOf(record, (name) => byName.get(name), [
+      ...states.filter(({ phase }) => holdsSlot(phase)),
+      ...left,
+    ]),
+  );
   for (const name of overlay?.lost ?? []) slots.delete(name);
   const podsOn = indexPods(pods);
   const nodes = states
     .map((state) => rolloutNodeOf(state, { slots, podsOn }, policy, options))
     .map((each) => withUpdateState({ slots, record }, overlay?.node(each) ?? each));
-  const marked = others.filter((node) => isUpdating(poolNodeOf(node).phase) && overlay?.isUnbacked(node) !== true).map(nameOf);
+  const marked = others
+    .filter((node) => isUpdating(poolNodeOf(node).phase) && overlay?.isUnbacked(node) !== true)
+    .map(nameOf);
   const awayElsewhere = [...new Set([...marked, ...(overlay?.awayElsewhere ?? [])])];
-  const elsewhere = { awayElsewhere, otherRecords: overlay?.otherRecords, otherNodes: snapshot.otherNodes && [] };
+  const elsewhere = {
+    awayElsewhere,
+    otherRecords: overlay?.otherRecords,
+    otherNodes: snapshot.otherNodes && [],
+  };
   const pool: Pool = {
     nodes,
     // Two pools may begin at the same time, but not with the same node.
@@ -155,14 +200,22 @@ export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, 
   };
   const driver: UpdateDriver = {
     limit: limitOf(pool, policy, left),
-    unreadable: snapshot.record !== undefined && record === undefined ? recordUnreadable('the stored state in "record"') : undefined,
+    unreadable:
+      snapshot.record !== undefined && record === undefined
+        ? recordUnreadable('the stored state in "record"')
+        : undefined,
     gates: options.gates ?? [],
     // The caller may have agents, or update the nodes itself.
     updater: overlay === undefined ? 'the updater' : undefined,
     unavailable: () =>
       nodes
-        .filter((each) => !each.isAvailable && !hasSlot(pool, each) && !isLeftOut(pool.setAside, each.name))
-        .map(({ name, node, isLent }) => `${name} (${isLent ? 'with another pool' : outageOf(node)})`),
+        .filter(
+          (each) =>
+            !each.isAvailable && !hasSlot(pool, each) && !isLeftOut(pool.setAside, each.name),
+        )
+        .map(
+          ({ name, node, isLent }) => `${name} (${isLent ? 'with another pool' : outageOf(node)})`,
+        ),
 
     followTargets: () => ({
       progress: record?.progress,
@@ -185,51 +238,80 @@ export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, 
       // Nothing but the node could have shown that its removal was intended.
       if (node === undefined) return 'unseen';
       if (!names.has(name)) return node.metadata?.uid === uid ? 'elsewhere' : undefined;
-      return whyBeingRemoved(node) === undefined ? undefined : removalOfLeaving(node, decodeNode(node), uid);
+      return whyBeingRemoved(node) === undefined
+        ? undefined
+        : removalOfLeaving(node, decodeNode(node), uid);
     },
     ...overlay?.driver,
   };
-  const leftWaiting = others.flatMap((node) => (isOurCandidate(overlay?.pool.id ?? record?.id, node) ? { node, ...decodeNode(node) } : []));
+  const leftWaiting = others.flatMap((node) =>
+    isOurCandidate(overlay?.pool.id ?? record?.id, node) ? { node, ...decodeNode(node) } : [],
+  );
   // The agents of an InPlacePool name their target, and `isUpdated` knows more than a label.
   const takesBareSuccess = overlay === undefined && options.isUpdated === undefined;
-  return { rollout: createRollout(pool, driver, policy, now), record, takesBareSuccess, left: [...left, ...leftWaiting], leftWaiting };
+  return {
+    rollout: createRollout(pool, driver, policy, now),
+    record,
+    takesBareSuccess,
+    left: [...left, ...leftWaiting],
+    leftWaiting,
+  };
 }
 
 export type NodesRollout = ReturnType<typeof rolloutOfNodes>;
 
 /** Whether this pool made the node a candidate, and no pool has given it a slot. */
 const isOurCandidate = (id: string | undefined, node: Node): boolean =>
-  id !== undefined && annotationsOf(node)[poolAnnotation] === id && !holdsSlot(decodeNode(node).phase) && !isUpdatedByGardenlet(node);
+  id !== undefined &&
+  annotationsOf(node)[poolAnnotation] === id &&
+  !holdsSlot(decodeNode(node).phase) &&
+  !isUpdatedByGardenlet(node);
 
 /** A claim that is renewed, or turned to the record's target, is written before the slot shows that. Any other is another pool's. */
 function hasOurClaim(record: NodesRecord | undefined, node: Node): boolean {
   const slot = own(record?.selected, nameOf(node));
   const claim = slot && readMarks(node).claim;
-  return claim !== undefined && (claim.target === slot?.target || claim.target === record?.templateHash);
+  return (
+    claim !== undefined && (claim.target === slot?.target || claim.target === record?.templateHash)
+  );
 }
 
-const isManual = ({ updateStrategy }: NodesOptions): boolean => updateStrategy === 'ManualInPlaceUpdate';
+const isManual = ({ updateStrategy }: NodesOptions): boolean =>
+  updateStrategy === 'ManualInPlaceUpdate';
 
 const isUpdating = (phase: Phase): boolean => holdsSlot(phase) && phase !== 'Failed';
 
-const reachedTargetOf = ({ metadata }: Node): string | undefined => metadata?.annotations?.[marks.reachedTarget];
+const reachedTargetOf = ({ metadata }: Node): string | undefined =>
+  metadata?.annotations?.[marks.reachedTarget];
 
 function rolloutNodeOf(
-  { node, target, phase, marks: found }: NodeState & { readonly node: Node; readonly target: string },
+  {
+    node,
+    target,
+    phase,
+    marks: found,
+  }: NodeState & { readonly node: Node; readonly target: string },
   { slots, podsOn }: Pick<Pool, 'slots' | 'podsOn'>,
   { drainPodSelector }: PoolPolicy,
   options: NodesOptions,
 ): NodeFacts {
   const name = nameOf(node);
   const isGoing = isTerminating(node);
-  const isAvailable = !isGoing && isReady(node) && !found.cordoned && startingTaint(node) === undefined && !holdsSlot(phase);
+  const isAvailable =
+    !isGoing &&
+    isReady(node) &&
+    !found.cordoned &&
+    startingTaint(node) === undefined &&
+    !holdsSlot(phase);
   // An attempt at another target may have left the node half updated.
   const isNoted = reachedTargetOf(node) === target && (found.attempt?.target ?? target) === target;
   // Once a node is claimed for the target, only its agent's success can end the update.
   const hasToReport = holdsSlot(phase) && found.claim?.target === target && phase !== 'Succeeded';
   const isInterrupted = phase === 'Draining' && hasOpenAttempt(found);
   // An empty node has nothing to lose, and may be the retry of an agent that records no attempt.
-  const isEvicting = phase === 'Draining' && podsToDrain(selectedPods(podsOn(name), drainPodSelector), found.claim?.since).length > 0;
+  const isEvicting =
+    phase === 'Draining' &&
+    podsToDrain(selectedPods(podsOn(name), drainPodSelector), found.claim?.since).length > 0;
   return {
     name,
     node,
@@ -251,7 +333,11 @@ function rolloutNodeOf(
 }
 
 /** A node that has left the pool keeps its slot until it is given back. */
-function limitOf({ nodes, size, slots, setAside }: Pool, policy: PoolPolicy, left: Leavers): Budget {
+function limitOf(
+  { nodes, size, slots, setAside }: Pool,
+  policy: PoolPolicy,
+  left: Leavers,
+): Budget {
   const isAside = (name: string): boolean => isLeftOut(setAside, name);
   const leaving = countOf(left, (each) => isAtWork(each) && !isAside(nameOf(each.node)));
   return useOfLimit({

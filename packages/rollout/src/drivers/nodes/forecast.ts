@@ -21,7 +21,11 @@ import type { InPlacePoolSnapshot } from './types.js';
  *
  * @param afterEndsAt when the pools of `after` are expected to be complete, RFC 3339; undefined if that is not in sight
  */
-export function forecastInPlacePool(given: InPlacePoolSnapshot, assumptions: RolloutAssumptions, afterEndsAt: string | undefined) {
+export function forecastInPlacePool(
+  given: InPlacePoolSnapshot,
+  assumptions: RolloutAssumptions,
+  afterEndsAt: string | undefined,
+) {
   const { now } = assumptions;
   const revision = revisionOf(given.pool);
   const nodes = given.nodes.map(readableNode);
@@ -33,20 +37,34 @@ export function forecastInPlacePool(given: InPlacePoolSnapshot, assumptions: Rol
         !holdsSlot(decodeNode(node).phase),
     ),
   );
-  const answered = { ...given, nodes: nodes.map((node) => (unasked.has(node) ? asOutdated(node, given.pool, now) : node)) };
+  const answered = {
+    ...given,
+    nodes: nodes.map((node) => (unasked.has(node) ? asOutdated(node, given.pool, now) : node)),
+  };
   const snapshot = afterEndsAt === undefined ? answered : afterOthers(answered, nodes);
   const { rollout, policy = {}, invalid, unknown, leftAlone } = rolloutOfInPlacePool(snapshot, now);
   // A node without an answer is left out of the round, but the forecast has to name it.
   const input = forecastInput(
-    { ...rollout, nodes: rollout.nodes.map((each) => withUpdateState(rollout, { ...each, isLeaving: false })) },
+    {
+      ...rollout,
+      nodes: rollout.nodes.map((each) => withUpdateState(rollout, { ...each, isLeaving: false })),
+    },
     ({ name, phase }) => {
       const obstacle = holdsSlot(phase) ? undefined : unknown(name);
       return obstacle === undefined ? {} : { state: 'waiting', obstacle };
     },
   );
-  const wait = blocked('OTHER_POOL_FIRST', `${listed(given.pool.spec.after ?? [])} must be complete first`, { until: afterEndsAt });
+  const wait = blocked(
+    'OTHER_POOL_FIRST',
+    `${listed(given.pool.spec.after ?? [])} must be complete first`,
+    { until: afterEndsAt },
+  );
   const stop = invalid ?? (afterEndsAt === undefined ? undefined : wait);
-  const forecast = simulate('forecastPool', { ...input, ask: withStop(input.ask, stop) }, assumptions);
+  const forecast = simulate(
+    'forecastPool',
+    { ...input, ask: withStop(input.ask, stop) },
+    assumptions,
+  );
   return {
     rollout: leftAlone.length === 0 ? forecast : withLeftAlone(forecast, snapshot, now),
     policy,
@@ -70,20 +88,43 @@ function asOutdated(node: Node, pool: InPlacePool, at: string): Node {
 function afterOthers(snapshot: InPlacePoolSnapshot, nodes: readonly Node[]): InPlacePoolSnapshot {
   const { pool, pools, review } = snapshot;
   const { after = [], ...spec } = pool.spec;
-  const leading = pools.filter((each) => after.includes(nameOf(each)) && each.spec.kubernetesVersion === spec.kubernetesVersion);
+  const leading = pools.filter(
+    (each) =>
+      after.includes(nameOf(each)) && each.spec.kubernetesVersion === spec.kubernetesVersion,
+  );
   const controlPlane = nodes.filter(isControlPlaneNode);
-  const isLed = controlPlane.length > 0 && controlPlane.every((node) => leading.some((each) => selectsNode(each, node)));
-  const refusals = Object.entries(review.refusals).filter(([, { code }]) => !isLed || code !== 'API_SERVER_BEHIND');
-  return { ...snapshot, pool: { ...pool, spec }, review: { ...review, refusals: Object.fromEntries(refusals) } };
+  const isLed =
+    controlPlane.length > 0 &&
+    controlPlane.every((node) => leading.some((each) => selectsNode(each, node)));
+  const refusals = Object.entries(review.refusals).filter(
+    ([, { code }]) => !isLed || code !== 'API_SERVER_BEHIND',
+  );
+  return {
+    ...snapshot,
+    pool: { ...pool, spec },
+    review: { ...review, refusals: Object.fromEntries(refusals) },
+  };
 }
 
 /** Adds the nodes that do not obey the pool. */
-function withLeftAlone(forecast: RolloutForecast, snapshot: InPlacePoolSnapshot, now: string): RolloutForecast {
+function withLeftAlone(
+  forecast: RolloutForecast,
+  snapshot: InPlacePoolSnapshot,
+  now: string,
+): RolloutForecast {
   const alone = planInPlacePool(snapshot, now)
-    .nodes.filter(({ node, waitsFor }) => waitsFor === 'POOL_OVERLAP' && !forecast.nodes.some(({ name }) => name === node))
+    .nodes.filter(
+      ({ node, waitsFor }) =>
+        waitsFor === 'POOL_OVERLAP' && !forecast.nodes.some(({ name }) => name === node),
+    )
     .map(({ node: name, zone, detail: reason, blocker }): NodeForecast => {
       return { name, zone, outcome: 'left', reason, blocker, isCanary: false, phases: [] };
     });
   const left = [...forecast.left, ...alone.map(({ name }) => name)].sort();
-  return { ...forecast, isComplete: false, left, nodes: [...forecast.nodes, ...alone].sort(byName) };
+  return {
+    ...forecast,
+    isComplete: false,
+    left,
+    nodes: [...forecast.nodes, ...alone].sort(byName),
+  };
 }

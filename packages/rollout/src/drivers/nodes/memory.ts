@@ -9,9 +9,17 @@ const mostWitnesses = 20;
 const longestMark = 1000;
 
 /** `POOL:WITNESS=READY,…`, failing witnesses first. It outlasts the pool's record, so a pool that is created again can still compare. */
-export function illMark(pool: string, pods: readonly Pod[], wasReady: PoolMemory['wasReady']): string {
-  const keys = [...new Set(pods.toSorted((a, b) => Number(isReady(a)) - Number(isReady(b))).map(witnessKey))];
-  const known = keys.filter((key) => own(wasReady, key) !== undefined).map((key) => `${key}=${own(wasReady, key)}`);
+export function illMark(
+  pool: string,
+  pods: readonly Pod[],
+  wasReady: PoolMemory['wasReady'],
+): string {
+  const keys = [
+    ...new Set(pods.toSorted((a, b) => Number(isReady(a)) - Number(isReady(b))).map(witnessKey)),
+  ];
+  const known = keys
+    .filter((key) => own(wasReady, key) !== undefined)
+    .map((key) => `${key}=${own(wasReady, key)}`);
   return known.length === 0 ? pool : `${pool}:${known.slice(0, mostWitnesses).join()}`;
 }
 
@@ -20,6 +28,11 @@ export function memoryOnNodes(nodes: readonly Node[]): PoolMemory | undefined {
   const marked = nodes.filter((node) => marks.ill in annotationsOf(node));
   const texts = marked.map((node) => annotationsOf(node)[marks.ill]!.slice(0, longestMark));
   const entries = texts.flatMap((text) => [...text.matchAll(/\b(\w{1,20})=(\d{1,9})/g)]);
-  const wasReady = entries.length === 0 ? undefined : Object.fromEntries(entries.map(([, key, count]) => [key!, Number(count)]));
-  return marked.length === 0 ? undefined : { ill: Object.fromEntries(marked.map((node) => [nameOf(node), ''])), wasReady };
+  const wasReady =
+    entries.length === 0
+      ? undefined
+      : Object.fromEntries(entries.map(([, key, count]) => [key!, Number(count)]));
+  return marked.length === 0
+    ? undefined
+    : { ill: Object.fromEntries(marked.map((node) => [nameOf(node), ''])), wasReady };
 }

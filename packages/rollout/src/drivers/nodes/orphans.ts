@@ -1,7 +1,14 @@
 import { type InPlacePool, marks, type Node, requireTimestamp } from '@gardener-inplace/api';
 import { annotationsOf, selectsNode } from '@gardener-inplace/api/helpers';
 import type { ObjectInput } from '@gardener-inplace/node-state';
-import { decodeNode, isAtWork, poolAnnotation, poolNamedIn, readableNode, suffixedKeys } from '@gardener-inplace/node-state/internal';
+import {
+  decodeNode,
+  isAtWork,
+  poolAnnotation,
+  poolNamedIn,
+  readableNode,
+  suffixedKeys,
+} from '@gardener-inplace/node-state/internal';
 import { isHalfUpdated } from '../../node/history.js';
 import { isExclusionLeftOver } from '../../node/load-balancers.js';
 import { annotateNode, decide, decideEach, type Decision } from '../../objects/write.js';
@@ -13,7 +20,13 @@ import { markNode } from '../../core/steps/driver.js';
 import { giveBack } from '../../core/steps/release.js';
 
 /** What a finished update leaves on a node. Each names its pool. */
-const traces = [marks.lastUpdate, marks.attempt, marks.hostReport, marks.staging, marks.stagingRequest];
+const traces = [
+  marks.lastUpdate,
+  marks.attempt,
+  marks.hostReport,
+  marks.staging,
+  marks.stagingRequest,
+];
 
 /**
  * Gives back the nodes of InPlacePools that were deleted: our cordon, taints, labels and annotations go. A node whose agent is at work
@@ -39,25 +52,39 @@ export function planOrphanedNodes(
       const pool = poolNamedIn(annotationsOf(node)[key]);
       return pool !== undefined && !names.has(pool);
     };
-    const left = [...traces, ...suffixedKeys(node), ...(releasesFailed ? [marks.ill] : [])].filter(isOrphaned);
+    const left = [...traces, ...suffixedKeys(node), ...(releasesFailed ? [marks.ill] : [])].filter(
+      isOrphaned,
+    );
     const isTaken = isOrphaned(marks.target in annotationsOf(node) ? marks.target : poolAnnotation);
     if (!isTaken && left.length === 0) return undefined;
     const { phase, marks: found } = decodeNode(node);
     if (isTaken && isExclusionLeftOver(node))
-      return decide('repair', `Node/${nameOf(node)}`, why, markNode(rollout, { node, marks: found }, ['rejoin load balancers']));
+      return decide(
+        'repair',
+        `Node/${nameOf(node)}`,
+        why,
+        markNode(rollout, { node, marks: found }, ['rejoin load balancers']),
+      );
     // No pool is left to agree to its reboot.
     const isAsking = isAtWork({ phase, marks: found }) && rebootRequest({ node }) !== undefined;
     if (isTaken && isAtWork({ phase, marks: found }) && !isAsking) return undefined;
     if (isTaken && !releasesFailed && (isAsking || isHalfUpdated({ phase, marks: found }))) {
       const message = `POOL_DELETED: the pool was deleted while this node ${isAsking ? 'waited to reboot' : 'was half updated'}`;
-      const isDue = phase !== 'Failed' && !pools.some(({ spec }) => spec && selectsNode({ spec }, node));
-      const writes = isDue ? markNode(rollout, { node, marks: found }, ['add failure', 'close gate'], { message }) : [];
+      const isDue =
+        phase !== 'Failed' && !pools.some(({ spec }) => spec && selectsNode({ spec }, node));
+      const writes = isDue
+        ? markNode(rollout, { node, marks: found }, ['add failure', 'close gate'], { message })
+        : [];
       return decide('repair', `Node/${nameOf(node)}`, why, writes);
     }
     if (isTaken) return opening(rollout, node) ?? giveBack(rollout, node, why);
     // A canary stays protected for its soak.
-    const release = phase === 'Idle' ? markNode(rollout, { node, marks: found }, ['release autoscaler']) : [];
-    const writes = release.length > 0 ? release : [annotateNode(node, Object.fromEntries(left.map((key) => [key, null])))];
+    const release =
+      phase === 'Idle' ? markNode(rollout, { node, marks: found }, ['release autoscaler']) : [];
+    const writes =
+      release.length > 0
+        ? release
+        : [annotateNode(node, Object.fromEntries(left.map((key) => [key, null])))];
     return decide('configure', `Node/${nameOf(node)}`, why, writes);
   });
 }

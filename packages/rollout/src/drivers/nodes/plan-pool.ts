@@ -1,7 +1,19 @@
-import { type InPlacePool, type InPlacePoolStatus, marks, requireOptions, requireTimestamp } from '@gardener-inplace/api';
+import {
+  type InPlacePool,
+  type InPlacePoolStatus,
+  marks,
+  requireOptions,
+  requireTimestamp,
+} from '@gardener-inplace/api';
 import { annotationsOf, isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { holdsSlot } from '@gardener-inplace/node-state';
-import { decodeNode, hasOpenAttempt, isAtWork, parseTarget, poolNamedIn } from '@gardener-inplace/node-state/internal';
+import {
+  decodeNode,
+  hasOpenAttempt,
+  isAtWork,
+  parseTarget,
+  poolNamedIn,
+} from '@gardener-inplace/node-state/internal';
 import { isHalfUpdated } from '../../node/history.js';
 import { annotateNode, decide, decideEach, type Decision } from '../../objects/write.js';
 import { blocked, needsPerson } from '../../objects/blocker.js';
@@ -27,9 +39,13 @@ import type { InPlacePoolPlan, InPlacePoolSnapshot } from './types.js';
 /** Reports expire without any change of an object. */
 const idleMilliseconds = 10 * minute;
 
-const unheard = blocked('AGENT', 'no pod is evicted until the agent has answered', { shownAs: 'DRAIN' });
+const unheard = blocked('AGENT', 'no pod is evicted until the agent has answered', {
+  shownAs: 'DRAIN',
+});
 
-const whenEmpty = blocked('NOTHING_TO_SELECT', 'the pool has no nodes', { help: 'check spec.nodeSelector and the labels of the nodes' });
+const whenEmpty = blocked('NOTHING_TO_SELECT', 'the pool has no nodes', {
+  help: 'check spec.nodeSelector and the labels of the nodes',
+});
 
 /**
  * Decides what to do next in an InPlacePool, and what its status is. It is `planNodes` with the pool's nodes, policy and record, and
@@ -40,9 +56,19 @@ const whenEmpty = blocked('NOTHING_TO_SELECT', 'the pool has no nodes', { help: 
  * const review = judgeInPlacePool(pool, { pools, nodes });
  * const { status, decisions } = planInPlacePool({ pool, pools, nodes, pods, budgets, review }, new Date());
  */
-export function planInPlacePool(snapshot: InPlacePoolSnapshot, time: string | Date): InPlacePoolPlan {
+export function planInPlacePool(
+  snapshot: InPlacePoolSnapshot,
+  time: string | Date,
+): InPlacePoolPlan {
   const now = requireTimestamp(time, 'planInPlacePool: now');
-  requireOptions('planInPlacePool', snapshot, ['pool', 'pools', 'nodes', 'pods', 'budgets', 'review']);
+  requireOptions('planInPlacePool', snapshot, [
+    'pool',
+    'pools',
+    'nodes',
+    'pods',
+    'budgets',
+    'review',
+  ]);
   const found = rolloutOfInPlacePool(snapshot, now);
   const { rollout, unknown } = found;
   const { pool } = snapshot;
@@ -50,14 +76,18 @@ export function planInPlacePool(snapshot: InPlacePoolSnapshot, time: string | Da
   // No record names the candidates, so any node could pose as one that has left. The pool waits for one only if the server refuses
   // to give it back, which a node cannot bring about.
   const awaited = found.left.filter(
-    (each) => !found.leftWaiting.includes(each) || own(snapshot.unwritable, nameOf(each.node)) !== undefined,
+    (each) =>
+      !found.leftWaiting.includes(each) ||
+      own(snapshot.unwritable, nameOf(each.node)) !== undefined,
   );
   const summary = summaryOf(rollout, awaited, {
     doubtAbout(each) {
       const { name, phase, target } = each;
       if (!each.isUpdated && found.sharing?.useOf(name)) return found.sharing.hindranceOf(name, []);
-      if (phase === 'Draining' && unheardSince(each.node) !== undefined) return unknown(name) ?? unheard;
-      if (phase === 'Draining' && target === undefined) return unknown(name) ?? found.refusalOf(name) ?? found.pauseOf(each);
+      if (phase === 'Draining' && unheardSince(each.node) !== undefined)
+        return unknown(name) ?? unheard;
+      if (phase === 'Draining' && target === undefined)
+        return unknown(name) ?? found.refusalOf(name) ?? found.pauseOf(each);
       return holdsSlot(phase) ? undefined : unknown(name);
     },
     leftAlone: found.leftAlone.map((node) => [node, unknown(nameOf(node))!]),
@@ -68,7 +98,9 @@ export function planInPlacePool(snapshot: InPlacePoolSnapshot, time: string | Da
   });
   const { selection } = summary;
   const poolStatus =
-    found.invalid === undefined ? summary.status() : { ...summary.status(), blocker: found.invalid, needsPerson: found.invalid };
+    found.invalid === undefined
+      ? summary.status()
+      : { ...summary.status(), blocker: found.invalid, needsPerson: found.invalid };
   const { state, blocker, counts } = poolStatus;
   const isComplete = state === 'done';
   const completed = isComplete || wasComplete(pool) ? generation : found.record?.completed;
@@ -79,12 +111,20 @@ export function planInPlacePool(snapshot: InPlacePoolSnapshot, time: string | Da
   });
   const usable =
     rollout.driver.unreadable === undefined
-      ? [...callOffs(found), ...withoutEarlySteps(found, selection, decisions), ...illMarks(found), ...cleanUps(found)]
+      ? [
+          ...callOffs(found),
+          ...withoutEarlySteps(found, selection, decisions),
+          ...illMarks(found),
+          ...cleanUps(found),
+        ]
       : decisions;
-  const untilNextChange = Date.parse(rollout.starts().requeueAt ?? '') - Date.parse(now) || Infinity;
+  const untilNextChange =
+    Date.parse(rollout.starts().requeueAt ?? '') - Date.parse(now) || Infinity;
   return {
     ...plan,
-    ...(plan.calls && { calls: plan.calls.map((call) => withReadableTarget(call, pool, found.revision)) }),
+    ...(plan.calls && {
+      calls: plan.calls.map((call) => withReadableTarget(call, pool, found.revision)),
+    }),
     isComplete,
     blocker,
     poolStatus,
@@ -98,7 +138,12 @@ export function planInPlacePool(snapshot: InPlacePoolSnapshot, time: string | Da
       updatingNodes: counts.updating,
       failedNodes: counts.failed,
       ...pendingVersion(pool, found, selection, isComplete),
-      conditions: conditionsOf(pool, { ...poolStatus, blocker: summary.behind(blocker) }, completed === generation, now),
+      conditions: conditionsOf(
+        pool,
+        { ...poolStatus, blocker: summary.behind(blocker) },
+        completed === generation,
+        now,
+      ),
       ...(record !== undefined && { record }),
     },
     checks: found.record?.progress?.checks,
@@ -106,10 +151,14 @@ export function planInPlacePool(snapshot: InPlacePoolSnapshot, time: string | Da
       return budgetWith(rollout.starts().keptSlots, rollout);
     },
     get versions() {
-      const done = new Set(poolStatus.nodes.flatMap((each) => (each.state === 'done' ? each.name : [])));
+      const done = new Set(
+        poolStatus.nodes.flatMap((each) => (each.state === 'done' ? each.name : [])),
+      );
       const updated = rollout.nodes.flatMap(({ name, node }) => (done.has(name) ? node : []));
       const outdated = rollout.nodes.filter(({ isUpdated }) => !isUpdated);
-      return outdated.length === 0 ? undefined : poolVersions(outdated, updated, snapshot.pool.spec.kubernetesVersion).versions;
+      return outdated.length === 0
+        ? undefined
+        : poolVersions(outdated, updated, snapshot.pool.spec.kubernetesVersion).versions;
     },
     get nodes() {
       return summary.report().nodes;
@@ -123,13 +172,23 @@ export function planInPlacePool(snapshot: InPlacePoolSnapshot, time: string | Da
 
 /** The pool no longer says what an update under its former commands was for. */
 function withReadableTarget(call: Call, { spec }: InPlacePool, revision: string): Call {
-  const isFormer = call.kind === 'hook' && call.when === 'after' && (parseTarget(call.target)?.revision ?? revision) !== revision;
+  const isFormer =
+    call.kind === 'hook' &&
+    call.when === 'after' &&
+    (parseTarget(call.target)?.revision ?? revision) !== revision;
   const { target, kubernetesVersion } = isFormer ? ({} as InPlacePool['spec']) : spec;
   return { ...call, target: target || kubernetesVersion, kubernetesVersion };
 }
 
 /** Updates that have not begun, and must not. An agent has only the current commands, so it never starts on an older claim. */
-const callOffs = ({ rollout, revision, refusalOf, unknown, pauseOf, requests }: PoolRollout): readonly Decision[] =>
+const callOffs = ({
+  rollout,
+  revision,
+  refusalOf,
+  unknown,
+  pauseOf,
+  requests,
+}: PoolRollout): readonly Decision[] =>
   decideEach(rollout.nodes, (each) => {
     const { name, node, phase, marks: found } = each;
     const endOfRequest = requests.whyCalledOff(each);
@@ -137,7 +196,8 @@ const callOffs = ({ rollout, revision, refusalOf, unknown, pauseOf, requests }: 
     const isOutdated = parseTarget(found.claim?.target)?.revision !== revision;
     const doubt = unknown(name);
     const overlap = doubt?.code === 'POOL_OVERLAP' ? doubt : undefined;
-    if (phase === 'Ready' && isOutdated) return giveBack(rollout, node, 'the pool changed before the update started');
+    if (phase === 'Ready' && isOutdated)
+      return giveBack(rollout, node, 'the pool changed before the update started');
     if (phase === 'Ready') return overlap && giveBack(rollout, node, overlap.cause);
     // A node that may be half updated waits behind its cordon.
     if (phase !== 'Draining' || hasOpenAttempt(found)) return undefined;
@@ -145,7 +205,11 @@ const callOffs = ({ rollout, revision, refusalOf, unknown, pauseOf, requests }: 
       overlap ??
       (unheardSince(node) === undefined ? undefined : doubt) ??
       refusalOf(name) ??
-      (isOutdated ? (doubt !== undefined && needsPerson(doubt) ? doubt : pauseOf(each)) : undefined);
+      (isOutdated
+        ? doubt !== undefined && needsPerson(doubt)
+          ? doubt
+          : pauseOf(each)
+        : undefined);
     return refusal && giveBack(rollout, node, refusal.cause);
   });
 
@@ -153,15 +217,24 @@ const callOffs = ({ rollout, revision, refusalOf, unknown, pauseOf, requests }: 
 const cleanUps = ({ rollout, strangers }: PoolRollout): readonly Decision[] =>
   decideEach(strangers, (node) => {
     const state = decodeNode(node);
-    return isAtWork(state) || isHalfUpdated(state) ? undefined : giveBack(rollout, node, 'the node is not in the pool');
+    return isAtWork(state) || isHalfUpdated(state)
+      ? undefined
+      : giveBack(rollout, node, 'the node is not in the pool');
   });
 
 function queuedOf({ rollout, sharing, record }: PoolRollout, { grants, progress }: Selection) {
   if (sharing === undefined || rollout.isPaused || grants.length > 0) return undefined;
   // The turn that has come lasts for the calls that go before a start, unless one fails.
   const isCalling = ['CHECK_PENDING', 'HOOK_DUE'].includes(rollout.starts().blocker?.code ?? '');
-  if (isCalling && record?.queued !== undefined && !progress?.hooks?.some(({ failure }) => failure !== undefined)) return record.queued;
-  const waiting = rollout.nodes.filter((each) => needsSlot(rollout, each) && (rollout.isAuto || each.phase === 'Selected'));
+  if (
+    isCalling &&
+    record?.queued !== undefined &&
+    !progress?.hooks?.some(({ failure }) => failure !== undefined)
+  )
+    return record.queued;
+  const waiting = rollout.nodes.filter(
+    (each) => needsSlot(rollout, each) && (rollout.isAuto || each.phase === 'Selected'),
+  );
   return sharing.queuedFor(
     waiting.map(({ name }) => name),
     [...rollout.away().keys()],
@@ -171,10 +244,20 @@ function queuedOf({ rollout, sharing, record }: PoolRollout, { grants, progress 
 function illMarks({ rollout, sharing }: PoolRollout): readonly Decision[] {
   const { ill, wasReady } = rollout.starts().progress ?? rollout.starts().memory ?? {};
   return decideEach(rollout.nodes, ({ name, node }) => {
-    if (sharing?.rivalsOn(name).some((rival) => rival.name === poolNamedIn(annotationsOf(node)[marks.ill]))) return undefined;
+    if (
+      sharing
+        ?.rivalsOn(name)
+        .some((rival) => rival.name === poolNamedIn(annotationsOf(node)[marks.ill]))
+    )
+      return undefined;
     const wanted =
-      own(ill, name) === undefined ? undefined : (annotationsOf(node)[marks.ill] ?? illMark(rollout.id!, rollout.podsOn(name), wasReady));
-    const writes = annotationsOf(node)[marks.ill] === wanted ? [] : [annotateNode(node, { [marks.ill]: wanted ?? null })];
+      own(ill, name) === undefined
+        ? undefined
+        : (annotationsOf(node)[marks.ill] ?? illMark(rollout.id!, rollout.podsOn(name), wasReady));
+    const writes =
+      annotationsOf(node)[marks.ill] === wanted
+        ? []
+        : [annotateNode(node, { [marks.ill]: wanted ?? null })];
     return decide(
       'configure',
       `Node/${name}`,
@@ -188,7 +271,11 @@ function illMarks({ rollout, sharing }: PoolRollout): readonly Decision[] {
  * Two leaders could each record a control plane node, or a shared node, in a different pool. So such a node is claimed only by a plan that has
  * read its slot: that plan also sees every slot that was stored before. A drain begins only when the agent has shown that it is alive.
  */
-function withoutEarlySteps(found: PoolRollout, { grants }: Selection, decisions: readonly Decision[]): readonly Decision[] {
+function withoutEarlySteps(
+  found: PoolRollout,
+  { grants }: Selection,
+  decisions: readonly Decision[],
+): readonly Decision[] {
   const { record, rollout, sharing, foreign } = found;
   const isEarly = ({ node: { name, node, phase }, slot }: Selection['grants'][number]): boolean => {
     const isStored = own(record?.selected, name)?.since === slot.since;
@@ -197,17 +284,33 @@ function withoutEarlySteps(found: PoolRollout, { grants }: Selection, decisions:
     return !isStored || sharing.hindranceOf(name, away) !== undefined;
   };
   const early = grants.filter(isEarly);
-  const isForeign = ({ kind, subject }: Decision): boolean => kind !== 'record' && foreign.has(subject.slice('Node/'.length));
+  const isForeign = ({ kind, subject }: Decision): boolean =>
+    kind !== 'record' && foreign.has(subject.slice('Node/'.length));
   const awaitsAgent = (each: RolloutNode): boolean =>
-    each.phase === 'Draining' && unheardSince(each.node) !== undefined && whyUnwanted(rollout, each) === undefined;
+    each.phase === 'Draining' &&
+    unheardSince(each.node) !== undefined &&
+    whyUnwanted(rollout, each) === undefined;
   const silent = rollout.nodes.filter(awaitsAgent).map(({ name }) => `Node/${name}`);
-  const isDrain = ({ kind, subject }: Decision): boolean => ['drain', 'give-up', 'mark-ready'].includes(kind) && silent.includes(subject);
-  return decisions.filter((each) => !isDrain(each) && !isForeign(each) && !early.some((grant) => grant.writes === each.writes));
+  const isDrain = ({ kind, subject }: Decision): boolean =>
+    ['drain', 'give-up', 'mark-ready'].includes(kind) && silent.includes(subject);
+  return decisions.filter(
+    (each) =>
+      !isDrain(each) && !isForeign(each) && !early.some((grant) => grant.writes === each.writes),
+  );
 }
 
-function pendingVersion({ spec, status }: InPlacePool, { invalid, stored }: PoolRollout, { selected }: Selection, isComplete: boolean) {
-  const hasBegun = status?.pendingKubernetesVersion !== undefined || Object.values(selected).some(({ target }) => target === stored.target);
+function pendingVersion(
+  { spec, status }: InPlacePool,
+  { invalid, stored }: PoolRollout,
+  { selected }: Selection,
+  isComplete: boolean,
+) {
+  const hasBegun =
+    status?.pendingKubernetesVersion !== undefined ||
+    Object.values(selected).some(({ target }) => target === stored.target);
   const current = hasBegun && !isComplete ? spec.kubernetesVersion : undefined;
   const version = invalid === undefined ? current : status?.pendingKubernetesVersion;
-  return version === undefined ? {} : ({ pendingKubernetesVersion: version } satisfies InPlacePoolStatus);
+  return version === undefined
+    ? {}
+    : ({ pendingKubernetesVersion: version } satisfies InPlacePoolStatus);
 }

@@ -21,7 +21,12 @@ import { planStaging } from '../../core/steps/staging.js';
 import { planCanceled, planGivenUp, planUpdates } from '../../core/steps/update.js';
 import type { RolloutContext } from '../../core/types.js';
 import { planBareResult, planReplacedTarget } from './bare-results.js';
-import { formatNodesRecord, type NodesRecord, type NodesRollout, rolloutOfNodes } from './driver.js';
+import {
+  formatNodesRecord,
+  type NodesRecord,
+  type NodesRollout,
+  rolloutOfNodes,
+} from './driver.js';
 import { requireValidInput } from './input.js';
 import { type Summary, summaryOf } from './summary.js';
 import type { NodesOptions, NodesPlan, NodesSnapshot } from './types.js';
@@ -48,7 +53,12 @@ export function planNodes<N = unknown>(
   time: string | Date,
   options?: NodesOptions<Known<N>>,
 ): NodesPlan;
-export function planNodes(snapshot: NodesSnapshot, policy: PoolPolicy, time: string | Date, options: NodesOptions = {}): NodesPlan {
+export function planNodes(
+  snapshot: NodesSnapshot,
+  policy: PoolPolicy,
+  time: string | Date,
+  options: NodesOptions = {},
+): NodesPlan {
   const now = requireTimestamp(time, 'planNodes: now');
   requireValidInput(snapshot, options);
   requireValidPolicy('planNodes', policy);
@@ -82,7 +92,9 @@ export function planOf(
   const calls = unreadable === undefined ? rollout.starts().calls : [];
   const isOver = (summary.isComplete || summary.isEmpty) && rollout.slots.size === 0;
   // A closed slot stays until its node shows that, because the caller stores the record before the write that closes it.
-  const closed = [...rollout.slots].filter(([name]) => selection.closing.get(name)?.verb === 'patch');
+  const closed = [...rollout.slots].filter(
+    ([name]) => selection.closing.get(name)?.verb === 'patch',
+  );
   const progress = withClosedLeavers(rollout, selection.progress);
   const format = (stall: Stall | undefined): string =>
     formatNodesRecord(
@@ -94,17 +106,23 @@ export function planOf(
         // A node that has left or is set aside may be a candidate although the rollout is over.
         id: isOver && left.length === 0 && rollout.setAside.size === 0 ? undefined : rollout.id,
         ...ofPool,
-        memory: rollout.driver.isStanding && progress === undefined ? rollout.starts().memory : undefined,
+        memory:
+          rollout.driver.isStanding && progress === undefined ? rollout.starts().memory : undefined,
         stall,
       },
       rollout.isAuto,
     );
   const next = withClock(summary.clock, record?.stall, format, (text) => text === snapshot.record);
-  const decisions = unreadable === undefined ? decisionsOf(found, selection) : compatible(rollout, planCanceled(rollout));
+  const decisions =
+    unreadable === undefined
+      ? decisionsOf(found, selection)
+      : compatible(rollout, planCanceled(rollout));
   return {
     record: unreadable === undefined ? next : snapshot.record!,
     decisions,
-    reliesOn: [...new Set([...selection.reliesOn, ...decisions.flatMap(({ reliesOn = [] }) => reliesOn)])],
+    reliesOn: [
+      ...new Set([...selection.reliesOn, ...decisions.flatMap(({ reliesOn = [] }) => reliesOn)]),
+    ],
     ...(calls.length > 0 && { calls }),
     requeueAfter: requeueDelay(rollout.cluster, !isOver, now),
   };
@@ -114,19 +132,29 @@ export function planOf(
 const closedLeavers = ({ record, nodes, cluster, policy }: RolloutContext): readonly Node[] =>
   (record?.progress?.closed ?? [])
     .filter(({ name }) => !nodes.some((each) => each.name === name))
-    .flatMap(({ name }) => cluster.nodes.filter((node) => nameOf(node) === name && isClosedBy(node, policy.owner)));
+    .flatMap(({ name }) =>
+      cluster.nodes.filter((node) => nameOf(node) === name && isClosedBy(node, policy.owner)),
+    );
 
 /** They stay in the record until they are open, because the caller stores it before it sends that write. */
-function withClosedLeavers(rollout: RolloutContext, progress: RolloutProgress | undefined): RolloutProgress | undefined {
+function withClosedLeavers(
+  rollout: RolloutContext,
+  progress: RolloutProgress | undefined,
+): RolloutProgress | undefined {
   const names = closedLeavers(rollout).map(nameOf);
   const kept = rollout.record?.progress?.closed?.filter(({ name }) => names.includes(name)) ?? [];
-  return kept.length === 0 ? progress : { ...(progress ?? noProgress), closed: [...(progress?.closed ?? []), ...kept] };
+  return kept.length === 0
+    ? progress
+    : { ...(progress ?? noProgress), closed: [...(progress?.closed ?? []), ...kept] };
 }
 
 /** A failed node that has left the pool and is set aside keeps its marks, and a person uncordons it. */
 function rejoinings(rollout: UpdateContext): readonly Decision[] {
   const { setAside, cluster, nodes } = rollout;
-  const excluded = setAside.size === 0 ? [] : cluster.nodes.filter((node) => setAside.has(nameOf(node)) && isExclusionLeftOver(node));
+  const excluded =
+    setAside.size === 0
+      ? []
+      : cluster.nodes.filter((node) => setAside.has(nameOf(node)) && isExclusionLeftOver(node));
   return decideEach(excluded, (node) => {
     if (nodes.some(({ name }) => name === nameOf(node))) return undefined;
     const writes = markNode(rollout, { node, marks: readMarks(node) }, ['rejoin load balancers']);
@@ -134,13 +162,18 @@ function rejoinings(rollout: UpdateContext): readonly Decision[] {
   });
 }
 
-function decisionsOf({ rollout, left, takesBareSuccess }: NodesRollout, { closing, grants, progress }: Selection): readonly Decision[] {
+function decisionsOf(
+  { rollout, left, takesBareSuccess }: NodesRollout,
+  { closing, grants, progress }: Selection,
+): readonly Decision[] {
   const judgedByLabel = takesBareSuccess ? rollout.nodes : [];
   return compatible(rollout, [
     ...decideEach(judgedByLabel, planReplacedTarget),
     ...planRepairs(rollout),
     // Pods must not return while the agent is at work.
-    ...decideEach(left, (each) => (isAtWork(each) ? undefined : giveBack(rollout, each.node, 'the node left the pool'))),
+    ...decideEach(left, (each) =>
+      isAtWork(each) ? undefined : giveBack(rollout, each.node, 'the node left the pool'),
+    ),
     ...rejoinings(rollout),
     ...decideEach(closedLeavers(rollout), (node) => opening(rollout, node)),
     ...planOpenings(rollout),
@@ -151,9 +184,16 @@ function decisionsOf({ rollout, left, takesBareSuccess }: NodesRollout, { closin
     ...decideEach(rollout.nodes, (each) => noteTarget(rollout, each)),
     ...planReleases(rollout),
     ...decideEach([...closing], ([name, write]) =>
-      decide('record', `Node/${name}`, 'it was selected, but is not being updated', write.verb === 'patch' ? [write] : []),
+      decide(
+        'record',
+        `Node/${name}`,
+        'it was selected, but is not being updated',
+        write.verb === 'patch' ? [write] : [],
+      ),
     ),
-    ...decideEach(grants, ({ node, writes }) => decide('select', `Node/${node.name}`, "it is the node's turn, so it is cordoned", writes)),
+    ...decideEach(grants, ({ node, writes }) =>
+      decide('select', `Node/${node.name}`, "it is the node's turn, so it is cordoned", writes),
+    ),
     ...planStaging(rollout),
     ...closingsOf(rollout, { progress, grants }),
     ...planSoftTaints(rollout),

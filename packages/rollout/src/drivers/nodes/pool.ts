@@ -1,6 +1,11 @@
 // An InPlacePool as a rollout of the driver for nodes without Machines.
 import { type InPlacePool, marks, type Node } from '@gardener-inplace/api';
-import { annotationsOf, isControlPlaneNode, readDuration, selectsNode } from '@gardener-inplace/api/helpers';
+import {
+  annotationsOf,
+  isControlPlaneNode,
+  readDuration,
+  selectsNode,
+} from '@gardener-inplace/api/helpers';
 import { holdsSlot } from '@gardener-inplace/node-state';
 import { poolView } from '@gardener-inplace/node-state/agent';
 import {
@@ -56,11 +61,14 @@ const defaultInterval = 5 * minute;
 /** The pool's policy, and what is wrong with the pool. Without its policy, not even a running update can be judged. */
 function readPool({ pool, review }: InPlacePoolSnapshot) {
   const checked = checkPolicy(pool.spec.policy ?? {});
-  const ofPolicy = checked.ok ? [] : checked.errors.map(({ field, detail }) => ({ field: `spec.policy.${field}`, detail }));
+  const ofPolicy = checked.ok
+    ? []
+    : checked.errors.map(({ field, detail }) => ({ field: `spec.policy.${field}`, detail }));
   const errors = [...review.errors, ...ofPolicy];
   const invalid = errors[0] && blocked('POOL_INVALID', `${errors[0].field}: ${errors[0].detail}`);
   // The review of a malformed pool ends before the rules for its checks and hooks.
-  const isUsable = checked.ok && errors.every(({ field }) => /^spec\.(?:kubernetesVersion|after)\b/.test(field));
+  const isUsable =
+    checked.ok && errors.every(({ field }) => /^spec\.(?:kubernetesVersion|after)\b/.test(field));
   return { invalid, policy: isUsable ? { ...defaults, ...checked.value } : undefined };
 }
 
@@ -71,9 +79,13 @@ const possiblyAway = (pool: InPlacePool, nodes: readonly Node[]): readonly strin
     : nodes.filter((node) => isControlPlaneNode(node) && selectsNode(pool, node)).map(nameOf);
 
 const notSelected = (node: string): Blocker =>
-  blocked('NO_REPORT', `the pool no longer selects ${node}, which has not proved healthy since its update`, {
-    help: 'correct spec.nodeSelector or the labels of the node, or set it aside',
-  });
+  blocked(
+    'NO_REPORT',
+    `the pool no longer selects ${node}, which has not proved healthy since its update`,
+    {
+      help: 'correct spec.nodeSelector or the labels of the node, or set it aside',
+    },
+  );
 
 export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string) {
   const { pool, pools, nodes: given, review, ...facts } = snapshot;
@@ -83,29 +95,56 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   const selected = all.filter((node) => selectsNode(pool, node));
   const [revision, record, setAside] = [revisionOf(pool), recordOf(pool), setAsideOf(pool, all)];
   const memory = record === undefined ? memoryOnNodes(selected) : record.memory;
-  const { tracked: tracks = [], ill = {}, canaries = [], targets } = { ...memory, ...record?.progress };
+  const {
+    tracked: tracks = [],
+    ill = {},
+    canaries = [],
+    targets,
+  } = { ...memory, ...record?.progress };
   const soak = stageOfSoak(record?.progress);
   const tracked = new Set([...tracks.map((each) => each.name), ...Object.keys(ill)]);
-  const unwell = new Set([...tracks.filter(({ state }) => state === 'worse').map((each) => each.name), ...Object.keys(ill)]);
+  const unwell = new Set([
+    ...tracks.filter(({ state }) => state === 'worse').map((each) => each.name),
+    ...Object.keys(ill),
+  ]);
   const isUnbacked = unbackedClaims([pool, ...rivals]);
-  const hasOurClaim = (node: Node): boolean => parseTarget(readMarks(node).claim?.target)?.pool === name;
+  const hasOurClaim = (node: Node): boolean =>
+    parseTarget(readMarks(node).claim?.target)?.pool === name;
   const hasClaimed = (node: Node): boolean => hasOurClaim(node) && !isUnbacked(node);
   const sharing = sharingOf(pool, rivals, all, selected, now);
   const seen = (node: Node): Node => poolView(node, name).node;
-  const wanted = { revision, kubernetesVersion: pool.spec.kubernetesVersion, since: askedSince(pool, now) };
-  const overlapOf = (node: Node) => (sharing?.rivalsOn(nameOf(node)).length ? overlapOn(node, pool, [pool, ...rivals]) : undefined);
+  const wanted = {
+    revision,
+    kubernetesVersion: pool.spec.kubernetesVersion,
+    since: askedSince(pool, now),
+  };
+  const overlapOf = (node: Node) =>
+    sharing?.rivalsOn(nameOf(node)).length ? overlapOn(node, pool, [pool, ...rivals]) : undefined;
   // A node may join with a later patch. One that a pool has taken there is another matter: the user may be hoping for a downgrade.
-  const isReached = lazy(() => selected.some((node) => patchesAhead(node, wanted.kubernetesVersion) === 0));
+  const isReached = lazy(() =>
+    selected.some((node) => patchesAhead(node, wanted.kubernetesVersion) === 0),
+  );
   const hasJoinedAhead = (node: Node): boolean =>
     patchesAhead(node, wanted.kubernetesVersion) === 1 &&
-    ((record !== undefined && record.completed === pool.metadata?.generation) || (readMarks(node).attempt === undefined && isReached()));
+    ((record !== undefined && record.completed === pool.metadata?.generation) ||
+      (readMarks(node).attempt === undefined && isReached()));
   // An agent that does not replace a variable of `upToDate` has answered another question.
   const toAnswer = agentNeeds({ upToDate: pool.spec.upToDate });
   const answerFor = (node: Node): Answer =>
-    overlapOf(node) ?? (hasJoinedAhead(node) ? 'up-to-date' : (oldAgentOn(node, toAnswer) ?? answerOf(node, wanted, now)));
+    overlapOf(node) ??
+    (hasJoinedAhead(node)
+      ? 'up-to-date'
+      : (oldAgentOn(node, toAnswer) ?? answerOf(node, wanted, now)));
   const answers = new Map(selected.map((node) => [nameOf(node), answerFor(seen(node))]));
   const requests = requestsOf(
-    { pool, pools: [pool, ...rivals], revision, stored: { ...memory, ...record?.progress }, setAside, answers },
+    {
+      pool,
+      pools: [pool, ...rivals],
+      revision,
+      stored: { ...memory, ...record?.progress },
+      setAside,
+      answers,
+    },
     all,
   );
   const unknown = (node: string): Blocker | undefined => {
@@ -114,21 +153,39 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   };
   const contested = selected.filter((node) => unknown(nameOf(node))?.code === 'POOL_OVERLAP');
   // An overlap must not erase what an update has done to a node.
-  const leftAlone = new Set(contested.filter((node) => !tracked.has(nameOf(node)) && !hasClaimed(node)));
+  const leftAlone = new Set(
+    contested.filter((node) => !tracked.has(nameOf(node)) && !hasClaimed(node)),
+  );
   // A pool that shares our other nodes would not take over what is held against this one.
   const hasMoved = (node: Node): boolean =>
-    pools.some((each) => selectsNode(each, node) && sharing?.rivalsOn(nameOf(node)).some((rival) => rival.name === nameOf(each)) !== true);
+    pools.some(
+      (each) =>
+        selectsNode(each, node) &&
+        sharing?.rivalsOn(nameOf(node)).some((rival) => rival.name === nameOf(each)) !== true,
+    );
   // A mistyped selector must not cost an updated node its baseline and its soak.
   const isUnproven = (node: Node): boolean =>
     (selected.length === 0 || (soak === 'running' && canaries.includes(nameOf(node)))) &&
-    tracks.some((each) => each.name === nameOf(node) && (each.state !== 'updating' || readMarks(node).attempt !== undefined));
-  const isUnwell = (node: Node): boolean => unwell.has(nameOf(node)) && !isNamesake({ tracked: tracks }, node);
-  const isKept = (node: Node): boolean => (isUnwell(node) || isUnproven(node)) && !setAside.has(nameOf(node)) && !hasMoved(node);
-  const members = [...selected.filter((node) => !leftAlone.has(node)), ...(tracked.size > 0 ? all.filter(isKept) : [])];
-  const outdated = members.filter((node) => answers.get(nameOf(node)) === 'outdated' && !isLeftOut(setAside, nameOf(node)));
+    tracks.some(
+      (each) =>
+        each.name === nameOf(node) &&
+        (each.state !== 'updating' || readMarks(node).attempt !== undefined),
+    );
+  const isUnwell = (node: Node): boolean =>
+    unwell.has(nameOf(node)) && !isNamesake({ tracked: tracks }, node);
+  const isKept = (node: Node): boolean =>
+    (isUnwell(node) || isUnproven(node)) && !setAside.has(nameOf(node)) && !hasMoved(node);
+  const members = [
+    ...selected.filter((node) => !leftAlone.has(node)),
+    ...(tracked.size > 0 ? all.filter(isKept) : []),
+  ];
+  const outdated = members.filter(
+    (node) => answers.get(nameOf(node)) === 'outdated' && !isLeftOut(setAside, nameOf(node)),
+  );
   // A node on which an application fails may take our update. Until it has, that failure is the other pool's to judge.
   const isSuspected = (node: string): boolean => sharing?.useOf(node) === 'suspect';
-  const useOf = (node: string) => (isSuspected(node) && answers.get(node) === 'outdated' ? undefined : sharing?.useOf(node));
+  const useOf = (node: string) =>
+    isSuspected(node) && answers.get(node) === 'outdated' ? undefined : sharing?.useOf(node);
   const ours = [...members.filter((node) => !useOf(nameOf(node))), ...all.filter(hasClaimed)];
   const target = targetOf(revision, record, ours, outdated);
   // Another pool has the node, or has marked it last and we have no use for it. Its marks are that pool's to change.
@@ -136,8 +193,12 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     const [each, notes] = [nameOf(node), annotationsOf(node)];
     const owner = poolNamedIn(notes[marks.target] ?? notes[poolAnnotation] ?? notes[marks.attempt]);
     const isOutdated = answers.get(each) === 'outdated' || requests.due.has(each);
-    const isWanted = (isOutdated && !setAside.has(each)) || own(record?.selected, each) !== undefined;
-    return useOf(each) !== undefined || (!isWanted && sharing!.rivalsOn(each).some((rival) => rival.name === owner));
+    const isWanted =
+      (isOutdated && !setAside.has(each)) || own(record?.selected, each) !== undefined;
+    return (
+      useOf(each) !== undefined ||
+      (!isWanted && sharing!.rivalsOn(each).some((rival) => rival.name === owner))
+    );
   }
   const foreign = new Set(sharing === undefined ? [] : members.filter(isForeign).map(nameOf));
   const usedAs = (...wantedUses: readonly string[]): readonly string[] =>
@@ -146,16 +207,22 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     const state = decodeNode(node);
     if (!foreign.has(nameOf(node))) return { ...state, node: seen(node) };
     const { cordoned, attempt, lastUpdate } = state.marks;
-    return { node: seen(node), phase: 'Idle', marks: { ...readMarks({}), cordoned, attempt, lastUpdate } } as const;
+    return {
+      node: seen(node),
+      phase: 'Idle',
+      marks: { ...readMarks({}), cordoned, attempt, lastUpdate },
+    } as const;
   }
 
   const { invalid, policy } = readPool(snapshot);
   // An edit that leaves the canaries up to date, or lost, must not cut their soak short. The new commands get their own canary afterwards.
   const soaked = own(targets, name) ?? record?.templateHash ?? target;
   const isBack = (node: string): boolean =>
-    !members.some((each) => nameOf(each) === node && hasClaimed(each)) && answers.get(node) !== 'outdated';
+    !members.some((each) => nameOf(each) === node && hasClaimed(each)) &&
+    answers.get(node) !== 'outdated';
   const areAllThere = soak !== 'not begun' || canaries.length >= Math.max(1, policy?.canary ?? 1);
-  const isSoakKept = soaked !== target && soak !== 'passed' && areAllThere && canaries.every(isBack);
+  const isSoakKept =
+    soaked !== target && soak !== 'passed' && areAllThere && canaries.every(isBack);
   const isNewRollout = soaked !== target && !isSoakKept;
 
   const needs = agentNeeds(pool.spec, policy);
@@ -165,19 +232,29 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     return invalid ?? (refusal && blockerOf(refusal)) ?? oldAgents.get(node);
   };
   // The update may be what silenced the agent or broke the command, so no further node follows.
-  const isSuspect = (node: Node): boolean => hasRun(node, target) && !hasDiedLate(seen(node), wanted);
-  const silenced = members.find((node) => unknown(nameOf(node)) && isSuspect(node) && !setAside.has(nameOf(node)));
+  const isSuspect = (node: Node): boolean =>
+    hasRun(node, target) && !hasDiedLate(seen(node), wanted);
+  const silenced = members.find(
+    (node) => unknown(nameOf(node)) && isSuspect(node) && !setAside.has(nameOf(node)),
+  );
   const { blocker: awaited, isPlanned = false } = awaitedPool(snapshot, all) ?? {};
   const silence = silenced && !hasRoundEnded(record) ? unknown(nameOf(silenced)) : undefined;
   const hasRequests = requests.due.size > 0 || record?.onlyRequests === true;
-  const onlyRequests = hasRequests && outdated.length === 0 && silence === undefined && isRoundSettled(record, ours);
-  const halt = silenced && silence ? { ...silence, cause: `no node follows ${nameOf(silenced)} yet: ${silence.cause}` } : awaited;
-  const updateStrategy = pool.spec.orchestrationType === 'Manual' ? 'ManualInPlaceUpdate' : 'AutoInPlaceUpdate';
+  const onlyRequests =
+    hasRequests && outdated.length === 0 && silence === undefined && isRoundSettled(record, ours);
+  const halt =
+    silenced && silence
+      ? { ...silence, cause: `no node follows ${nameOf(silenced)} yet: ${silence.cause}` }
+      : awaited;
+  const updateStrategy =
+    pool.spec.orchestrationType === 'Manual' ? 'ManualInPlaceUpdate' : 'AutoInPlaceUpdate';
   const isPaused = pool.spec.paused === true;
   // Other commands are another update, also for a node that holds a slot. But the pools that go first may wait for the repair of a
   // control plane node, or of one that is in their way.
   function pauseOf({ node, phase, marks: found }: NodeFacts): Blocker | undefined {
-    const isAwaited = isControlPlaneNode(node) || sharing?.holdsUp(nameOf(node), poolsBefore(pool, rivals)) === true;
+    const isAwaited =
+      isControlPlaneNode(node) ||
+      sharing?.holdsUp(nameOf(node), poolsBefore(pool, rivals)) === true;
     const isRepair = isAwaited && (phase !== 'Draining' || hasOpenAttempt(found));
     return isPaused ? reasons.paused : isRepair ? undefined : awaited;
   }
@@ -201,21 +278,29 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     const isClaimed = holdsSlot(each.phase) && claim?.revision === revision;
     const isKnown = typeof answer === 'string';
     // A node that another pool has left half updated changes hands when a person retries it.
-    const isOurs = (claim?.pool ?? name) === name || (each.phase === 'Draining' && hasOpenAttempt(each.marks));
-    const mayRetarget = isOurs && !(holdsSlot(each.phase) && (refusalOf(each.name) ?? pauseOf(each)) !== undefined);
+    const isOurs =
+      (claim?.pool ?? name) === name || (each.phase === 'Draining' && hasOpenAttempt(each.marks));
+    const mayRetarget =
+      isOurs && !(holdsSlot(each.phase) && (refusalOf(each.name) ?? pauseOf(each)) !== undefined);
     const isDisowned = answer === undefined || unknown(each.name)?.code === 'POOL_OVERLAP';
-    const isWithheld = each.phase === 'Draining' && (refusalOf(each.name) !== undefined || isDisowned);
+    const isWithheld =
+      each.phase === 'Draining' && (refusalOf(each.name) !== undefined || isDisowned);
     // To the core, a finished node that waits again means a new version, which ends what is held against the old one.
     const isDone =
       (answer === 'up-to-date' && !requests.due.has(each.name)) ||
-      (!isKnown && (hasRun(each.node, target) || (each.phase === 'Idle' && !isNewRollout && canaries.includes(each.name))));
+      (!isKnown &&
+        (hasRun(each.node, target) ||
+          (each.phase === 'Idle' && !isNewRollout && canaries.includes(each.name))));
     const requested = requests.factsOf(each, onlyRequests ? undefined : target);
     return {
       ...each,
       isOnRequest: requested.isOnRequest,
       ...(isLent(each.name) && { isLent: true }),
       ...(isUnavailableElsewhere(each.name) && { isAvailable: false, isWorking: false }),
-      target: (isClaimed && !isWithheld) || (isKnown && mayRetarget) ? (requested.target ?? target) : undefined,
+      target:
+        (isClaimed && !isWithheld) || (isKnown && mayRetarget)
+          ? (requested.target ?? target)
+          : undefined,
       needsNoUpdate: answer === 'up-to-date' && !requests.valid.has(each.name),
       wasOnlyDrained: wasOnlyDrained(each.marks),
       isUpdated: isDone && (!isClaimed || each.phase === 'Succeeded'),
@@ -225,22 +310,36 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   }
 
   const gate: Gate = (node, facts) =>
-    refusalOf(nameOf(node)) ?? unknown(nameOf(node)) ?? halt ?? sharing?.gate(nameOf(node), (facts.away ?? []).map(nameOf));
+    refusalOf(nameOf(node)) ??
+    unknown(nameOf(node)) ??
+    halt ??
+    sharing?.gate(nameOf(node), (facts.away ?? []).map(nameOf));
   const stored = { target, record: pool.status?.record };
   const isDamaged = stored.record !== undefined && record === undefined;
   const found = rolloutOfNodes(
-    { ...facts, ...stored, nodes: members, otherNodes: all, setAside: Object.fromEntries(setAside) },
+    {
+      ...facts,
+      ...stored,
+      nodes: members,
+      otherNodes: all,
+      setAside: Object.fromEntries(setAside),
+    },
     resolvePolicy(policy ?? defaults),
     now,
     { gates: [gate], updateStrategy },
     {
       pool: { id: poolId(name), isPaused },
       driver: {
-        unreadable: isDamaged ? recordUnreadable(`status.record of pool ${name}`) : policy === undefined ? invalid : undefined,
+        unreadable: isDamaged
+          ? recordUnreadable(`status.record of pool ${name}`)
+          : policy === undefined
+            ? invalid
+            : undefined,
         staging: { checksum: revision },
         isStanding: true,
         askingInterval: readDuration(pool.spec.interval ?? '') ?? defaultInterval,
-        statedVersion: [pool.spec.target, pool.spec.kubernetesVersion].filter(Boolean).join(' ') || undefined,
+        statedVersion:
+          [pool.spec.target, pool.spec.kubernetesVersion].filter(Boolean).join(' ') || undefined,
         statesTarget: Boolean(pool.spec.target),
         statesKubernetesVersion: Boolean(pool.spec.kubernetesVersion),
         followTargets: () => ({
@@ -248,7 +347,10 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
           memory,
           isNewRollout,
           isNewRound: parseTarget(soaked)?.revision === revision,
-          ...(isSoakKept && { targets: { [name]: soaked }, changing: { since: record?.progress?.changingSince ?? now } }),
+          ...(isSoakKept && {
+            targets: { [name]: soaked },
+            changing: { since: record?.progress?.changingSince ?? now },
+          }),
         }),
         // The report says what the node has reached.
         hasStored: () => true,

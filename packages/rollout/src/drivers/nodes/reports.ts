@@ -1,5 +1,11 @@
 // What the agents' reports mean for an InPlacePool: which nodes need the update, and when a new round begins.
-import { type InPlacePoolSpec, type InPlacePool, type Node, orderVersions, parseVersion } from '@gardener-inplace/api';
+import {
+  type InPlacePoolSpec,
+  type InPlacePool,
+  type Node,
+  orderVersions,
+  parseVersion,
+} from '@gardener-inplace/api';
 import { replaceVariables, scriptIndex, selectsNode } from '@gardener-inplace/api/helpers';
 import type { NodeMarks } from '@gardener-inplace/node-state';
 import { hostReportOf } from '@gardener-inplace/node-state/agent';
@@ -41,24 +47,44 @@ const kubeletDelay = 5 * minute;
 const answerDelay = 3 * minute;
 
 /** A node's answer, or why there is none. */
-export type Answer = 'up-to-date' | 'outdated' | Blocker<'AGENT_TOO_OLD' | 'NO_REPORT' | 'HOST_ERROR' | 'POOL_OVERLAP'>;
+export type Answer =
+  | 'up-to-date'
+  | 'outdated'
+  | Blocker<'AGENT_TOO_OLD' | 'NO_REPORT' | 'HOST_ERROR' | 'POOL_OVERLAP'>;
 
 /**
  * Why a node that other pools select too does not obey this one. An agent that knows only one pool drops its report, and names the problem.
  *
  * @param node as the pool sees it
  */
-export function overlapOn(node: Node, pool: InPlacePool, pools: readonly InPlacePool[]): Blocker<'POOL_OVERLAP'> | undefined {
-  const [found, report, name] = [pools.filter((each) => selectsNode(each, node)), hostReportOf(node), nameOf(node)];
+export function overlapOn(
+  node: Node,
+  pool: InPlacePool,
+  pools: readonly InPlacePool[],
+): Blocker<'POOL_OVERLAP'> | undefined {
+  const [found, report, name] = [
+    pools.filter((each) => selectsNode(each, node)),
+    hostReportOf(node),
+    nameOf(node),
+  ];
   const obeyed = withoutConflicts(found);
   const names = (some: readonly InPlacePool[]): string => listed(some.map(nameOf).sort());
   if (!obeyed.includes(pool)) {
     const cause = `the pools ${names(found.filter((each) => !obeyed.includes(each)))} name different Kubernetes versions for ${name}`;
-    return blocked('POOL_OVERLAP', `${cause}, so they leave it alone`, { help: 'change their versions or selectors, or its labels' });
+    return blocked('POOL_OVERLAP', `${cause}, so they leave it alone`, {
+      help: 'change their versions or selectors, or its labels',
+    });
   }
-  const isOld = report === undefined ? agentProblemsOf(node).some(({ code }) => code === 'SEVERAL_POOLS') : (report.agentLevel ?? 1) < 3;
+  const isOld =
+    report === undefined
+      ? agentProblemsOf(node).some(({ code }) => code === 'SEVERAL_POOLS')
+      : (report.agentLevel ?? 1) < 3;
   return isOld && (report !== undefined || obeyed.length === found.length)
-    ? blocked('POOL_OVERLAP', `the pools ${names(found)} all select ${name}, and its agent obeys only one`, { help: 'upgrade the agent' })
+    ? blocked(
+        'POOL_OVERLAP',
+        `the pools ${names(found)} all select ${name}, and its agent obeys only one`,
+        { help: 'upgrade the agent' },
+      )
     : undefined;
 }
 
@@ -72,7 +98,8 @@ interface Wanted {
 /** When the pool got its work, as far as its status shows. An edit in the middle of a rollout leaves no time. */
 export function askedSince(pool: InPlacePool, now: string): number {
   const complete = findCondition(pool, 'Complete');
-  if (complete?.status === 'True') return complete.observedGeneration === pool.metadata?.generation ? 0 : Date.parse(now);
+  if (complete?.status === 'True')
+    return complete.observedGeneration === pool.metadata?.generation ? 0 : Date.parse(now);
   return Date.parse(complete?.lastTransitionTime ?? pool.metadata?.creationTimestamp ?? '') || 0;
 }
 
@@ -92,13 +119,23 @@ export function hostStateOf(node: Node) {
   return report?.onRequest === true ? 'up-to-date' : report?.state;
 }
 
-export function answerOf(node: Node, { revision, kubernetesVersion, since = 0 }: Wanted, now: string): Answer {
+export function answerOf(
+  node: Node,
+  { revision, kubernetesVersion, since = 0 }: Wanted,
+  now: string,
+): Answer {
   const [name, report] = [nameOf(node), hostReportOf(node)];
   if (report?.revision !== revision) {
-    const isEarly = Date.parse(now) < Math.max(since, Date.parse(node.metadata?.creationTimestamp ?? '') || 0) + answerDelay;
-    return blocked('NO_REPORT', `the agent on ${name} has not said whether the node is up to date`, {
-      shownAs: isEarly ? 'ASKING' : undefined,
-    });
+    const isEarly =
+      Date.parse(now) <
+      Math.max(since, Date.parse(node.metadata?.creationTimestamp ?? '') || 0) + answerDelay;
+    return blocked(
+      'NO_REPORT',
+      `the agent on ${name} has not said whether the node is up to date`,
+      {
+        shownAs: isEarly ? 'ASKING' : undefined,
+      },
+    );
   }
   // A report from the future would never expire.
   if (Math.abs(Date.parse(now) - Date.parse(report.at)) > reportLifetime)
@@ -107,7 +144,8 @@ export function answerOf(node: Node, { revision, kubernetesVersion, since = 0 }:
     });
   if (Date.parse(now) >= (unheardSince(node) ?? Infinity) + answerDelay || isUnanswered(node, now))
     return blocked('NO_REPORT', `the agent on ${name} does not answer, so the node keeps its pods`);
-  if (report.state === 'error') return blocked('HOST_ERROR', `on ${name}, ${quoted(report.detail ?? 'upToDate failed')}`);
+  if (report.state === 'error')
+    return blocked('HOST_ERROR', `on ${name}, ${quoted(report.detail ?? 'upToDate failed')}`);
   if (report.state === 'outdated' && report.onRequest !== true) return 'outdated';
   if (kubernetesVersion === undefined) return 'up-to-date';
   const kubelet = node.status?.nodeInfo?.kubeletVersion ?? '';
@@ -122,16 +160,29 @@ export function answerOf(node: Node, { revision, kubernetesVersion, since = 0 }:
 /** Whether the node went down more than a day after its update, and its agent had answered until then. */
 export function hasDiedLate(node: Node, wanted: Wanted): boolean {
   const downAt = findCondition(node, 'Ready')?.lastTransitionTime;
-  if (downAt === undefined || wasUpForADay(node, successTime(readMarks(node))) !== true) return false;
+  if (downAt === undefined || wasUpForADay(node, successTime(readMarks(node))) !== true)
+    return false;
   return typeof answerOf(node, wanted, downAt) === 'string';
 }
 
 /** Whether the kubelet has the pool's version (0), a later patch of it (1), or neither. */
 export function patchesAhead({ status }: Node, version = ''): 0 | 1 | undefined {
-  const [kubelet, wanted] = [parseVersion(status?.nodeInfo?.kubeletVersion ?? ''), parseVersion(version)];
-  if (!kubelet.ok || !wanted.ok || kubelet.value.major !== wanted.value.major || kubelet.value.minor !== wanted.value.minor)
+  const [kubelet, wanted] = [
+    parseVersion(status?.nodeInfo?.kubeletVersion ?? ''),
+    parseVersion(version),
+  ];
+  if (
+    !kubelet.ok ||
+    !wanted.ok ||
+    kubelet.value.major !== wanted.value.major ||
+    kubelet.value.minor !== wanted.value.minor
+  )
     return undefined;
-  return kubelet.value.patch === wanted.value.patch ? 0 : kubelet.value.patch > wanted.value.patch ? 1 : undefined;
+  return kubelet.value.patch === wanted.value.patch
+    ? 0
+    : kubelet.value.patch > wanted.value.patch
+      ? 1
+      : undefined;
 }
 
 /** What a pool uses that the first agents do not know, each with the level of agent that it needs. */
@@ -145,21 +196,34 @@ export function agentNeeds(
   }
   // Such an agent would take the whole policy for invalid, and so lose its timeout.
   const isNew = ({ headers, body, notification, url, query }: Check): boolean =>
-    (headers ?? body ?? notification) !== undefined || /\$\((?!NODE\)|POOL\))/.test(`${url} ${query}`);
+    (headers ?? body ?? notification) !== undefined ||
+    /\$\((?!NODE\)|POOL\))/.test(`${url} ${query}`);
   return [
-    ...Object.keys(policy).map((key) => [`${key} in spec.policy`, own<Key>(policyKeys, key)?.agentLevel ?? 1] as const),
-    ...(policy.updateTimeout !== undefined && [...(policy.checks ?? []), ...(policy.hooks ?? [])].some(isNew)
+    ...Object.keys(policy).map(
+      (key) => [`${key} in spec.policy`, own<Key>(policyKeys, key)?.agentLevel ?? 1] as const,
+    ),
+    ...(policy.updateTimeout !== undefined &&
+    [...(policy.checks ?? []), ...(policy.hooks ?? [])].some(isNew)
       ? [['all fields and variables of the checks and hooks', 2] as const]
       : []),
-    ...([upToDate, prepare, apply].some(hasVariables) ? [['variables in arguments', 4] as const] : []),
+    ...([upToDate, prepare, apply].some(hasVariables)
+      ? [['variables in arguments', 4] as const]
+      : []),
   ].filter(([, level]) => level > 1);
 }
 
 /** Why a node must not start with the agent that it has. Only a report shows the agent's level. */
-export function oldAgentOn(node: Node, needs: ReturnType<typeof agentNeeds>): Blocker<'AGENT_TOO_OLD'> | undefined {
+export function oldAgentOn(
+  node: Node,
+  needs: ReturnType<typeof agentNeeds>,
+): Blocker<'AGENT_TOO_OLD'> | undefined {
   const report = needs.length === 0 ? undefined : hostReportOf(node);
-  const unknown = needs.flatMap(([what, level]) => (report !== undefined && level > (report.agentLevel ?? 1) ? what : []));
-  return unknown.length === 0 ? undefined : blocked('AGENT_TOO_OLD', `the agent on ${nameOf(node)} does not know ${listed(unknown)}`);
+  const unknown = needs.flatMap(([what, level]) =>
+    report !== undefined && level > (report.agentLevel ?? 1) ? what : [],
+  );
+  return unknown.length === 0
+    ? undefined
+    : blocked('AGENT_TOO_OLD', `the agent on ${nameOf(node)} does not know ${listed(unknown)}`);
 }
 
 /** Whether the agent has run the commands for this target to their end. */
@@ -171,7 +235,9 @@ export function hasRun(node: Node, target: string): boolean {
 
 /** Whether the node's latest slot in a round was given back. requests.ts knows what a withdrawn request leaves behind. */
 export const wasOnlyDrained = ({ lastUpdate, attempt }: NodeMarks): boolean =>
-  lastUpdate !== undefined && !isRequestTarget(lastUpdate) && !lastUpdate.startsWith(`${attempt?.target}@`);
+  lastUpdate !== undefined &&
+  !isRequestTarget(lastUpdate) &&
+  !lastUpdate.startsWith(`${attempt?.target}@`);
 
 const claimsOfRounds = (nodes: readonly Node[]) =>
   nodes.flatMap((node) => {
@@ -181,18 +247,26 @@ const claimsOfRounds = (nodes: readonly Node[]) =>
 
 /** Whether a node holds a slot, other than on request. */
 const isRoundBusy = (record: NodesRecord, nodes: readonly Node[]): boolean =>
-  claimsOfRounds(nodes).length > 0 || Object.values(record.selected).some(({ target }) => !isRequestTarget(target));
+  claimsOfRounds(nodes).length > 0 ||
+  Object.values(record.selected).some(({ target }) => !isRequestTarget(target));
 
 /** Whether the nodes that the round has updated have nothing left to prove. */
-function isRoundProven({ progress = noProgress, selected }: NodesRecord, nodes: readonly Node[]): boolean {
+function isRoundProven(
+  { progress = noProgress, selected }: NodesRecord,
+  nodes: readonly Node[],
+): boolean {
   const { tracked = [], canaries } = progress;
   const latestSlotOf = (name: string): string | undefined =>
-    own(selected, name)?.target ?? readMarks(nodes.find((node) => nameOf(node) === name) ?? {}).lastUpdate;
-  const areBack = tracked.every(({ name, state }) => state === 'back' || isRequestTarget(latestSlotOf(name)));
+    own(selected, name)?.target ??
+    readMarks(nodes.find((node) => nameOf(node) === name) ?? {}).lastUpdate;
+  const areBack = tracked.every(
+    ({ name, state }) => state === 'back' || isRequestTarget(latestSlotOf(name)),
+  );
   return areBack && (canaries.length === 0 || stageOfSoak(progress) === 'passed');
 }
 
-export const hasRoundEnded = (record: NodesRecord | undefined): boolean => record?.startedAt === undefined || record.onlyRequests === true;
+export const hasRoundEnded = (record: NodesRecord | undefined): boolean =>
+  record?.startedAt === undefined || record.onlyRequests === true;
 
 /** Whether a round in which no host asks for the update would be over, if there were no requests. */
 export function isRoundSettled(record: NodesRecord | undefined, nodes: readonly Node[]): boolean {
@@ -204,14 +278,23 @@ export function isRoundSettled(record: NodesRecord | undefined, nodes: readonly 
  * The target of the current round. A new round has canaries of its own. It begins when a node needs the update after the last round has
  * ended, or needs it again while that round only waits for nodes that cannot start.
  */
-export function targetOf(revision: string, record: NodesRecord | undefined, nodes: readonly Node[], outdated: readonly Node[]): string {
+export function targetOf(
+  revision: string,
+  record: NodesRecord | undefined,
+  nodes: readonly Node[],
+  outdated: readonly Node[],
+): string {
   const claims = claimsOfRounds(nodes);
   // Another round would retry the nodes that have failed.
-  const stored = [parseTarget(record?.templateHash), ...claims].find((each) => each?.revision === revision);
+  const stored = [parseTarget(record?.templateHash), ...claims].find(
+    (each) => each?.revision === revision,
+  );
   if (stored === undefined) return formatTarget(revision, 1);
   const target = formatTarget(revision, stored.round);
   if (record === undefined || isRoundBusy(record, nodes)) return target;
   const isProven = isRoundProven(record, nodes);
-  const isNew = outdated.some((node) => hasRoundEnded(record) || (isProven && hasRun(node, target)));
+  const isNew = outdated.some(
+    (node) => hasRoundEnded(record) || (isProven && hasRun(node, target)),
+  );
   return isNew ? formatTarget(revision, stored.round + 1) : target;
 }

@@ -51,8 +51,12 @@ const agentLevel = 5;
 export function requestsOf(facts: Facts, nodes: readonly Node[]) {
   const annotated = nodes.filter((node) => marks.updateRequest in annotationsOf(node));
   const requests = annotated.flatMap((node) => readRequest(facts, node) ?? []);
-  const valid = new Set(requests.filter(({ fault }) => fault === undefined).map(({ node }) => nameOf(node)));
-  const ready = requests.filter(({ fault, delay }) => fault === undefined && delay === undefined).map(({ node }) => nameOf(node));
+  const valid = new Set(
+    requests.filter(({ fault }) => fault === undefined).map(({ node }) => nameOf(node)),
+  );
+  const ready = requests
+    .filter(({ fault, delay }) => fault === undefined && delay === undefined)
+    .map(({ node }) => nameOf(node));
   const due = new Set(ready.filter((name) => facts.answers.get(name) === 'up-to-date'));
   return {
     /** The nodes that are outdated only because of a request. */
@@ -63,13 +67,17 @@ export function requestsOf(facts: Facts, nodes: readonly Node[]) {
     whyCalledOff({ name, phase, marks: found }: NodeFacts): string | undefined {
       if (!isRequestTarget(found.claim?.target) || hasOpenAttempt(found)) return undefined;
       if (phase !== 'Draining' && phase !== 'Ready') return undefined;
-      if (parseTarget(found.claim?.target)?.revision !== facts.revision) return 'the pool changed before the requested update started';
-      if (facts.answers.get(name) === 'outdated') return 'the host now needs an update itself, and waits for its turn in that rollout';
+      if (parseTarget(found.claim?.target)?.revision !== facts.revision)
+        return 'the pool changed before the requested update started';
+      if (facts.answers.get(name) === 'outdated')
+        return 'the host now needs an update itself, and waits for its turn in that rollout';
       return phase === 'Draining' && !valid.has(name) ? 'the request was withdrawn' : undefined;
     },
     /** @param round the target of the round, unless only requests are left */
-    factsOf: (each: NodeFacts, round: string | undefined) => targetFacts(facts, each, round, due.has(each.name)),
-    warnings: (reports: NodesPlan['nodes']) => requests.map((request) => warningOf(request, reports)),
+    factsOf: (each: NodeFacts, round: string | undefined) =>
+      targetFacts(facts, each, round, due.has(each.name)),
+    warnings: (reports: NodesPlan['nodes']) =>
+      requests.map((request) => warningOf(request, reports)),
   };
 }
 
@@ -81,18 +89,26 @@ function readRequest(facts: Facts, node: Node): Request | undefined {
   const { value, pool } = request;
   if (pool !== undefined && selectedBy.includes(pool)) {
     const seen = poolView(node, name).node;
-    return pool === name ? { node, value, fault: faultOf(facts, seen), delay: delayOf(facts, seen) } : undefined;
+    return pool === name
+      ? { node, value, fault: faultOf(facts, seen), delay: delayOf(facts, seen) }
+      : undefined;
   }
   if (pool !== name && !selectedBy.includes(name)) return undefined;
   const cause =
-    pool === undefined ? `it names none of the pools ${listed(selectedBy.sort())}` : `pool ${quoted(pool)} does not select the node`;
+    pool === undefined
+      ? `it names none of the pools ${listed(selectedBy.sort())}`
+      : `pool ${quoted(pool)} does not select the node`;
   const help = `set the annotation ${marks.updateRequest} to pool=NAME, with a pool of the node, or remove it`;
   return { node, value, fault: { cause, help }, delay: undefined };
 }
 
 function faultOf({ pool }: Facts, node: Node): Request['fault'] {
   const isAhead = patchesAhead(node, pool.spec.kubernetesVersion) === 1;
-  if (isAhead) return { cause: 'its kubelet is newer than the version of the pool', help: 'raise kubernetesVersion, or use another pool' };
+  if (isAhead)
+    return {
+      cause: 'its kubelet is newer than the version of the pool',
+      help: 'raise kubernetesVersion, or use another pool',
+    };
   return oldAgentOn(node, [['requests', agentLevel]]);
 }
 
@@ -102,13 +118,16 @@ function delayOf(facts: Facts, node: Node): string | undefined {
   const name = nameOf(node);
   const { phase, marks: found } = decodeNode(node);
   if (answers.get(name) !== 'up-to-date') return undefined;
-  if (found.claim !== undefined) return isRequestTarget(found.claim.target) ? undefined : 'its current update has ended';
+  if (found.claim !== undefined)
+    return isRequestTarget(found.claim.target) ? undefined : 'its current update has ended';
   if (setAside.has(name)) return 'the node is no longer set aside';
   const [verdict] = verdictsAmong(facts, stored.failedWorkloads);
   if (verdict !== undefined) return `the failure of ${verdict.name} no longer stops the pool`;
   const state = stored.tracked?.find((track) => track.name === name)?.state ?? 'back';
-  const isUnsettled = state === 'updating' ? phase === 'Idle' : state !== 'back' && state !== 'waiting';
-  if (isUnsettled || own(stored.ill, name) !== undefined) return 'the node is healthy after its last update';
+  const isUnsettled =
+    state === 'updating' ? phase === 'Idle' : state !== 'back' && state !== 'waiting';
+  if (isUnsettled || own(stored.ill, name) !== undefined)
+    return 'the node is healthy after its last update';
   if (isNeededAsCanary(facts, node)) return 'the rollout no longer needs the node as its canary';
   return hostReportOf(node)?.onRequest === true ? undefined : 'its agent has seen it';
 }
@@ -118,16 +137,23 @@ function isNeededAsCanary({ stored, answers }: Facts, node: Node): boolean {
   if (stored.successor === nameOf(node)) return true;
   if (stored.canaries?.includes(nameOf(node)) !== true) return false;
   if (stageOfSoak(stored) !== 'passed') return true;
-  const isSuspected = stored.failedWorkloads?.some(({ nodes }) => nodes.includes(nameOf(node))) === true;
+  const isSuspected =
+    stored.failedWorkloads?.some(({ nodes }) => nodes.includes(nameOf(node))) === true;
   const hasServed = wereCanariesTried(stored) && !isSuspected && !isControlPlaneNode(node);
   return !hasServed && [...answers.values()].includes('outdated');
 }
 
 /** The node's own target, where a request makes it differ from the round's. The core compares it with the claim and the last update. */
-function targetFacts({ revision, stored, answers }: Facts, each: NodeFacts, round: string | undefined, isDue: boolean) {
+function targetFacts(
+  { revision, stored, answers }: Facts,
+  each: NodeFacts,
+  round: string | undefined,
+  isDue: boolean,
+) {
   const { claim, attempt, lastUpdate = '' } = each.marks;
   if (claim !== undefined) {
-    const isOnRequest = isRequestTarget(claim.target) && parseTarget(claim.target)?.revision === revision;
+    const isOnRequest =
+      isRequestTarget(claim.target) && parseTarget(claim.target)?.revision === revision;
     return { target: isOnRequest ? claim.target : undefined, isOnRequest };
   }
   if (answers.get(each.name) === 'outdated') return { target: undefined, isOnRequest: false };
@@ -137,7 +163,8 @@ function targetFacts({ revision, stored, answers }: Facts, each: NodeFacts, roun
   if (isDue) return { target: formatRequestTarget(base, count + 1), isOnRequest: true };
 
   const wasRequested = isRequestTarget(lastUpdate);
-  const isJustBack = wasRequested && stored.running?.some(({ name }) => name === each.name) === true;
+  const isJustBack =
+    wasRequested && stored.running?.some(({ name }) => name === each.name) === true;
   // This is the target of its last update unless the request was withdrawn, which tells the hooks what has happened.
   if (isJustBack) return { target: formatRequestTarget(base, count), isOnRequest: true };
   const isOnRequest = count > 0;
@@ -147,12 +174,25 @@ function targetFacts({ revision, stored, answers }: Facts, each: NodeFacts, roun
   return { target: hasHadRound ? lastUpdate.split('@')[0] : undefined, isOnRequest };
 }
 
-function warningOf({ node, value, fault, delay }: Request, reports: NodesPlan['nodes']): PoolWarning {
+function warningOf(
+  { node, value, fault, delay }: Request,
+  reports: NodesPlan['nodes'],
+): PoolWarning {
   const name = nameOf(node);
   const nodes = [name];
   if (fault !== undefined)
-    return { code: 'REQUEST_IGNORED', detail: `the request to update ${name} is ignored: ${fault.cause}`, help: fault.help, nodes };
+    return {
+      code: 'REQUEST_IGNORED',
+      detail: `the request to update ${name} is ignored: ${fault.cause}`,
+      help: fault.help,
+      nodes,
+    };
   const { phase, blocker } = reports.find((each) => each.node === name)!;
   const help = delay === undefined ? `${phase}: ${blocker.cause}` : `it waits until ${delay}`;
-  return { code: 'UPDATE_REQUESTED', detail: `an update of ${name} is requested (${quoted(value)})`, help, nodes };
+  return {
+    code: 'UPDATE_REQUESTED',
+    detail: `an update of ${name} is requested (${quoted(value)})`,
+    help,
+    nodes,
+  };
 }

@@ -4,12 +4,25 @@ import { type InPlacePool, marks, type Node } from '@gardener-inplace/api';
 import { annotationsOf, selectsNode } from '@gardener-inplace/api/helpers';
 import { holdsSlot } from '@gardener-inplace/node-state';
 import { poolView } from '@gardener-inplace/node-state/agent';
-import { decodeNode, poolNamedIn, readMarks, stagingOf } from '@gardener-inplace/node-state/internal';
+import {
+  decodeNode,
+  poolNamedIn,
+  readMarks,
+  stagingOf,
+} from '@gardener-inplace/node-state/internal';
 import { verdictsAmong } from '../../core/observe/failed-workloads.js';
 import { runningTrial, stageOfSoak, untriedCanaries } from '../../core/proof/state.js';
 import { startingTaint } from '../../node/taints.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
-import { findCondition, isReady, lazy, listed, memoized, nameOf, own } from '../../objects/helpers.js';
+import {
+  findCondition,
+  isReady,
+  lazy,
+  listed,
+  memoized,
+  nameOf,
+  own,
+} from '../../objects/helpers.js';
 import { checkPolicy } from '../../policy/check.js';
 import { firstOf } from '../../core/gate.js';
 import { closedNames } from '../../core/gates/closing.js';
@@ -17,14 +30,25 @@ import { limitOfPolicy } from '../../core/gates/limit.js';
 import { labelLimitBlocker } from '../../core/gates/neighbours.js';
 import type { RolloutProgress } from '../../core/record/progress.js';
 import { slotsOf } from '../../core/record/record.js';
-import { isLeftOut, isNamesake, setAsideNodes, type StoredSetAside } from '../../core/record/set-aside.js';
+import {
+  isLeftOut,
+  isNamesake,
+  setAsideNodes,
+  type StoredSetAside,
+} from '../../core/record/set-aside.js';
 import { type NodesRecord, parseNodesRecord } from './driver.js';
 
-export const recordOf = ({ status }: InPlacePool) => (status?.record === undefined ? undefined : parseNodesRecord(status.record));
+export const recordOf = ({ status }: InPlacePool) =>
+  status?.record === undefined ? undefined : parseNodesRecord(status.record);
 
 /** Whether the pool selects the node, has claimed it, or still judges what its update did to it. */
-export function isNodeOf(pool: InPlacePool, progress: Partial<RolloutProgress> | undefined, node: Node): boolean {
-  if (selectsNode(pool, node) || poolNamedIn(readMarks(node).claim?.target) === nameOf(pool)) return true;
+export function isNodeOf(
+  pool: InPlacePool,
+  progress: Partial<RolloutProgress> | undefined,
+  node: Node,
+): boolean {
+  if (selectsNode(pool, node) || poolNamedIn(readMarks(node).claim?.target) === nameOf(pool))
+    return true;
   if (isNamesake(progress, node)) return false;
   const isTracked = progress?.tracked?.some(({ name }) => name === nameOf(node)) === true;
   return isTracked || own(progress?.ill, nameOf(node)) !== undefined;
@@ -37,7 +61,10 @@ export function isNodeOf(pool: InPlacePool, progress: Partial<RolloutProgress> |
 export function unbackedClaims(pools: readonly InPlacePool[]): (node: Node) => boolean {
   const recordedBy = memoized((pool: InPlacePool): ReadonlySet<string> => {
     const { selected = {}, progress } = recordOf(pool) ?? {};
-    return new Set([...Object.keys(selected), ...(progress?.tracked ?? []).map(({ name }) => name)]);
+    return new Set([
+      ...Object.keys(selected),
+      ...(progress?.tracked ?? []).map(({ name }) => name),
+    ]);
   });
   return (node) => {
     const claimant = poolNamedIn(annotationsOf(node)[marks.target]);
@@ -47,7 +74,10 @@ export function unbackedClaims(pools: readonly InPlacePool[]): (node: Node) => b
   };
 }
 
-export function setAsideOf(pool: InPlacePool, nodes: readonly Node[]): ReadonlyMap<string, StoredSetAside> {
+export function setAsideOf(
+  pool: InPlacePool,
+  nodes: readonly Node[],
+): ReadonlyMap<string, StoredSetAside> {
   const record = recordOf(pool);
   const progress = record?.progress ?? record?.memory;
   return setAsideNodes([pool.metadata], nodes, progress, (node) => isNodeOf(pool, progress, node));
@@ -67,41 +97,69 @@ const uses = {
 
 type Use = keyof typeof uses;
 
-export const isOutOfService = (use: Use | undefined): boolean => use !== undefined && use !== 'suspect' && use !== 'canary';
+export const isOutOfService = (use: Use | undefined): boolean =>
+  use !== undefined && use !== 'suspect' && use !== 'canary';
 
 const isInService = (node: Node | undefined): boolean =>
-  node !== undefined && isReady(node) && node.spec?.unschedulable !== true && startingTaint(node) === undefined;
+  node !== undefined &&
+  isReady(node) &&
+  node.spec?.unschedulable !== true &&
+  startingTaint(node) === undefined;
 
 function readPool(pool: InPlacePool, nodes: ReadonlyMap<string, Node>, now: string) {
   const [name, record, all] = [nameOf(pool), recordOf(pool), [...nodes.values()]];
-  const { tracked = [], ill = {}, canaries = [], failedWorkloads } = { ...record?.memory, ...record?.progress };
-  const verdicts = failedWorkloads === undefined ? [] : verdictsAmong({ setAside: setAsideOf(pool, all) }, failedWorkloads);
-  const unwell = new Set([...Object.keys(ill), ...tracked.flatMap((each) => (each.state === 'worse' ? each.name : []))]);
-  const members = new Map(all.filter((node) => selectsNode(pool, node) || unwell.has(nameOf(node))).map((node) => [nameOf(node), node]));
-  const isProving = stageOfSoak(record?.progress) === 'running' || runningTrial(record?.progress) !== undefined;
+  const {
+    tracked = [],
+    ill = {},
+    canaries = [],
+    failedWorkloads,
+  } = { ...record?.memory, ...record?.progress };
+  const verdicts =
+    failedWorkloads === undefined
+      ? []
+      : verdictsAmong({ setAside: setAsideOf(pool, all) }, failedWorkloads);
+  const unwell = new Set([
+    ...Object.keys(ill),
+    ...tracked.flatMap((each) => (each.state === 'worse' ? each.name : [])),
+  ]);
+  const members = new Map(
+    all
+      .filter((node) => selectsNode(pool, node) || unwell.has(nameOf(node)))
+      .map((node) => [nameOf(node), node]),
+  );
+  const isProving =
+    stageOfSoak(record?.progress) === 'running' || runningTrial(record?.progress) !== undefined;
   const used = new Map<string, Use>();
-  for (const each of isProving && pool.spec.paused !== true ? canaries : []) used.set(each, 'canary');
+  for (const each of isProving && pool.spec.paused !== true ? canaries : [])
+    used.set(each, 'canary');
   // A node that waits for the next version only keeps its baseline.
   const unsettled = tracked.filter(({ state }) => state !== 'back' && state !== 'waiting');
-  for (const each of unsettled) used.set(each.name, each.state === 'updating' ? 'returning' : 'unwell');
+  for (const each of unsettled)
+    used.set(each.name, each.state === 'updating' ? 'returning' : 'unwell');
   // A verdict keeps its pool stopped wherever the node is, so the pool need not keep the node.
   const suspects = verdicts.flatMap((each) => each.nodes);
   // That also holds for a canary, whose track is `unhealthy` because of its failing pods.
   const isFailingCanary = (node: string): boolean =>
-    isInService(nodes.get(node)) && tracked.some((each) => each.name === node && each.state === 'unhealthy');
+    isInService(nodes.get(node)) &&
+    tracked.some((each) => each.name === node && each.state === 'unhealthy');
   for (const each of Object.keys(ill)) {
     const isReleased = !isOutOfService(used.get(each)) || isFailingCanary(each);
     used.set(each, suspects.includes(each) && isReleased ? 'suspect' : 'ill');
   }
   const slots = slotsOf(record, (each) => nodes.get(each), []);
-  for (const each of [...slots.keys(), ...closedNames(record?.progress, now)]) used.set(each, 'granted');
+  for (const each of [...slots.keys(), ...closedNames(record?.progress, now)])
+    used.set(each, 'granted');
   for (const [each, node] of members) {
-    const phase = poolNamedIn(annotationsOf(node)[marks.target]) === name ? decodeNode(node).phase : 'Idle';
+    const phase =
+      poolNamedIn(annotationsOf(node)[marks.target]) === name ? decodeNode(node).phase : 'Idle';
     if (holdsSlot(phase)) used.set(each, phase === 'Failed' ? 'failed' : 'claimed');
   }
   const checked = checkPolicy(pool.spec.policy ?? {});
   const policy = checked.ok ? checked.value : {};
-  const limit = pool.spec.orchestrationType === 'Manual' ? (policy.manualMaximumParallel ?? Infinity) : limitOfPolicy(policy, members.size);
+  const limit =
+    pool.spec.orchestrationType === 'Manual'
+      ? (policy.manualMaximumParallel ?? Infinity)
+      : limitOfPolicy(policy, members.size);
   const { status, reason } = findCondition(pool, 'Complete') ?? {};
   return {
     ...{ name, members, used, policy, limit, ill: Object.keys(ill) },
@@ -114,7 +172,11 @@ function readPool(pool: InPlacePool, nodes: ReadonlyMap<string, Node>, now: stri
     untried: untriedCanaries(record?.progress),
     // An invalid pool no longer keeps its record.
     queued: pool.spec.paused === true || reason === 'PoolInvalid' ? undefined : record?.queued,
-    down: lazy(() => [...members].filter(([, node]) => !isReady(node) || node.spec?.unschedulable === true).map(([each]) => each)),
+    down: lazy(() =>
+      [...members]
+        .filter(([, node]) => !isReady(node) || node.spec?.unschedulable === true)
+        .map(([each]) => each),
+    ),
   };
 }
 
@@ -124,17 +186,24 @@ type Sharer = ReturnType<typeof readPool>;
 type Hindrance = Blocker & { readonly behind?: readonly string[] };
 
 /** Whether a node comes back without a person. One that no pool uses is down. */
-const comesBack = (use: Use | undefined): boolean => use !== undefined && use !== 'failed' && use !== 'ill' && use !== 'suspect';
+const comesBack = (use: Use | undefined): boolean =>
+  use !== undefined && use !== 'failed' && use !== 'ill' && use !== 'suspect';
 
 const waitFor = (cause: string, isPlanned = true): Blocker =>
   isPlanned
     ? blocked('OTHER_POOL_BUSY', cause)
-    : blocked('OTHER_POOL_FIRST', cause, { help: 'retry or repair the nodes that are named, or set them aside' });
+    : blocked('OTHER_POOL_FIRST', cause, {
+        help: 'retry or repair the nodes that are named, or set them aside',
+      });
 
 const waitForVerdict = ({ name, stoppedBy }: Sharer): Blocker =>
-  blocked('OTHER_POOL_FIRST', `the failure of ${stoppedBy} has stopped pool ${name}, and any update may bring the same version`, {
-    help: `end the stop of pool ${name}, as its status says`,
-  });
+  blocked(
+    'OTHER_POOL_FIRST',
+    `the failure of ${stoppedBy} has stopped pool ${name}, and any update may bring the same version`,
+    {
+      help: `end the stop of pool ${name}, as its status says`,
+    },
+  );
 
 /** Undefined if no other pool selects one of this pool's nodes. */
 export function sharingOf(
@@ -151,16 +220,26 @@ export function sharingOf(
   // A pool that has no node in common with this one may still use up the limit of a rival.
   const everyone = others.map((each) => readPool(each, byName, now));
   const rivals = everyone.filter((_, at) => overlapping.includes(others[at]!));
-  const rivalsOn = (name: string): readonly Sharer[] => rivals.filter(({ members }) => members.has(name));
-  const hasSlot = (name: string): boolean => ['granted', 'claimed', 'failed'].includes(self.used.get(name) ?? '');
+  const rivalsOn = (name: string): readonly Sharer[] =>
+    rivals.filter(({ members }) => members.has(name));
+  const hasSlot = (name: string): boolean =>
+    ['granted', 'claimed', 'failed'].includes(self.used.get(name) ?? '');
 
   /** The other pool that has the node. A pool's opinion of a node counts here only if it was the last to update it. */
-  function holderOf(name: string, among: readonly Sharer[] = rivals): { readonly pool: Sharer; readonly use: Use } | undefined {
+  function holderOf(
+    name: string,
+    among: readonly Sharer[] = rivals,
+  ): { readonly pool: Sharer; readonly use: Use } | undefined {
     const sharers = among.filter(({ members, used }) => used.has(name) && members.has(name));
-    const updater = sharers.length === 0 ? undefined : poolNamedIn(annotationsOf(byName.get(name)!)[marks.attempt]);
+    const updater =
+      sharers.length === 0
+        ? undefined
+        : poolNamedIn(annotationsOf(byName.get(name)!)[marks.attempt]);
     for (const use of Object.keys(uses) as Use[]) {
       const isSlot = ['failed', 'claimed', 'granted', 'returning'].includes(use);
-      const found = sharers.find((each) => each.used.get(name) === use && (isSlot || each.name === updater));
+      const found = sharers.find(
+        (each) => each.used.get(name) === use && (isSlot || each.name === updater),
+      );
       if (found !== undefined) return { pool: found, use };
     }
     return undefined;
@@ -173,15 +252,21 @@ export function sharingOf(
         [...by.used]
           .filter(
             ([name, use]) =>
-              isOutOfService(use) && (members.has(name) || (!byName.has(name) && overlapping.some((each) => nameOf(each) === by.name))),
+              isOutOfService(use) &&
+              (members.has(name) ||
+                (!byName.has(name) && overlapping.some((each) => nameOf(each) === by.name))),
           )
-          .filter(([name]) => ![setAside, self.setAside, by.setAside].some((aside) => isLeftOut(aside, name)))
+          .filter(
+            ([name]) =>
+              ![setAside, self.setAside, by.setAside].some((aside) => isLeftOut(aside, name)),
+          )
           .map(([name]) => [name, by] as const),
       ),
     );
 
   /** Whether another pool holds the node only because it is unhealthy. It still runs pods. */
-  const awaitsFixElsewhere = (name: string): boolean => holderOf(name)?.use === 'ill' && isInService(byName.get(name));
+  const awaitsFixElsewhere = (name: string): boolean =>
+    holderOf(name)?.use === 'ill' && isInService(byName.get(name));
 
   /**
    * The limit of a pool that is complete, or may start no node, binds no other: it says how fast that pool's own updates may go.
@@ -189,31 +274,69 @@ export function sharingOf(
    * @param counts whether a node that is unavailable counts against the limits
    */
   function limitsFor(among: readonly Sharer[], counts: (name: string) => boolean) {
-    return [self, ...rivals.filter(({ isComplete, limit }) => !isComplete && limit > 0)].map((of) => {
-      const taken = new Map([...awayUnder(among, of)].filter(([name]) => counts(name)));
-      const down = of === self ? [] : of.down();
-      const base = [...taken.keys(), ...down.filter((name) => !isLeftOut(of.setAside, name) && !isLeftOut(self.setAside, name))];
-      return (name: string, away: readonly string[]): Hindrance | undefined => {
-        if (!of.members.has(name) || base.includes(name) || (of === self && base.length === 0)) return undefined;
-        const names = [...new Set([...base, ...away.filter(counts).filter((each) => of === self || of.members.has(each))])].sort();
-        const perLabel = labelLimitBlocker(of.policy, byName.get(name)!, new Map(names.map((each) => [each, byName.get(each)])));
-        if (names.length < of.limit && perLabel === undefined) return undefined;
-        const pools = names.map((each) => taken.get(each) ?? (hasSlot(each) || !of.down().includes(each) ? self : undefined));
-        const working = pools.filter((by, at) => comesBack(by && (by.used.get(names[at]!) ?? 'granted')));
-        const behind = working.flatMap((by) => (by === self ? [] : by!.name));
-        const users = names.map((each, at) => `${each} (${pools[at] === undefined ? 'down' : `pool ${pools[at].name}`})`);
-        const key = of.limit === of.policy.manualMaximumParallel ? 'manualMaximumParallel' : 'maxUnavailable';
-        const cause = `${key} (${of.limit}) of pool ${of.name} is used up by ${listed(users, 5)}`;
-        return { ...waitFor(names.length < of.limit ? `in pool ${of.name}, ${perLabel!.cause}` : cause, working.length > 0), behind };
-      };
-    });
+    return [self, ...rivals.filter(({ isComplete, limit }) => !isComplete && limit > 0)].map(
+      (of) => {
+        const taken = new Map([...awayUnder(among, of)].filter(([name]) => counts(name)));
+        const down = of === self ? [] : of.down();
+        const base = [
+          ...taken.keys(),
+          ...down.filter(
+            (name) => !isLeftOut(of.setAside, name) && !isLeftOut(self.setAside, name),
+          ),
+        ];
+        return (name: string, away: readonly string[]): Hindrance | undefined => {
+          if (!of.members.has(name) || base.includes(name) || (of === self && base.length === 0))
+            return undefined;
+          const names = [
+            ...new Set([
+              ...base,
+              ...away.filter(counts).filter((each) => of === self || of.members.has(each)),
+            ]),
+          ].sort();
+          const perLabel = labelLimitBlocker(
+            of.policy,
+            byName.get(name)!,
+            new Map(names.map((each) => [each, byName.get(each)])),
+          );
+          if (names.length < of.limit && perLabel === undefined) return undefined;
+          const pools = names.map(
+            (each) =>
+              taken.get(each) ?? (hasSlot(each) || !of.down().includes(each) ? self : undefined),
+          );
+          const working = pools.filter((by, at) =>
+            comesBack(by && (by.used.get(names[at]!) ?? 'granted')),
+          );
+          const behind = working.flatMap((by) => (by === self ? [] : by!.name));
+          const users = names.map(
+            (each, at) =>
+              `${each} (${pools[at] === undefined ? 'down' : `pool ${pools[at].name}`})`,
+          );
+          const key =
+            of.limit === of.policy.manualMaximumParallel
+              ? 'manualMaximumParallel'
+              : 'maxUnavailable';
+          const cause = `${key} (${of.limit}) of pool ${of.name} is used up by ${listed(users, 5)}`;
+          return {
+            ...waitFor(
+              names.length < of.limit ? `in pool ${of.name}, ${perLabel!.cause}` : cause,
+              working.length > 0,
+            ),
+            behind,
+          };
+        };
+      },
+    );
   }
 
   /** A pool that has waited longer goes first if we are in its way, or if the slot that it waits for has come free. */
   const keyOf = ({ queued, name }: Sharer): string => `${queued?.since ?? '~'} ${name}`;
   const isIdle = (name: string): boolean =>
-    [...(everyone.find((each) => each.name === name)?.used.values() ?? [])].every((use) => !isOutOfService(use));
-  const ahead = rivals.filter((each) => keyOf(each) < keyOf(self) && each.queued?.behind.some(isIdle) === true);
+    [...(everyone.find((each) => each.name === name)?.used.values() ?? [])].every(
+      (use) => !isOutOfService(use),
+    );
+  const ahead = rivals.filter(
+    (each) => keyOf(each) < keyOf(self) && each.queued?.behind.some(isIdle) === true,
+  );
 
   /**
    * The gate is asked before a slot is stored, and again before its node is claimed. So no exception for a node may depend on its use,
@@ -223,31 +346,58 @@ export function sharingOf(
     const limits = limitsFor(among, () => true);
     // If unhealthy nodes counted against each other's fixes, they could use up a limit for good.
     const limitsOfFix = lazy(() => limitsFor(among, (name) => !awaitsFixElsewhere(name)));
-    const ill = among.flatMap((by) => by.ill.flatMap((name) => (self.members.has(name) && !self.setAside.has(name) ? { name, by } : [])));
+    const ill = among.flatMap((by) =>
+      by.ill.flatMap((name) =>
+        self.members.has(name) && !self.setAside.has(name) ? { name, by } : [],
+      ),
+    );
     return (name: string, away: readonly string[]): Hindrance | undefined => {
       const { pool: by, use } = holderOf(name, among) ?? {};
-      if (by !== undefined && use !== 'suspect') return waitFor(`${name} ${uses[use!]} pool ${by.name}`, comesBack(use));
-      const chosen = rivalsOn(name).find((each) => each.isManual && each.name === annotationsOf(byName.get(name)!)[marks.selectedFor]);
-      if (self.isManual && chosen !== undefined) return waitFor(`${name} is selected for pool ${chosen.name}`);
+      if (by !== undefined && use !== 'suspect')
+        return waitFor(`${name} ${uses[use!]} pool ${by.name}`, comesBack(use));
+      const chosen = rivalsOn(name).find(
+        (each) =>
+          each.isManual && each.name === annotationsOf(byName.get(name)!)[marks.selectedFor],
+      );
+      if (self.isManual && chosen !== undefined)
+        return waitFor(`${name} is selected for pool ${chosen.name}`);
       // Only another update helps an unhealthy node, so no stop holds it back. If it is out of service already, no limit does either.
       const isUnhealthy = self.ill.includes(name) || ill.some((each) => each.name === name);
-      if (isUnhealthy) return isInService(byName.get(name)) ? firstOf(limitsOfFix(), name, away) : undefined;
+      if (isUnhealthy)
+        return isInService(byName.get(name)) ? firstOf(limitsOfFix(), name, away) : undefined;
       // All that a stopped pool starts is its own fix.
-      const stopsUs = (other: Sharer): boolean => other.stoppedBy === undefined || self.stoppedBy === undefined;
-      const stopped = rivalsOn(name).find((each) => each.stoppedBy !== undefined && stopsUs(each) && !each.suspects.includes(name));
+      const stopsUs = (other: Sharer): boolean =>
+        other.stoppedBy === undefined || self.stoppedBy === undefined;
+      const stopped = rivalsOn(name).find(
+        (each) => each.stoppedBy !== undefined && stopsUs(each) && !each.suspects.includes(name),
+      );
       if (stopped !== undefined) return waitForVerdict(stopped);
       const first = ill.find((each) => !self.ill.includes(each.name) && stopsUs(each.by));
-      if (first !== undefined) return waitFor(`${first.name} ${uses.ill} pool ${first.by.name}`, false);
+      if (first !== undefined)
+        return waitFor(`${first.name} ${uses.ill} pool ${first.by.name}`, false);
       const byLimit = firstOf(limits, name, away);
       if (byLimit !== undefined) return byLimit;
       // The next drain may be the canaries' trial, which needs them in service.
-      const lent = hasSlot(name) ? undefined : self.untried.find((each) => awayUnder(among, self).has(each));
-      if (lent !== undefined) return waitFor(`its canary ${lent} is with another pool`, comesBack(holderOf(lent, among)?.use));
-      const isPreparing = (each: Sharer): boolean => stagingOf(poolView(byName.get(name)!, each.name).node).report?.state === 'staging';
+      const lent = hasSlot(name)
+        ? undefined
+        : self.untried.find((each) => awayUnder(among, self).has(each));
+      if (lent !== undefined)
+        return waitFor(
+          `its canary ${lent} is with another pool`,
+          comesBack(holderOf(lent, among)?.use),
+        );
+      const isPreparing = (each: Sharer): boolean =>
+        stagingOf(poolView(byName.get(name)!, each.name).node).report?.state === 'staging';
       const preparing = rivalsOn(name).find(isPreparing);
-      if (preparing !== undefined) return waitFor(`${name} runs the prepare of pool ${preparing.name}`);
+      if (preparing !== undefined)
+        return waitFor(`${name} runs the prepare of pool ${preparing.name}`);
       const next = hasSlot(name) ? undefined : ahead.find(({ members }) => members.has(name));
-      return next && { ...waitFor(`pool ${next.name} has waited longer to update a node`), behind: self.queued?.behind ?? [] };
+      return (
+        next && {
+          ...waitFor(`pool ${next.name} has waited longer to update a node`),
+          behind: self.queued?.behind ?? [],
+        }
+      );
     };
   }
 
@@ -257,12 +407,19 @@ export function sharingOf(
     ...each,
     used: new Map([...each.used].filter(([, use]) => use !== 'granted' && use !== 'returning')),
   });
-  const inTie = lazy(() => gateAmong(everyone.map((each) => (each.name > self.name ? yielding(each) : each))));
+  const inTie = lazy(() =>
+    gateAmong(everyone.map((each) => (each.name > self.name ? yielding(each) : each))),
+  );
 
   /** Whether the node is unavailable only because of a slot that its pool has to withdraw. */
   function isYielded(name: string): boolean {
     const holder = holderOf(name);
-    return holder?.use === 'granted' && holder.pool.name > self.name && !hasSlot(name) && isInService(byName.get(name));
+    return (
+      holder?.use === 'granted' &&
+      holder.pool.name > self.name &&
+      !hasSlot(name) &&
+      isInService(byName.get(name))
+    );
   }
 
   function gate(name: string, away: readonly string[]): Hindrance | undefined {
@@ -283,10 +440,16 @@ export function sharingOf(
     },
     /** Whether one of these pools cannot go on until the node is back. */
     holdsUp: (name: string, pools: ReadonlySet<string>): boolean =>
-      everyone.some((each) => pools.has(each.name) && (each.members.has(name) || each.queued?.behind.includes(self.name) === true)),
+      everyone.some(
+        (each) =>
+          pools.has(each.name) &&
+          (each.members.has(name) || each.queued?.behind.includes(self.name) === true),
+      ),
     /** The entry for the record, given the nodes that wait and those that are away. */
     queuedFor(waiting: readonly string[], away: readonly string[]): NodesRecord['queued'] {
-      const behind = [...new Set(waiting.flatMap((name) => hindranceOf(name, away)?.behind ?? []))].sort();
+      const behind = [
+        ...new Set(waiting.flatMap((name) => hindranceOf(name, away)?.behind ?? [])),
+      ].sort();
       return behind.length === 0 ? undefined : { since: self.queued?.since ?? now, behind };
     },
   };

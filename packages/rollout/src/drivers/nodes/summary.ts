@@ -11,9 +11,20 @@ import type { RolloutNode } from '../../core/node.js';
 import { isLeftOut } from '../../core/record/set-aside.js';
 import { evidenceOf } from '../../core/status/evidence.js';
 import { notesOn, phaseReason, recordedReason, selectionStop } from '../../core/status/explain.js';
-import { closedWarnings, lastingSilence, nodeReport, setAsideWarnings } from '../../core/status/report.js';
+import {
+  closedWarnings,
+  lastingSilence,
+  nodeReport,
+  setAsideWarnings,
+} from '../../core/status/report.js';
 import { judgePool, withNode } from '../../core/status/status.js';
-import { type Line, lineOf, lostLines, type StatusInput, unwritableNodes } from '../../core/status/wait.js';
+import {
+  type Line,
+  lineOf,
+  lostLines,
+  type StatusInput,
+  unwritableNodes,
+} from '../../core/status/wait.js';
 import type { UpdateContext } from '../../core/steps/driver.js';
 import { selectNodes } from '../../core/steps/select.js';
 import type { RolloutContext } from '../../core/types.js';
@@ -32,17 +43,27 @@ interface Remarks extends Pick<StatusInput, 'alarm' | 'isPlanned' | 'isEdited'> 
 }
 
 /** A wrong label selector must not look like a finished rollout. */
-const emptyPool = blocked('NOTHING_TO_SELECT', 'the pool has no nodes', { help: 'check which nodes you pass as "nodes"' });
+const emptyPool = blocked('NOTHING_TO_SELECT', 'the pool has no nodes', {
+  help: 'check which nodes you pass as "nodes"',
+});
 
 /** A caller that stops at the end of the rollout would leave these nodes cordoned. */
 const notGivenBack = (left: Leavers): Blocker =>
-  blocked('AGENT', `${listed(left.map(({ node }) => nameOf(node)))} left the pool, and returns to service once its update has ended`, {
-    help: 'if this lasts, check the log of the program that updates it, or set the node aside',
-  });
+  blocked(
+    'AGENT',
+    `${listed(left.map(({ node }) => nameOf(node)))} left the pool, and returns to service once its update has ended`,
+    {
+      help: 'if this lasts, check the log of the program that updates it, or set the node aside',
+    },
+  );
 
 /** No step fails a node that has left the pool. */
 const isOverdue = ({ policy, now }: RolloutContext, each: Leavers[number]): boolean =>
-  isAtWork(each) && !(Date.parse(now) - Date.parse(readyMarkSince(each.marks) ?? '') <= policy.updateTimeoutMilliseconds);
+  isAtWork(each) &&
+  !(
+    Date.parse(now) - Date.parse(readyMarkSince(each.marks) ?? '') <=
+    policy.updateTimeoutMilliseconds
+  );
 
 /** The selection of a plan, the status that follows from it, and the report, which is computed when it is asked for. */
 export function summaryOf(rollout: UpdateContext, left: Leavers, remarks?: Remarks) {
@@ -52,11 +73,23 @@ export function summaryOf(rollout: UpdateContext, left: Leavers, remarks?: Remar
   const stop = selectionStop(rollout)?.blocker;
   const members = nodes.map((each) => {
     const doubt = remarks?.doubtAbout(each);
-    const reason = () => driver.unreadable ?? recordedReason(rollout, starts, each.name, each) ?? doubt ?? phaseReason(rollout, each, stop);
+    const reason = () =>
+      driver.unreadable ??
+      recordedReason(rollout, starts, each.name, each) ??
+      doubt ??
+      phaseReason(rollout, each, stop);
     return lineOf(each, reason, doubt);
   });
-  const leftAlone = new Map(remarks?.leftAlone.map(([node, doubt]) => [nameOf(node), { node, doubt }]));
-  const others = [...leftAlone].map(([name, { doubt }]): Line => ({ name, phase: 'Idle', state: 'waiting', reason: () => doubt, doubt }));
+  const leftAlone = new Map(
+    remarks?.leftAlone.map(([node, doubt]) => [nameOf(node), { node, doubt }]),
+  );
+  const others = [...leftAlone].map(([name, { doubt }]): Line => ({
+    name,
+    phase: 'Idle',
+    state: 'waiting',
+    reason: () => doubt,
+    doubt,
+  }));
   const lines = [...members, ...others, ...lostLines(starts, nodes)];
   const awaited = left.filter((each) => !isAtWork(each) || !isLeftOut(setAside, nameOf(each.node)));
   const overdue = awaited.filter((each) => isOverdue(rollout, each));
@@ -70,8 +103,16 @@ export function summaryOf(rollout: UpdateContext, left: Leavers, remarks?: Remar
     starts,
     stop: isLeaverAtWork ? notGivenBack(awaited) : stop,
     starting: selection.grants.map(({ node }) => node.name),
-    unfinished: awaited.length > 0 ? notGivenBack(awaited) : nodes.length === 0 ? (remarks?.whenEmpty ?? emptyPool) : undefined,
-    chore: awaited.length === 0 || awaited.some(isAtWork) ? undefined : (refusing ?? notGivenBack(awaited)),
+    unfinished:
+      awaited.length > 0
+        ? notGivenBack(awaited)
+        : nodes.length === 0
+          ? (remarks?.whenEmpty ?? emptyPool)
+          : undefined,
+    chore:
+      awaited.length === 0 || awaited.some(isAtWork)
+        ? undefined
+        : (refusing ?? notGivenBack(awaited)),
     alarm: remarks?.alarm ?? (overdue.length > 0 ? notGivenBack(overdue) : undefined),
     isPlanned: isLeaverAtWork || remarks?.isPlanned === true,
     isEdited: remarks?.isEdited === true,
@@ -80,9 +121,17 @@ export function summaryOf(rollout: UpdateContext, left: Leavers, remarks?: Remar
     const evidence = evidenceOf(rollout.cluster);
     const reports = lines.map(({ name, phase, reason, member, doubt }) => {
       const [notes, pods] = member ? [notesOn(rollout, member), podsOn(name)] : [[], []];
-      const isUpdated = member?.isUpdated === true && phase === 'Idle' && !starts.keptSlots.has(name) && doubt === undefined;
+      const isUpdated =
+        member?.isUpdated === true &&
+        phase === 'Idle' &&
+        !starts.keptSlots.has(name) &&
+        doubt === undefined;
       const node = member?.node ?? leftAlone.get(name)?.node ?? { metadata: { name } };
-      return nodeReport(node, { machine: '', phase, isUpdated, blocker: reason(), notes, pods }, member && evidence);
+      return nodeReport(
+        node,
+        { machine: '', phase, isUpdated, blocker: reason(), notes, pods },
+        member && evidence,
+      );
     });
     return {
       nodes: reports.sort((a, b) => (a.node < b.node ? -1 : 1)),
@@ -101,7 +150,8 @@ export function summaryOf(rollout: UpdateContext, left: Leavers, remarks?: Remar
   });
   /** Nodes that wait for their turn say little about a pool, so this names what the first node that is away waits for. */
   function behind(blocker: Blocker | undefined): Blocker | undefined {
-    const away = blocker?.shownAs === 'QUEUED' ? lines.find(({ state }) => state === 'updating') : undefined;
+    const away =
+      blocker?.shownAs === 'QUEUED' ? lines.find(({ state }) => state === 'updating') : undefined;
     return away === undefined ? blocker : withNode(away.reason(), away.name);
   }
   return { ...judged, behind, selection, isEmpty: lines.length === 0, report };

@@ -1,4 +1,11 @@
-import type { InPlacePool, InPlacePoolStatus, Input, Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
+import type {
+  InPlacePool,
+  InPlacePoolStatus,
+  Input,
+  Node,
+  Pod,
+  PodDisruptionBudget,
+} from '@gardener-inplace/api';
 import type { Phase } from '@gardener-inplace/node-state';
 import type { EvictionAnswer } from '../../drain/plan.js';
 import type { Heartbeats } from '../../node/heartbeats.js';
@@ -97,7 +104,15 @@ export interface NodesPlan {
 /** An InPlacePool and the cluster around it. The objects may come from any client or cache. */
 export interface InPlacePoolSnapshot extends Pick<
   NodesSnapshot,
-  'pods' | 'budgets' | 'evictions' | 'volumes' | 'replicas' | 'answers' | 'unwritable' | 'heartbeats' | 'resourceSlices'
+  | 'pods'
+  | 'budgets'
+  | 'evictions'
+  | 'volumes'
+  | 'replicas'
+  | 'answers'
+  | 'unwritable'
+  | 'heartbeats'
+  | 'resourceSlices'
 > {
   /** The pool to plan. It must match the schema. */
   readonly pool: InPlacePool;

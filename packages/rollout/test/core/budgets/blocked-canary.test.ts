@@ -6,11 +6,17 @@ import { first, podOf, second, third } from '../../stories/world.js';
 import { budget } from '../../support/builders.js';
 
 /** Only these hosts ask. The budget of the pod on the first allows no disruption. */
-function asking(names: readonly string[], policy: PoolPolicy = { canary: 1 }, interval?: string): InPlace {
+function asking(
+  names: readonly string[],
+  policy: PoolPolicy = { canary: 1 },
+  interval?: string,
+): InPlace {
   const pool = new InPlace(policy, 3).patchPool({ spec: { interval } });
   for (const name of [first, second, third]) if (!names.includes(name)) pool.updated.add(name);
   const pod = podOf('StatefulSet', 'web', first);
-  pool.pods = [{ ...pod, metadata: { ...pod.metadata, namespace: 'shop', labels: { app: 'web' } } }];
+  pool.pods = [
+    { ...pod, metadata: { ...pod.metadata, namespace: 'shop', labels: { app: 'web' } } },
+  ];
   pool.budgets = [budget(2, 0)];
   pool.evictions = {};
   return pool;
@@ -29,12 +35,15 @@ it.each([
   [undefined, 5],
   ['1m', 1],
   ['3h', 180],
-])('with the interval %s, the blocked node is tried after %d minutes if no other asks', (interval, minutes) => {
-  const pool = asking([first], undefined, interval);
-  expect([pool.stateAfter(0), pool.stateAfter(minutes)]).toEqual(['', '']);
-  expect(pool.report().poolStatus.needsPerson).toBeUndefined();
-  expect(pool.stateAfter(1)).toBe('away 1');
-});
+])(
+  'with the interval %s, the blocked node is tried after %d minutes if no other asks',
+  (interval, minutes) => {
+    const pool = asking([first], undefined, interval);
+    expect([pool.stateAfter(0), pool.stateAfter(minutes)]).toEqual(['', '']);
+    expect(pool.report().poolStatus.needsPerson).toBeUndefined();
+    expect(pool.stateAfter(1)).toBe('away 1');
+  },
+);
 
 it.each<[string, () => InPlace, string]>([
   ['a free node', () => asking([second]), 'away 2'],
@@ -42,6 +51,8 @@ it.each<[string, () => InPlace, string]>([
   ['the only node of a pool', () => asking([first]).removeNode(second).removeNode(third), 'away 1'],
 ])('%s does not wait', (_, start, state) => {
   const pool = start();
-  pool.otherNodes = [{ metadata: { name: 'spare' }, status: { conditions: [{ type: 'Ready', status: 'True' }] } }];
+  pool.otherNodes = [
+    { metadata: { name: 'spare' }, status: { conditions: [{ type: 'Ready', status: 'True' }] } },
+  ];
   expect(pool.stateAfter(0)).toBe(state);
 });

@@ -9,7 +9,11 @@ import { begun, budget, member, volume } from './workloads.js';
 const [minute, hour] = [60, 3600];
 const usedUp = [budget({ most: 1, missing: 1 })];
 const open = [budget({ most: 1 })];
-const refused = (attempts: number, outcome: EvictionAnswer['outcome'] = 'blocked', retryAt = begun) => ({
+const refused = (
+  attempts: number,
+  outcome: EvictionAnswer['outcome'] = 'blocked',
+  retryAt = begun,
+) => ({
   evictions: { 'store-0': { outcome, retryAt, detail: 'no', attempts } },
 });
 
@@ -27,7 +31,11 @@ function stepAfter(seconds: number, { policy = {}, machine = {}, ...facts }: Dra
   const now = new Date(Date.parse(begun) + seconds * 1000).toISOString();
   const plan = planNodeDrain(askedUntil(snapshot, now), policy, now, 'node-01')!;
   if (plan.givenUp !== undefined) return 'given back';
-  return plan.end.length + plan.remove.length > 0 ? 'deleted' : plan.evict.length > 0 ? 'evicted' : 'waits';
+  return plan.end.length + plan.remove.length > 0
+    ? 'deleted'
+    : plan.evict.length > 0
+      ? 'evicted'
+      : 'waits';
 }
 
 describe.each<[string, (drainTimeout: string) => Drain]>([
@@ -54,27 +62,50 @@ describe.each<[string, (drainTimeout: string) => Drain]>([
 });
 
 it('force-drain deletes without an eviction, however short the timeout', () => {
-  const machine = { metadata: { labels: { [marks.forceDrain]: 'True' } }, spec: { drainTimeout: '0s' } };
+  const machine = {
+    metadata: { labels: { [marks.forceDrain]: 'True' } },
+    spec: { drainTimeout: '0s' },
+  };
   expect(stepAfter(0, { machine, evictions: {} })).toBe('deleted');
 });
 
-describe.each([[{ maxEvictRetries: 3 }], [{ maxEvictRetries: 3, drainTimeout: '48h' }]])('with %j', (spec) => {
-  it.each<[string, number, number, string]>([
-    ['a pod is deleted after so many refusals', minute, 3, 'deleted'],
-    ['not before', minute, 2, 'evicted'],
-    ['refusals from an earlier drain do not count', 40, 50, 'evicted'],
-  ])('%s', (_, seconds, attempts, step) => {
-    expect(stepAfter(seconds, { machine: { spec }, ...refused(attempts) })).toBe(step);
-  });
-});
+describe.each([[{ maxEvictRetries: 3 }], [{ maxEvictRetries: 3, drainTimeout: '48h' }]])(
+  'with %j',
+  (spec) => {
+    it.each<[string, number, number, string]>([
+      ['a pod is deleted after so many refusals', minute, 3, 'deleted'],
+      ['not before', minute, 2, 'evicted'],
+      ['refusals from an earlier drain do not count', 40, 50, 'evicted'],
+    ])('%s', (_, seconds, attempts, step) => {
+      expect(stepAfter(seconds, { machine: { spec }, ...refused(attempts) })).toBe(step);
+    });
+  },
+);
 
 describe('with default settings, no pod is deleted against its budget', () => {
-  const moving = member(0, 'node-01', { annotations: { 'descheduler.alpha.kubernetes.io/eviction-in-progress': '' } });
+  const moving = member(0, 'node-01', {
+    annotations: { 'descheduler.alpha.kubernetes.io/eviction-in-progress': '' },
+  });
   it.each<[string, number, Drain, string]>([
     ['after refusals in earlier drains', 0, { budgets: open, ...refused(400) }, 'evicted'],
-    ['just before the deadline, while the budget is open', 2 * hour - 10, { budgets: open, ...refused(300) }, 'evicted'],
-    ['after the deadline, while the budget is open', 3 * hour, { budgets: open, ...refused(400) }, 'evicted'],
-    ['if evictions keep failing', 3 * hour, { budgets: open, ...refused(0, 'forbidden', '2026-11-30T15:00:10Z') }, 'given back'],
+    [
+      'just before the deadline, while the budget is open',
+      2 * hour - 10,
+      { budgets: open, ...refused(300) },
+      'evicted',
+    ],
+    [
+      'after the deadline, while the budget is open',
+      3 * hour,
+      { budgets: open, ...refused(400) },
+      'evicted',
+    ],
+    [
+      'if evictions keep failing',
+      3 * hour,
+      { budgets: open, ...refused(0, 'forbidden', '2026-11-30T15:00:10Z') },
+      'given back',
+    ],
     ['while its own controller moves it', 20 * minute, { pods: [moving] }, 'waits'],
     ['if that may have failed', hour, { pods: [moving] }, 'evicted'],
     ['if that takes too long', 3 * hour, { pods: [moving] }, 'given back'],
@@ -86,9 +117,15 @@ describe('at the deadline, under an override, the last pod that is tied to the n
     ['is deleted if its sibling on the node has used the budget up', [member(0), member(1)], 1],
     ['stays if something else has', [member(0)], 0],
   ])('%s', (_, pods, deleted) => {
-    const [policy, volumes] = [{ drainDespiteImpossibleBudgets: true }, [volume('data-store-0'), volume('data-store-1')]];
+    const [policy, volumes] = [
+      { drainDespiteImpossibleBudgets: true },
+      [volume('data-store-0'), volume('data-store-1')],
+    ];
     const evictions = refused(1, 'blocked', '2099-01-01T00:00:00Z');
-    const start = drive({ ...poolBeforeUpdate({ nodes: 1 }), pods, budgets: open, volumes, ...evictions }, policy);
+    const start = drive(
+      { ...poolBeforeUpdate({ nodes: 1 }), pods, budgets: open, volumes, ...evictions },
+      policy,
+    );
     start.settle();
     const pool = drive({ ...start.world.snapshot(), budgets: usedUp }, policy);
     pool.run(122);
@@ -102,9 +139,16 @@ describe('a node that was given back, and whose budget is open again', () => {
     ['is retried after its rest', 1, 30, ['node-01']],
     ['starts at once if the budget now lets all its pods go', 2, 1, ['node-01']],
   ])('%s', (_, most, minutes, cordoned) => {
-    const pool = drive({ ...poolBeforeUpdate({ nodes: 1 }), pods: [member(0), member(1)], budgets: [budget({ most })] });
+    const pool = drive({
+      ...poolBeforeUpdate({ nodes: 1 }),
+      pods: [member(0), member(1)],
+      budgets: [budget({ most })],
+    });
     pool.patchNode('node-01', {
-      metadata: { labels: { [marks.candidate]: 'true' }, annotations: { [marks.drainRefused]: `${begun} no` } },
+      metadata: {
+        labels: { [marks.candidate]: 'true' },
+        annotations: { [marks.drainRefused]: `${begun} no` },
+      },
     });
     pool.pass(minutes);
     pool.settle();

@@ -14,10 +14,15 @@ const openAgain = mergePatch(budget({ most: 1 }), {
 }) as PodDisruptionBudget;
 
 /** The drain of the first node has begun at noon, and these pods are left on it. */
-function draining(kind: Kind, budgets: readonly PodDisruptionBudget[], pods: readonly Pod[] = [member(1)]): Rollout {
+function draining(
+  kind: Kind,
+  budgets: readonly PodDisruptionBudget[],
+  pods: readonly Pod[] = [member(1)],
+): Rollout {
   const pool = kinds[kind]({}, 2);
   pool.pods = pods;
-  for (let round = 0; round < 20 && pool.node(first).spec?.unschedulable !== true; round += 1) pool.step();
+  for (let round = 0; round < 20 && pool.node(first).spec?.unschedulable !== true; round += 1)
+    pool.step();
   pool.budgets = budgets;
   return pool;
 }
@@ -43,7 +48,10 @@ describe.each(matrix(Object.keys(kinds) as Kind[]))('%s', (kind, it) => {
   const unplacedPod: Pod = {
     ...member(3),
     spec: {},
-    status: { phase: 'Pending', conditions: [{ type: 'PodScheduled', status: 'False', reason: 'Unschedulable' }] },
+    status: {
+      phase: 'Pending',
+      conditions: [{ type: 'PodScheduled', status: 'False', reason: 'Unschedulable' }],
+    },
   };
   const otherPod = member(2, first, { labels: { app: 'other' } });
   const otherBudget = mergePatch(budget({ name: 'other', most: 1, missing: 1 }), {
@@ -51,25 +59,47 @@ describe.each(matrix(Object.keys(kinds) as Kind[]))('%s', (kind, it) => {
   }) as PodDisruptionBudget;
 
   it.each<[string, PodDisruptionBudget[], Pod[]]>([
-    ['was used up before the drain', [budget({ most: 1, missing: 1, closed: '2026-11-30T11:59:00Z' })], [member(1)]],
+    [
+      'was used up before the drain',
+      [budget({ most: 1, missing: 1, closed: '2026-11-30T11:59:00Z' })],
+      [member(1)],
+    ],
     ['does not say when it was used up', [budget({ most: 1, missing: 1 })], [member(1)]],
-    ['was used up in the future', [budget({ most: 1, missing: 1, closed: '2026-11-30T13:00:00Z' })], [member(1)]],
-    ['lacks more pods than evictions explain', [budget({ most: 1, missing: 3, closed: noon })], [member(1)]],
+    [
+      'was used up in the future',
+      [budget({ most: 1, missing: 1, closed: '2026-11-30T13:00:00Z' })],
+      [member(1)],
+    ],
+    [
+      'lacks more pods than evictions explain',
+      [budget({ most: 1, missing: 3, closed: noon })],
+      [member(1)],
+    ],
     ['lacks a pod for which no node has room', [usedUp], [member(1), unplacedPod]],
-    ['refuses a pod that is not ready', [budget({ most: 1, missing: 2, closed: noon })], [unreadyPod]],
+    [
+      'refuses a pod that is not ready',
+      [budget({ most: 1, missing: 2, closed: noon })],
+      [unreadyPod],
+    ],
     ['is not the only one in the way', [usedUp, otherBudget], [member(1), otherPod]],
   ])('does not play down a budget that %s', (_, budgets, pods) => {
     expect(reasonAfter(draining(kind, budgets, pods), 1)).toBe('BUDGET_USED_UP');
   });
 
   it('does not play down a budget that refuses with all pods healthy, or two budgets on one pod', () => {
-    expect(reasonAfter(draining(kind, [budget({ most: 0, closed: noon })]), 1)).toBe('IMPOSSIBLE_BUDGET');
-    expect(reasonAfter(draining(kind, [usedUp, budget({ name: 'second', most: 1 })]), 1)).toBe('SEVERAL_BUDGETS');
+    expect(reasonAfter(draining(kind, [budget({ most: 0, closed: noon })]), 1)).toBe(
+      'IMPOSSIBLE_BUDGET',
+    );
+    expect(reasonAfter(draining(kind, [usedUp, budget({ name: 'second', most: 1 })]), 1)).toBe(
+      'SEVERAL_BUDGETS',
+    );
   });
 
   it('does not play down the drain of a node that is unreachable', () => {
     const pool = draining(kind, [usedUp]).change(first, notReady);
-    expect(reasonAfter(pool, 1)).toBe(kind === 'selecting conductor' ? 'BUDGET_USED_UP' : 'NODE_UNREACHABLE');
+    expect(reasonAfter(pool, 1)).toBe(
+      kind === 'selecting conductor' ? 'BUDGET_USED_UP' : 'NODE_UNREACHABLE',
+    );
   });
 
   // Gardener drains for a selecting conductor, which therefore sees neither refusals nor progress.

@@ -1,13 +1,23 @@
 import { marks } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import { planConductor, poolSnapshots } from '../../../src/index.js';
-import { candidate, draining, failed, ManualPool, type NodeFacts, selections } from '../../support/manual-pool.js';
+import {
+  candidate,
+  draining,
+  failed,
+  ManualPool,
+  type NodeFacts,
+  selections,
+} from '../../support/manual-pool.js';
 import { poolBeforeUpdate } from '../../support/pool-builder.js';
 import { drive } from '../../support/pool-driver.js';
 import { begun, budget, member } from './workloads.js';
 
 /** The node `other` is in another pool, and its member of the store has not been evicted yet. */
-const workloads = (most: number) => ({ pods: [member(0), member(1, 'other')], budgets: [budget({ most })] });
+const workloads = (most: number) => ({
+  pods: [member(0), member(1, 'other')],
+  budgets: [budget({ most })],
+});
 
 describe('a node of another pool that shares a budget', () => {
   it.each<[string, NodeFacts, number, readonly string[]]>([
@@ -19,8 +29,13 @@ describe('a node of another pool that shares a budget', () => {
   ])('%s', (_, other, most, selected) => {
     const snapshot = new ManualPool({ 'node-01': candidate, other }).snapshot();
     const [own, { metadata, ...rest } = {}] = snapshot.nodes;
-    const nodes = [own!, { ...rest, metadata: { ...metadata, labels: { ...metadata?.labels, [marks.pool]: 'cpu' } } }];
-    expect(selections(planConductor({ ...snapshot, nodes, ...workloads(most) }, {}, begun))).toEqual(selected);
+    const nodes = [
+      own!,
+      { ...rest, metadata: { ...metadata, labels: { ...metadata?.labels, [marks.pool]: 'cpu' } } },
+    ];
+    expect(
+      selections(planConductor({ ...snapshot, nodes, ...workloads(most) }, {}, begun)),
+    ).toEqual(selected);
   });
 
   it.each<[string, Readonly<Record<string, string>>, number, readonly string[]]>([

@@ -1,18 +1,36 @@
 import { marks } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
-import { checkDrain, explainNodePool, forecastPool, nodePools, planConductor, poolSnapshots, type PoolPolicy } from '../../../src/index.js';
+import {
+  checkDrain,
+  explainNodePool,
+  forecastPool,
+  nodePools,
+  planConductor,
+  poolSnapshots,
+  type PoolPolicy,
+} from '../../../src/index.js';
 import { candidate, ManualPool, selections } from '../../support/manual-pool.js';
 import { poolBeforeUpdate } from '../../support/pool-builder.js';
 import { drive } from '../../support/pool-driver.js';
 import { begun, budget, member, planners, volume, type Workloads } from './workloads.js';
 
-const volumesOn = (values?: string[], key?: string) => [0, 1].map((index) => volume(`data-store-${index}`, values, key));
-const tied: Workloads = { pods: [member(0), member(1)], budgets: [budget({ most: 1 })], volumes: volumesOn() };
-const cause = 'its disruption budget lets 1 of its pods be unavailable, but more than that fit on no other node (db/store)';
+const volumesOn = (values?: string[], key?: string) =>
+  [0, 1].map((index) => volume(`data-store-${index}`, values, key));
+const tied: Workloads = {
+  pods: [member(0), member(1)],
+  budgets: [budget({ most: 1 })],
+  volumes: volumesOn(),
+};
+const cause =
+  'its disruption budget lets 1 of its pods be unavailable, but more than that fit on no other node (db/store)';
 
 const cases: readonly (readonly [string, Partial<Workloads>, boolean])[] = [
   ['two local disks under a budget of one', {}, false],
-  ['disks that a CSI driver ties by its own label', { volumes: volumesOn(['node-01'], 'topology.topolvm.io/node') }, false],
+  [
+    'disks that a CSI driver ties by its own label',
+    { volumes: volumesOn(['node-01'], 'topology.topolvm.io/node') },
+    false,
+  ],
   ['a budget that allows both', { budgets: [budget({ most: 2 })] }, true],
   ['only one pod that is tied', { volumes: [volume('data-store-0')] }, true],
   ['zonal disks', { volumes: volumesOn(['zone-1'], marks.zone) }, true],
@@ -41,14 +59,19 @@ describe.each(planners)('%s, with pods that are tied to their node', (_, decide)
   it('waits until the budget has room for all of them', () => {
     expect(decide({ ...tied, budgets: [budget({ most: 2, missing: 1 })] })).toMatchObject({
       starts: false,
-      detail: expect.stringContaining('db/store does not allow all the pods that are tied to the node to leave now'),
+      detail: expect.stringContaining(
+        'db/store does not allow all the pods that are tied to the node to leave now',
+      ),
     });
   });
 });
 
 describe('the drain check', () => {
   it.each(cases)('%s', (_, changes, starts) => {
-    const risks = checkDrain({ nodes: [{ metadata: { name: 'node-01' } }], ...tied, ...changes }, { nodeNames: ['node-01'] });
+    const risks = checkDrain(
+      { nodes: [{ metadata: { name: 'node-01' } }], ...tied, ...changes },
+      { nodeNames: ['node-01'] },
+    );
     expect(risks.filter(({ effect }) => effect === 'blocks').map(({ kind }) => kind)).toEqual(
       starts ? [] : ['IMPOSSIBLE_BUDGET', 'IMPOSSIBLE_BUDGET'],
     );
@@ -71,7 +94,10 @@ describe('two nodes whose tied pods do not fit into the budget together', () => 
   });
 
   it('are not selected together by the conductor', () => {
-    const snapshot = { ...new ManualPool({ 'node-01': candidate, 'node-02': candidate }).snapshot(), ...workloads };
+    const snapshot = {
+      ...new ManualPool({ 'node-01': candidate, 'node-02': candidate }).snapshot(),
+      ...workloads,
+    };
     expect(selections(planConductor(snapshot, { maxUnavailable: 2 }, begun))).toEqual(['node-01']);
   });
 });
@@ -82,11 +108,11 @@ it('the volumes reach every kind of pool', () => {
     poolSnapshots({ ...poolBeforeUpdate({ nodes: 1, orchestrationType }), ...tied }),
   );
   expect(explainNodePool(byNodes!, { now: begun }).nodes[0]?.detail).toContain(cause);
-  expect([byNodes!, ...pools].map((pool) => forecastPool(pool, { now: begun, assumeConductor: true }).rollout.left)).toEqual([
-    ['node-01'],
-    ['node-01'],
-    ['node-01'],
-  ]);
+  expect(
+    [byNodes!, ...pools].map(
+      (pool) => forecastPool(pool, { now: begun, assumeConductor: true }).rollout.left,
+    ),
+  ).toEqual([['node-01'], ['node-01'], ['node-01']]);
 });
 
 it('in a manual pool, a selection does not begin a drain that cannot end', () => {

@@ -16,16 +16,35 @@ export interface Workloads {
 }
 
 /** A member of the store, with the claim `data-store-INDEX`. */
-export const member = (index: number, nodeName = 'node-01', metadata: Pod['metadata'] = {}): Pod => ({
-  metadata: { name: `store-${index}`, namespace: 'db', uid: `store-${index}`, labels: { app: 'store' }, ...metadata },
-  spec: { nodeName, volumes: [{ name: 'data', persistentVolumeClaim: { claimName: `data-store-${index}` } }] },
+export const member = (
+  index: number,
+  nodeName = 'node-01',
+  metadata: Pod['metadata'] = {},
+): Pod => ({
+  metadata: {
+    name: `store-${index}`,
+    namespace: 'db',
+    uid: `store-${index}`,
+    labels: { app: 'store' },
+    ...metadata,
+  },
+  spec: {
+    nodeName,
+    volumes: [{ name: 'data', persistentVolumeClaim: { claimName: `data-store-${index}` } }],
+  },
   status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] },
 });
 
-export const volume = (claim: string, values = ['node-01'], key = 'kubernetes.io/hostname'): object => ({
+export const volume = (
+  claim: string,
+  values = ['node-01'],
+  key = 'kubernetes.io/hostname',
+): object => ({
   spec: {
     claimRef: { namespace: 'db', name: claim },
-    nodeAffinity: { required: { nodeSelectorTerms: [{ matchExpressions: [{ key, operator: 'In', values }] }] } },
+    nodeAffinity: {
+      required: { nodeSelectorTerms: [{ matchExpressions: [{ key, operator: 'In', values }] }] },
+    },
   },
 });
 
@@ -53,7 +72,10 @@ export const budget = ({
     currentHealthy: 6 - missing,
     desiredHealthy: 6 - most,
     disruptionsAllowed: Math.max(0, most - missing),
-    conditions: closed === undefined ? [] : [{ type: 'DisruptionAllowed', status: 'False', lastTransitionTime: closed }],
+    conditions:
+      closed === undefined
+        ? []
+        : [{ type: 'DisruptionAllowed', status: 'False', lastTransitionTime: closed }],
   },
 });
 
@@ -93,7 +115,11 @@ function byConductor(workloads: Workloads, policy: PoolPolicy = {}): Verdict {
   const snapshot = { ...pool.set('node-01', candidate).snapshot(), ...workloads };
   const plan = planConductor(snapshot, policy, later);
   const isForecast = forecastConductor(snapshot, policy, { now: later }).isComplete;
-  return { starts: selections(plan).length > 0, detail: plan.nodes[0]?.blocker?.detail ?? '', isForecast };
+  return {
+    starts: selections(plan).length > 0,
+    detail: plan.nodes[0]?.blocker?.detail ?? '',
+    isForecast,
+  };
 }
 
 export const planners = [

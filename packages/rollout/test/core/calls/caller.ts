@@ -12,7 +12,9 @@ export class Caller {
 
   constructor(private readonly pool: Rollout) {
     pool.onRest = () => {
-      const answers = Object.fromEntries(pool.calls().flatMap((call) => this.answer(call, pool.answers[call.id])));
+      const answers = Object.fromEntries(
+        pool.calls().flatMap((call) => this.answer(call, pool.answers[call.id])),
+      );
       const isChanged = JSON.stringify(answers) !== JSON.stringify(pool.answers);
       pool.answers = answers;
       return isChanged;
@@ -25,11 +27,15 @@ export class Caller {
     return this.pool.after(0);
   }
 
-  private answer(call: Call, last: CallAnswer | undefined): readonly (readonly [string, CallAnswer])[] {
+  private answer(
+    call: Call,
+    last: CallAnswer | undefined,
+  ): readonly (readonly [string, CallAnswer])[] {
     const at = this.pool.time();
     const isOk = last?.at === at ? undefined : this.respond(call);
     if (isOk === undefined) return last === undefined ? [] : [[call.id, last]];
-    if (call.kind === 'hook') this.hooks.push(`${call.name} ${call.outcome ?? call.when} ${call.node} ${call.othersAway}`);
+    if (call.kind === 'hook')
+      this.hooks.push(`${call.name} ${call.outcome ?? call.when} ${call.node} ${call.othersAway}`);
     return [[call.id, { isOk, detail: isOk ? 'answered 200' : 'answered 503', at }]];
   }
 }

@@ -1,5 +1,11 @@
 import { describe, expect, it } from '@jest/globals';
-import { explain, explainNodePool, nodePools, planConductor, type PoolPolicy } from '../../../src/index.js';
+import {
+  explain,
+  explainNodePool,
+  nodePools,
+  planConductor,
+  type PoolPolicy,
+} from '../../../src/index.js';
 import { forecastConductor, runningPolicy, runningPolicyWrites } from '../../../src/conductor.js';
 import { Pool } from '../../drivers/nodes/pool.js';
 import { Conducted, Controlled, first, planners, second } from '../health/rollouts.js';
@@ -20,7 +26,12 @@ describe.each(planners)('under %s', (_, Rollout) => {
   it.each<[string, boolean | undefined, number, string]>([
     ['passes', true, 1, 'node-02 NO_FREE_SLOT'],
     ['fails', false, 0, 'node-01 CHECK_FAILED: check ceph fails before node-01: answered 503'],
-    ['hangs', undefined, 0, 'node-01 CHECK_PENDING: waiting for an answer of check ceph before node-01'],
+    [
+      'hangs',
+      undefined,
+      0,
+      'node-01 CHECK_PENDING: waiting for an answer of check ceph before node-01',
+    ],
   ])('if a check before nodes %s (%p), %i start', (__, isOk, started, said) => {
     const { pool, caller } = start(checked('before'));
     caller.respond = () => isOk;
@@ -31,7 +42,10 @@ describe.each(planners)('under %s', (_, Rollout) => {
     const { pool, caller } = start(checked('before', { maxUnavailable: 2 }));
     caller.respond = ({ node }) => node !== first;
     caller.watch(1);
-    expect([pool.started, pool.calls().map(({ node, when }) => `${when} ${node}`)]).toEqual([[second], ['before node-01']]);
+    expect([pool.started, pool.calls().map(({ node, when }) => `${when} ${node}`)]).toEqual([
+      [second],
+      ['before node-01'],
+    ]);
   });
 
   it.each<[string, number, number]>([
@@ -61,19 +75,27 @@ describe.each(planners)('under %s', (_, Rollout) => {
     const { pool, caller } = start(checked('after'));
     caller.respond = () => false;
     expect([pool.update(first), pool.report().failed]).toEqual([1, 0]);
-    expect(pool.said()).toContain('node-01 NODE_WORSE: node-01 has not passed check ceph (answered 503)');
+    expect(pool.said()).toContain(
+      'node-01 NODE_WORSE: node-01 has not passed check ceph (answered 503)',
+    );
     expect([caller.watch(30), pool.report().failed]).toEqual([1, 1]);
     caller.respond = () => true;
     expect([caller.watch(1), pool.report().failed]).toEqual([2, 0]);
   });
 
-  it.each([true, false])('the answer that frees a slot is stored as the last result, if the first one was %p', (isOk) => {
-    const { pool, caller } = start(checked('after'));
-    caller.respond = () => isOk;
-    pool.update(first);
-    caller.respond = () => true;
-    expect([caller.watch(1), pool.report()]).toMatchObject([2, { checks: [{ name: 'ceph', when: 'after', isOk: true }] }]);
-  });
+  it.each([true, false])(
+    'the answer that frees a slot is stored as the last result, if the first one was %p',
+    (isOk) => {
+      const { pool, caller } = start(checked('after'));
+      caller.respond = () => isOk;
+      pool.update(first);
+      caller.respond = () => true;
+      expect([caller.watch(1), pool.report()]).toMatchObject([
+        2,
+        { checks: [{ name: 'ceph', when: 'after', isOk: true }] },
+      ]);
+    },
+  );
 
   it('a node does not fail because no program asked its check', () => {
     const { pool, caller } = start(checked('after'));
@@ -117,22 +139,28 @@ describe.each(planners)('under %s', (_, Rollout) => {
     expect([caller.watch(2), pool.said()]).toEqual([1, expect.stringContaining('NODE_LOST')]);
   });
 
-  it.each([false, undefined])('after the soak, a canary whose check answers %p holds back new starts', (isOk) => {
-    const { pool, caller } = start(checked('after', soaked));
-    pool.update(first);
-    caller.watch(20);
-    caller.respond = ({ node }) => node !== first || isOk;
-    expect(pool.update(second)).toBe(2);
-    caller.respond = () => true;
-    expect(caller.watch(1)).toBe(3);
-  });
+  it.each([false, undefined])(
+    'after the soak, a canary whose check answers %p holds back new starts',
+    (isOk) => {
+      const { pool, caller } = start(checked('after', soaked));
+      pool.update(first);
+      caller.watch(20);
+      caller.respond = ({ node }) => node !== first || isOk;
+      expect(pool.update(second)).toBe(2);
+      caller.respond = () => true;
+      expect(caller.watch(1)).toBe(3);
+    },
+  );
 
   it('the record has names and results only, and does not change while a check keeps failing', () => {
     const checks = [
       { name: 'alerts', url, query: 'secret_metric', secret: 'ops/secret-name' },
       { name: 'backup', command: ['secret-program'] },
     ];
-    const { pool, caller } = start({ checks, hooks: [{ name: 'chat', secretDirectory: '/secret-directory' }] });
+    const { pool, caller } = start({
+      checks,
+      hooks: [{ name: 'chat', secretDirectory: '/secret-directory' }],
+    });
     caller.respond = ({ name }) => name !== 'alerts';
     caller.watch(1);
     const record = pool.record();
@@ -144,7 +172,14 @@ describe.each(planners)('under %s', (_, Rollout) => {
 });
 
 describe('without the policy', () => {
-  const result = { name: 'ceph', when: 'before', isOk: false, detail: 'answered 503', node: first, since: '2026-11-30T12:00:00Z' };
+  const result = {
+    name: 'ceph',
+    when: 'before',
+    isOk: false,
+    detail: 'answered 503',
+    node: first,
+    since: '2026-11-30T12:00:00Z',
+  };
   function failing<Kind extends Conducted | Controlled>(pool: Kind): Kind {
     new Caller(pool).respond = () => false;
     pool.after(0);
@@ -152,11 +187,17 @@ describe('without the policy', () => {
   }
 
   it('the reports show the stored result', () => {
-    const [conducted, controlled] = [failing(new Conducted(checked('before'))), failing(new Controlled(checked('before')))];
+    const [conducted, controlled] = [
+      failing(new Conducted(checked('before'))),
+      failing(new Controlled(checked('before'))),
+    ];
     const { answers: _, ...machines } = controlled.snapshot();
     const { lease, nodes } = conducted.snapshot();
     const now = conducted.time(60);
-    for (const report of [explain(machines, {}, now), explainNodePool(nodePools({ nodes, pods: [], budgets: [] })[0]!, { lease, now })])
+    for (const report of [
+      explain(machines, {}, now),
+      explainNodePool(nodePools({ nodes, pods: [], budgets: [] })[0]!, { lease, now }),
+    ])
       expect([report.checks, report.nodes[0]?.waitsFor]).toEqual([[result], 'CHECK_FAILED']);
   });
 
@@ -176,7 +217,8 @@ describe('without the policy', () => {
   it('a conductor that replaces the stored one goes on', () => {
     const pool = failing(new Conducted(checked('before')));
     pool.policy = {};
-    pool.lease = runningPolicyWrites(pool.snapshot(), pool.plan(), {})[0]!.body as typeof pool.lease;
+    pool.lease = runningPolicyWrites(pool.snapshot(), pool.plan(), {})[0]!
+      .body as typeof pool.lease;
     expect(pool.after(0)).toBe(1);
     expect(pool.record()).not.toContain('ceph');
   });
@@ -189,12 +231,17 @@ it('a conductor asks a failed check again before it stops over it', () => {
   pool.update(first);
   caller.watch(30);
   const restarted = planConductor({ ...pool.snapshot(), answers: {} }, pool.policy, pool.time());
-  expect([pool.plan().state, restarted.state, restarted.calls?.length]).toEqual(['stopped', 'waiting', 1]);
+  expect([pool.plan().state, restarted.state, restarted.calls?.length]).toEqual([
+    'stopped',
+    'waiting',
+    1,
+  ]);
 });
 
 it('a forecast takes checks and hooks to succeed', () => {
   const pool = new Conducted({ ...checked('both', soaked), hooks: [{ name: 'noout', url }] });
-  const forecast = (policy: PoolPolicy) => forecastConductor(pool.snapshot(), policy, { now: pool.time() });
+  const forecast = (policy: PoolPolicy) =>
+    forecastConductor(pool.snapshot(), policy, { now: pool.time() });
   expect(forecast(pool.policy)).toEqual(forecast(soaked));
 });
 

@@ -9,7 +9,8 @@ import { replay } from './replay.js';
 
 const sometimes = <T>(value: fc.Arbitrary<T>): fc.Arbitrary<T | undefined> =>
   fc.oneof(fc.constant(undefined), fc.constant(undefined), value);
-const oneOf = <const T extends unknown[]>(...values: T): fc.Arbitrary<T[number] | undefined> => sometimes(fc.constantFrom(...values));
+const oneOf = <const T extends unknown[]>(...values: T): fc.Arbitrary<T[number] | undefined> =>
+  sometimes(fc.constantFrom(...values));
 
 const policies = fc
   .record({
@@ -57,13 +58,25 @@ const scenes = fc.record({
     zones: fc.integer({ min: 1, max: 3 }),
     maxUnavailable: fc.constantFrom(0, 1, 2, '50%'),
     maxSurge: fc.constantFrom(0, 0, 1, 2),
-    orchestrationType: fc.constantFrom('Auto' as const, 'Auto' as const, 'Auto' as const, 'Auto' as const, 'Manual' as const),
+    orchestrationType: fc.constantFrom(
+      'Auto' as const,
+      'Auto' as const,
+      'Auto' as const,
+      'Auto' as const,
+      'Manual' as const,
+    ),
   }),
   minReadySeconds: oneOf(180),
   /** How many evictions each disruption budget allows, and the nodes of its pods. */
-  workloads: fc.array(fc.record({ allowed: fc.constantFrom(1, 1, 2), on: fc.uniqueArray(fc.nat(9), { minLength: 3, maxLength: 6 }) }), {
-    maxLength: 2,
-  }),
+  workloads: fc.array(
+    fc.record({
+      allowed: fc.constantFrom(1, 1, 2),
+      on: fc.uniqueArray(fc.nat(9), { minLength: 3, maxLength: 6 }),
+    }),
+    {
+      maxLength: 2,
+    },
+  ),
   markedPodOn: sometimes(fc.nat(2)),
   /** Nodes with a pod that takes so many minutes to stop. */
   slowPods: fc.array(fc.tuple(fc.nat(5), fc.constantFrom(20, 115)), { maxLength: 3 }),
@@ -77,7 +90,12 @@ const nodeName = (index: number): string => `node-${String(index + 1).padStart(2
 function snapshotOf({ pool, workloads, markedPodOn, slowPods }: Scene): PoolSnapshot {
   const status = { conditions: [{ type: 'Ready', status: 'True' }] } as const;
   const pods = workloads.flatMap(({ on }, app) =>
-    on.map((index) => pod(`app-${app}-${index}`, nodeName(index), { metadata: { labels: { app: `app-${app}` } }, status })),
+    on.map((index) =>
+      pod(`app-${app}-${index}`, nodeName(index), {
+        metadata: { labels: { app: `app-${app}` } },
+        status,
+      }),
+    ),
   );
   const budgets = workloads.map(({ allowed, on: { length } }, app): PodDisruptionBudget => ({
     metadata: { name: `app-${app}`, namespace: 'default', generation: 1 },
@@ -91,9 +109,15 @@ function snapshotOf({ pool, workloads, markedPodOn, slowPods }: Scene): PoolSnap
     },
   }));
   const annotations = { 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'false' };
-  const marked = markedPodOn === undefined ? [] : [pod('job', nodeName(markedPodOn), { metadata: { annotations }, status })];
+  const marked =
+    markedPodOn === undefined
+      ? []
+      : [pod('job', nodeName(markedPodOn), { metadata: { annotations }, status })];
   const slow = slowPods.map(([on, minutes], index) =>
-    pod(`slow-${index}`, nodeName(on), { spec: { terminationGracePeriodSeconds: 60 * minutes }, status }),
+    pod(`slow-${index}`, nodeName(on), {
+      spec: { terminationGracePeriodSeconds: 60 * minutes },
+      status,
+    }),
   );
   return { ...poolBeforeUpdate(pool), pods: [...pods, ...marked, ...slow], budgets };
 }
@@ -102,11 +126,17 @@ const notReady = { status: { conditions: [{ type: 'Ready', status: 'False' }] } 
 
 function happen(pool: PoolDriver, { kind, pick }: Scene['events'][number]): void {
   const inPhase = (...phases: string[]): string | undefined => {
-    const names = Object.entries(pool.phases()).flatMap(([name, phase]) => (phases.includes(phase) ? name : []));
+    const names = Object.entries(pool.phases()).flatMap(([name, phase]) =>
+      phases.includes(phase) ? name : [],
+    );
     return names[pick % names.length];
   };
-  const patch = (change: object): void => pool.patchNode(inPhase('Idle', 'Candidate') ?? '', change);
-  const hold = (until: string): void => patch({ metadata: { annotations: { 'inplace.gardener.cloud/hold': JSON.stringify({ until }) } } });
+  const patch = (change: object): void =>
+    pool.patchNode(inPhase('Idle', 'Candidate') ?? '', change);
+  const hold = (until: string): void =>
+    patch({
+      metadata: { annotations: { 'inplace.gardener.cloud/hold': JSON.stringify({ until }) } },
+    });
   const updating = inPhase('Ready');
   pool.pass(1);
   if (kind === 'settle') pool.settle();
@@ -114,12 +144,16 @@ function happen(pool: PoolDriver, { kind, pick }: Scene['events'][number]): void
   if (kind === 'rollback') pool.patchDeployment({ spec: { rollbackTo: { revision: 0 } } });
   if (kind === 'updated node down') pool.patchNode(inPhase('Idle') ?? '', notReady);
   if (kind === 'join') pool.provideNodes();
-  if ((kind === 'succeed' || kind === 'fail') && updating !== undefined) pool.report(updating, kind === 'fail' ? 'failed' : 'successful');
+  if ((kind === 'succeed' || kind === 'fail') && updating !== undefined)
+    pool.report(updating, kind === 'fail' ? 'failed' : 'successful');
   if (kind === 'hold') hold('2026-11-30T12:23:20Z');
   if (kind === 'long hold') hold('2026-12-24T00:00:00Z');
   if (kind === 'cordon') patch({ spec: { unschedulable: true } });
   if (kind === 'not ready') patch(notReady);
-  if (kind === 'select') pool.patchNode(inPhase('Candidate') ?? '', { metadata: { labels: { [marks.selected]: 'true' } } });
+  if (kind === 'select')
+    pool.patchNode(inPhase('Candidate') ?? '', {
+      metadata: { labels: { [marks.selected]: 'true' } },
+    });
   if (kind === 'pause' && pick < 4) pool.patchDeployment({ spec: { paused: true } });
 }
 
@@ -133,8 +167,14 @@ function isBecomingCandidate(pool: PoolDriver): boolean {
 
 /** Without the reasons, and without the order within a wave. */
 const essence = ({ waves, nodes, endsAt, isComplete, limit, bands }: RolloutForecast) => ({
-  waves: waves.map(({ afterMinutes, nodes: names }) => `${afterMinutes}: ${names.toSorted().join(' ')}`),
-  nodes: nodes.map(({ name, outcome, isCanary, phases }) => [name, outcome, isCanary, phases[0]?.from].join(' ')).sort(),
+  waves: waves.map(
+    ({ afterMinutes, nodes: names }) => `${afterMinutes}: ${names.toSorted().join(' ')}`,
+  ),
+  nodes: nodes
+    .map(({ name, outcome, isCanary, phases }) =>
+      [name, outcome, isCanary, phases[0]?.from].join(' '),
+    )
+    .sort(),
   bands: bands.map(({ kind, from, to }) => `${kind} ${from} ${to}`),
   endsAt,
   isComplete,
@@ -150,29 +190,44 @@ function compare(scene: Scene, snapshot: PoolSnapshot): void {
     pool.patchDeployment({ spec: { minReadySeconds: scene.minReadySeconds } }, metadata?.name);
   for (const event of scene.events) happen(pool, event);
   fc.pre(!isBecomingCandidate(pool));
-  const given = [pool.world.snapshot(), scene.policy, { now: pool.now(), minutesPerNode: 10 }] as const;
+  const given = [
+    pool.world.snapshot(),
+    scene.policy,
+    { now: pool.now(), minutesPerNode: 10 },
+  ] as const;
   const [forecast, replayed] = [planRollout(...given), replay(...given)];
   expect(essence(forecast)).toEqual(essence(replayed));
   const codes = new Map(forecast.nodes.map(({ name, blocker }) => [name, blocker?.code]));
   const decisive = replayed.nodes.filter(({ blocker }) => !passing.includes(blocker?.code ?? ''));
-  expect(decisive.map(({ name }) => codes.get(name))).toEqual(decisive.map(({ blocker }) => blocker?.code));
+  expect(decisive.map(({ name }) => codes.get(name))).toEqual(
+    decisive.map(({ blocker }) => blocker?.code),
+  );
 }
 
-it.each([1, 2, 3, 4])('the forecast with Machines equals a replay of planPool (seed %i)', (seed) => {
-  fc.assert(
-    fc.property(scenes, (scene) => compare(scene, snapshotOf(scene))),
-    { numRuns: 25, seed, unbiased: true },
-  );
-});
+it.each([1, 2, 3, 4])(
+  'the forecast with Machines equals a replay of planPool (seed %i)',
+  (seed) => {
+    fc.assert(
+      fc.property(scenes, (scene) => compare(scene, snapshotOf(scene))),
+      { numRuns: 25, seed, unbiased: true },
+    );
+  },
+);
 
 // Without budgets: the replay holds each node against the nodes that are away, but not against those and the closed ones together.
 it('so it does with marked jobs', () => {
-  const fields = { metadata: { annotations: { 'inplace.gardener.cloud/do-not-disturb': 'true' } }, spec: { restartPolicy: 'Never' } };
+  const fields = {
+    metadata: { annotations: { 'inplace.gardener.cloud/do-not-disturb': 'true' } },
+    spec: { restartPolicy: 'Never' },
+  };
   fc.assert(
     fc.property(scenes, fc.uniqueArray(fc.nat(9), { minLength: 2 }), (scene, on) => {
       const { pods = [], ...snapshot } = snapshotOf({ ...scene, workloads: [] });
       const jobs = on.map((index) => pod(`batch-${index}`, nodeName(index), fields));
-      compare({ ...scene, policy: { ...scene.policy, podHoldTimeout: '910s' } }, { ...snapshot, pods: [...pods, ...jobs] });
+      compare(
+        { ...scene, policy: { ...scene.policy, podHoldTimeout: '910s' } },
+        { ...snapshot, pods: [...pods, ...jobs] },
+      );
     }),
     { numRuns: 25, seed: 1, unbiased: true },
   );

@@ -20,7 +20,9 @@ const at = (minute: number): string => new Date(Date.UTC(2026, 10, 30, 12, minut
 const schedule = ({ waves, nodes }: RolloutForecast): string =>
   [
     ...waves.map((wave) => `${wave.afterMinutes}:${wave.nodes.toSorted().join('')}`),
-    ...nodes.flatMap(({ name, blocker }) => (blocker === undefined ? [] : `${name} ${blocker.code}`)),
+    ...nodes.flatMap(({ name, blocker }) =>
+      blocker === undefined ? [] : `${name} ${blocker.code}`,
+    ),
   ]
     .join(' ')
     .replaceAll('node-0', '');
@@ -28,14 +30,19 @@ const schedule = ({ waves, nodes }: RolloutForecast): string =>
 const backup =
   (name: string, from: number, until: number): Gate =>
   (node, { now }) => {
-    const isRunning = Date.parse(now) >= Date.parse(at(from)) && Date.parse(now) < Date.parse(at(until));
-    return isRunning && nameOf(node) === name ? { code: 'BACKUP', cause: 'a backup is running', until: at(until) } : undefined;
+    const isRunning =
+      Date.parse(now) >= Date.parse(at(from)) && Date.parse(now) < Date.parse(at(until));
+    return isRunning && nameOf(node) === name
+      ? { code: 'BACKUP', cause: 'a backup is running', until: at(until) }
+      : undefined;
   };
 
 const refusing =
   (until: (now: string) => string | undefined): Gate =>
   (node, { now }) =>
-    nameOf(node) === first ? { code: 'REFUSED', cause: 'not this one', until: until(now) } : undefined;
+    nameOf(node) === first
+      ? { code: 'REFUSED', cause: 'not this one', until: until(now) }
+      : undefined;
 
 const apart: Gate = (node, { away = [] }) => {
   const areTogether = [first, second].every((name) => [node, ...away].map(nameOf).includes(name));
@@ -91,10 +98,22 @@ describe("the caller's gates", () => {
   });
 
   it.each<[string, readonly Gate[], string]>([
-    ['one with an end hides another', [backup(first, 0, 30), backup(first, 0, 50)], '0:2 10:3 50:1'],
-    ['one with an end hides one without', [backup(first, 0, 30), refusing(() => undefined)], '0:2 10:3 1 REFUSED'],
+    [
+      'one with an end hides another',
+      [backup(first, 0, 30), backup(first, 0, 50)],
+      '0:2 10:3 50:1',
+    ],
+    [
+      'one with an end hides one without',
+      [backup(first, 0, 30), refusing(() => undefined)],
+      '0:2 10:3 1 REFUSED',
+    ],
     ['the end has passed', [refusing(() => at(-5))], '0:2 10:3 1 REFUSED'],
-    ['the end is always five minutes ahead', [refusing((now) => new Date(Date.parse(now) + 300_000).toISOString())], '0:2 10:3 1 REFUSED'],
+    [
+      'the end is always five minutes ahead',
+      [refusing((now) => new Date(Date.parse(now) + 300_000).toISOString())],
+      '0:2 10:3 1 REFUSED',
+    ],
   ])('are forecast if %s', (_, gates, expected) => {
     expect(schedule(Object.assign(new Plain({}, 3), { gates }).forecast())).toBe(expected);
   });
@@ -102,9 +121,15 @@ describe("the caller's gates", () => {
   it('do not use up the forecast with an end that is always a second ahead', () => {
     const polling: Gate = (node, { now }) =>
       nameOf(node) === second && Date.parse(now) >= Date.parse(at(5))
-        ? { code: 'REFUSED', cause: 'not this one', until: new Date(Date.parse(now) + 1000).toISOString() }
+        ? {
+            code: 'REFUSED',
+            cause: 'not this one',
+            until: new Date(Date.parse(now) + 1000).toISOString(),
+          }
         : undefined;
-    expect(Object.assign(new Plain({}, 30), { gates: [polling] }).forecast().left).toEqual([second]);
+    expect(Object.assign(new Plain({}, 30), { gates: [polling] }).forecast().left).toEqual([
+      second,
+    ]);
   });
 });
 
@@ -119,15 +144,18 @@ describe('a forecast', () => {
     expect(schedule(pool.forecast())).toBe('30:1');
   });
 
-  it.each([Controlled, Plain, InPlace])('lets a lost node that has registered again wait for the gates of the pool (%p)', (Kind) => {
-    const pool: Rollout = new Kind({}, 3);
-    pool.after(0);
-    holds('FREEZE', { until: 30 })(pool);
-    pool.removeNode(first).after(0);
-    pool.register(first).after(0);
-    expect(schedule(pool.forecast())).toBe('30:1 40:2 50:3');
-    expect([pool.after(29), pool.after(1)]).toEqual([1, 2]);
-  });
+  it.each([Controlled, Plain, InPlace])(
+    'lets a lost node that has registered again wait for the gates of the pool (%p)',
+    (Kind) => {
+      const pool: Rollout = new Kind({}, 3);
+      pool.after(0);
+      holds('FREEZE', { until: 30 })(pool);
+      pool.removeNode(first).after(0);
+      pool.register(first).after(0);
+      expect(schedule(pool.forecast())).toBe('30:1 40:2 50:3');
+      expect([pool.after(29), pool.after(1)]).toEqual([1, 2]);
+    },
+  );
 
   it('lets a lost node that has registered again wait for its own gate', () => {
     const pool = new Plain({}, 3);
@@ -140,7 +168,9 @@ describe('a forecast', () => {
   });
 
   it('starts a node whose hold ends while another waits for its gate', () => {
-    const pool = new Plain({}, 2).change(first, { metadata: { annotations: { [holdAnnotation]: JSON.stringify({ until: at(30) }) } } });
+    const pool = new Plain({}, 2).change(first, {
+      metadata: { annotations: { [holdAnnotation]: JSON.stringify({ until: at(30) }) } },
+    });
     pool.gates = [backup(second, 0, 600)];
     expect(schedule(pool.forecast())).toBe('30:1 600:2');
     expect([pool.after(29), pool.after(1)]).toEqual([0, 1]);
@@ -150,7 +180,11 @@ describe('a forecast', () => {
     const pool = new InPlace({ updateTimeout: '30m' }, 3);
     const annotations = {
       [marks.staging]: JSON.stringify({ state: 'staging', checksum: 'new' }),
-      [marks.stagingRequest]: JSON.stringify({ owner: 'controller', checksum: 'new', since: at(0) }),
+      [marks.stagingRequest]: JSON.stringify({
+        owner: 'controller',
+        checksum: 'new',
+        since: at(0),
+      }),
     };
     holds('FREEZE', { until: 60 })(pool.change(first, { metadata: { annotations } }));
     expect(schedule(pool.forecast())).toBe('60:1 70:2 80:3');
@@ -161,11 +195,16 @@ describe('a forecast', () => {
   it.each([
     [20, 40],
     [40, 20],
-  ])('waits for both a gate that ends at minute %d and the pools of `after` that end at %d', (until, afterEnds) => {
-    const pool = new InPlace({}, 3).patchPool({ spec: { after: ['control-plane'] } });
-    holds('FREEZE', { until })(pool);
-    expect(schedule(forecastPool(pool.snapshot(), { now: at(0), afterEndsAt: at(afterEnds) }).rollout)).toBe('40:1 50:2 60:3');
-  });
+  ])(
+    'waits for both a gate that ends at minute %d and the pools of `after` that end at %d',
+    (until, afterEnds) => {
+      const pool = new InPlace({}, 3).patchPool({ spec: { after: ['control-plane'] } });
+      holds('FREEZE', { until })(pool);
+      expect(
+        schedule(forecastPool(pool.snapshot(), { now: at(0), afterEndsAt: at(afterEnds) }).rollout),
+      ).toBe('40:1 50:2 60:3');
+    },
+  );
 });
 
 describe('the selection of `explain`', () => {

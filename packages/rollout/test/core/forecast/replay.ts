@@ -5,7 +5,11 @@ import { day, timestamp } from '../../../src/objects/time.js';
 import { type PoolPolicy, resolvePolicy } from '../../../src/policy/policy.js';
 import { rulesOf } from '../../../src/policy/rules.js';
 import { closingTimes } from '../../../src/core/gates/closing.js';
-import { assume, type Assumed, type RolloutAssumptions } from '../../../src/core/forecast/assumptions.js';
+import {
+  assume,
+  type Assumed,
+  type RolloutAssumptions,
+} from '../../../src/core/forecast/assumptions.js';
 import { ForecastRecorder, nextChance } from '../../../src/core/forecast/recorder.js';
 import type { RolloutForecast } from '../../../src/core/forecast/types.js';
 import { nodeInState } from '../../../src/core/node.js';
@@ -19,21 +23,35 @@ import { readSnapshot, type SnapshotInput } from '../../../src/drivers/machines/
 import { type PoolView, viewPool } from '../../../src/drivers/machines/view.js';
 
 /** What `planRollout` has to predict: the whole of `planPool`, run on a simulated clock. It takes quadratic time. */
-export function replay(start: SnapshotInput, policy: PoolPolicy, assumptions: Input<RolloutAssumptions>): RolloutForecast {
+export function replay(
+  start: SnapshotInput,
+  policy: PoolPolicy,
+  assumptions: Input<RolloutAssumptions>,
+): RolloutForecast {
   const first = readSnapshot(start);
   const view = viewPool(first);
   // The component that removes this taint is not simulated.
   const resolved = resolvePolicy({ ...policy, taintAfterUpdate: false });
   const rules = rulesOf(resolved);
-  const assumed = assume('planRollout', assumptions, { rules, durations: measuredDurations(view), size: view.members.length });
+  const assumed = assume('planRollout', assumptions, {
+    rules,
+    durations: measuredDurations(view),
+    size: view.members.length,
+  });
   const recorder = new ForecastRecorder(assumed, rules);
-  const { last, now } = view.isUnclear ? { last: first, now: timestamp(assumed.begun) } : play(view, resolved, assumed, recorder);
+  const { last, now } = view.isUnclear
+    ? { last: first, now: timestamp(assumed.begun) }
+    : play(view, resolved, assumed, recorder);
 
   const final = contextOf(last, resolved, now);
   const known = new Set(view.snapshot.nodes.map(nameOf));
-  const reasons = new Map(explain(last, resolved, now).nodes.map(({ node, blocker }) => [node, blocker]));
+  const reasons = new Map(
+    explain(last, resolved, now).nodes.map(({ node, blocker }) => [node, blocker]),
+  );
   const keptSlots = [...final.starts().keptSlots];
-  const nodes = final.nodes.filter(({ node, state }) => state !== 'leaving' && known.has(nameOf(node)));
+  const nodes = final.nodes.filter(
+    ({ node, state }) => state !== 'leaving' && known.has(nameOf(node)),
+  );
   const lost = keptSlots.filter(([name]) => !nodes.some(({ node }) => nameOf(node) === name));
   const forecast = recorder.forecast({
     nodes: [...nodes, ...lost.map(([name]) => nodeInState({ metadata: { name } }, 'failed'))],
@@ -42,30 +60,46 @@ export function replay(start: SnapshotInput, policy: PoolPolicy, assumptions: In
     shootInfo: view.snapshot.shootInfo,
     whyLeft: (node) => reasons.get(node),
   });
-  return { ...forecast, isComplete: forecast.isComplete && !view.isUnclear && final.view.members.length > 0 };
+  return {
+    ...forecast,
+    isComplete: forecast.isComplete && !view.isUnclear && final.view.members.length > 0,
+  };
 }
 
 /** The default policy stores no measurements, but the nodes that this rollout has updated show their own. */
 const measuredDurations = ({ record, members }: PoolView): readonly number[] =>
   (record?.progress?.expected === undefined ? undefined : record.progress.durations) ??
   members
-    .flatMap(({ isUpdated, state }) => (isUpdated && state?.phase === 'Idle' ? (lastUpdateTimes(state.marks) ?? []) : []))
+    .flatMap(({ isUpdated, state }) =>
+      isUpdated && state?.phase === 'Idle' ? (lastUpdateTimes(state.marks) ?? []) : [],
+    )
     .map(({ begun, ended }) => ended - begun)
     .filter((duration) => duration > 0 && duration < day);
 
 function play(start: PoolView, policy: PoolPolicy, assumed: Assumed, recorder: ForecastRecorder) {
-  const cluster = new SimulatedCluster(contextOf(start.snapshot, policy, timestamp(assumed.begun)), policy);
+  const cluster = new SimulatedCluster(
+    contextOf(start.snapshot, policy, timestamp(assumed.begun)),
+    policy,
+  );
   /** What agents and the provider are working on, by machine. */
-  const pending = new Map<string, { readonly end: number; readonly finish: (now: string) => void }>();
+  const pending = new Map<
+    string,
+    { readonly end: number; readonly finish: (now: string) => void }
+  >();
   const underWay = new Map(
     start.members
       .filter(({ holdsSlot, phase }) => holdsSlot && phase !== 'Failed' && phase !== 'Succeeded')
       .map(({ machine, state }) => [nameOf(machine), state?.marks]),
   );
   let now = timestamp(assumed.begun);
-  for (let round = 0, time = assumed.begun; round < assumed.maximumRounds && time < assumed.horizon; round += 1) {
+  for (
+    let round = 0, time = assumed.begun;
+    round < assumed.maximumRounds && time < assumed.horizon;
+    round += 1
+  ) {
     now = timestamp(time);
-    for (const [machine, { end, finish }] of pending) if (end <= time && pending.delete(machine)) finish(now);
+    for (const [machine, { end, finish }] of pending)
+      if (end <= time && pending.delete(machine)) finish(now);
     cluster.settle(now);
     const context = contextOf(cluster.snapshot(), policy, now);
     const { view, starts } = context;
@@ -76,13 +110,20 @@ function play(start: PoolView, policy: PoolPolicy, assumed: Assumed, recorder: F
         pending.set(key, { end: time + assumed.perNode, finish: (at) => cluster.join(key, at) });
       if (node === undefined || phase === 'Idle' || !awaitsAgent(node)) continue;
       const earlier = round === 0 ? underWay.get(key) : undefined;
-      const end = earlier ? recorder.resume(nameOf(node), earlier.claim?.since ?? earlier.reasonSince) : recorder.start(nameOf(node), time);
+      const end = earlier
+        ? recorder.resume(nameOf(node), earlier.claim?.since ?? earlier.reasonSince)
+        : recorder.start(nameOf(node), time);
       pending.set(key, { end, finish: (at) => cluster.succeed(nameOf(node), at) });
     }
     recorder.note(starts());
     const waits = minReadyWaits(context).map(({ until }) => Date.parse(until!));
     const closings = closingTimes(starts().progress, time);
-    time = Math.min(nextChance(starts(), pending.size > 0), ...waits, ...closings, ...[...pending.values()].map(({ end }) => end));
+    time = Math.min(
+      nextChance(starts(), pending.size > 0),
+      ...waits,
+      ...closings,
+      ...[...pending.values()].map(({ end }) => end),
+    );
   }
   return { last: cluster.snapshot(), now };
 }

@@ -14,22 +14,43 @@ const ask = { ofPool: () => undefined, ofPeople: () => undefined, ofNode: () => 
 
 /** `0:12 10:3` says that nodes 1 and 2 start at once, and node 3 after ten minutes. */
 const schedule = ({ waves }: RolloutForecast): string =>
-  waves.map(({ afterMinutes, nodes }) => `${afterMinutes}:${nodes.toSorted().join('').replaceAll('node-0', '')}`).join(' ');
+  waves
+    .map(
+      ({ afterMinutes, nodes }) =>
+        `${afterMinutes}:${nodes.toSorted().join('').replaceAll('node-0', '')}`,
+    )
+    .join(' ');
 
 const holdFirst = (until: string): Partial<PoolSnapshot> => ({
   nodes: pool.nodes.map((node, index) =>
     index > 0
       ? node
-      : { ...node, metadata: { ...node.metadata, annotations: { 'inplace.gardener.cloud/hold': JSON.stringify({ until }) } } },
+      : {
+          ...node,
+          metadata: {
+            ...node.metadata,
+            annotations: { 'inplace.gardener.cloud/hold': JSON.stringify({ until }) },
+          },
+        },
   ),
 });
 const marked = {
-  pods: [pod('job', 'node-01', { metadata: { annotations: { 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'false' } } })],
+  pods: [
+    pod('job', 'node-01', {
+      metadata: { annotations: { 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'false' } },
+    }),
+  ],
 };
 const budget = (desiredHealthy: number): PodDisruptionBudget => ({
   metadata: { name: 'db', namespace: 'default', generation: 1 },
   spec: { selector: {} },
-  status: { observedGeneration: 1, expectedPods: 6, currentHealthy: 6, desiredHealthy, disruptionsAllowed: 6 - desiredHealthy },
+  status: {
+    observedGeneration: 1,
+    expectedPods: 6,
+    currentHealthy: 6,
+    desiredHealthy,
+    disruptionsAllowed: 6 - desiredHealthy,
+  },
 });
 const database = [1, 2, 3, 4, 5, 6].map((n) =>
   pod(`db-${n}`, `node-0${n}`, { status: { conditions: [{ type: 'Ready', status: 'True' }] } }),
@@ -42,7 +63,13 @@ describe.each<[string, (snapshot: PoolSnapshot, policy: PoolPolicy) => RolloutFo
     (snapshot, policy) =>
       simulateNodes(
         'simulate',
-        { ...snapshot, nodes: snapshot.nodes.map((node) => nodeInState(node, 'waiting')), rules: rulesOf(policy), maxUnavailable: 2, ask },
+        {
+          ...snapshot,
+          nodes: snapshot.nodes.map((node) => nodeInState(node, 'waiting')),
+          rules: rulesOf(policy),
+          maxUnavailable: 2,
+          ask,
+        },
         { now },
       ),
   ],
@@ -52,7 +79,12 @@ describe.each<[string, (snapshot: PoolSnapshot, policy: PoolPolicy) => RolloutFo
     ['more canaries than slots', { canary: 3, soak: '1h' }, {}, '0:12 10:3 80:45 90:6'],
     ['pauses', { pauseBetweenWaves: '5m' }, {}, '0:12 15:34 30:56'],
     ['zone by zone', { order: 'zone-by-zone' }, {}, '0:13 10:5 20:24 30:6'],
-    ['a window and an excluded day', { window: { start: '13:00', end: '13:25' }, excludedDays: ['2026-12-01'] }, {}, '60:12 70:34 2940:56'],
+    [
+      'a window and an excluded day',
+      { window: { start: '13:00', end: '13:25' }, excludedDays: ['2026-12-01'] },
+      {},
+      '60:12 70:34 2940:56',
+    ],
     ['a short hold', {}, holdFirst('2026-11-30T12:25:00Z'), '0:23 10:45 20:6 25:1'],
     [
       'a long hold, which does not keep the turn of its zone',
@@ -63,21 +95,43 @@ describe.each<[string, (snapshot: PoolSnapshot, policy: PoolPolicy) => RolloutFo
     ["an autoscaler's mark without podHoldTimeout", {}, marked, '0:12 10:34 20:56'],
     ['a marked pod', { podHoldTimeout: '1h' }, marked, '0:23 10:45 20:6 80:1'],
     ['a marked pod that is ignored', { podHoldTimeout: '0s' }, marked, '0:12 10:34 20:56'],
-    ['a budget of one', { order: 'oldest' }, { pods: database, budgets: [budget(5)] }, '0:1 10:2 20:3 30:4 40:5 50:6'],
-    ['an impossible budget', {}, { pods: database.slice(0, 1), budgets: [budget(6)] }, '0:23 10:45 20:6'],
+    [
+      'a budget of one',
+      { order: 'oldest' },
+      { pods: database, budgets: [budget(5)] },
+      '0:1 10:2 20:3 30:4 40:5 50:6',
+    ],
+    [
+      'an impossible budget',
+      {},
+      { pods: database.slice(0, 1), budgets: [budget(6)] },
+      '0:23 10:45 20:6',
+    ],
   ])('follows %s', (__, policy, more, expected) => {
-    expect(schedule(simulate({ ...pool, ...more }, { maxUnavailable: 2, ...policy }))).toBe(expected);
+    expect(schedule(simulate({ ...pool, ...more }, { maxUnavailable: 2, ...policy }))).toBe(
+      expected,
+    );
   });
 
   it('gives the end, the bands and the reason why a node is left', () => {
-    const policy = { maxUnavailable: 2, soak: '1h', pauseBetweenWaves: '5m', window: { start: '13:00', end: '18:00' } };
-    const { endsAt, bands, nodes, left } = simulate({ ...pool, ...holdFirst('2026-12-24T00:00:00Z') }, policy);
+    const policy = {
+      maxUnavailable: 2,
+      soak: '1h',
+      pauseBetweenWaves: '5m',
+      window: { start: '13:00', end: '18:00' },
+    };
+    const { endsAt, bands, nodes, left } = simulate(
+      { ...pool, ...holdFirst('2026-12-24T00:00:00Z') },
+      policy,
+    );
     expect([endsAt, left, nodes[0]?.reason]).toEqual([
       '2026-11-30T14:35:00Z',
       ['node-01'],
       expect.stringContaining('held until 2026-12-24'),
     ]);
-    expect(bands.map(({ kind, from, to }) => `${kind} ${from.slice(11, 16)}-${to.slice(11, 16)}`)).toEqual([
+    expect(
+      bands.map(({ kind, from, to }) => `${kind} ${from.slice(11, 16)}-${to.slice(11, 16)}`),
+    ).toEqual([
       'canary 13:00-13:10',
       'soak 13:10-14:10',
       'pause 14:20-14:25',
@@ -95,7 +149,13 @@ describe('planRollout', () => {
     running.settle();
     running.pass(4);
     running.patchNode('node-02', {
-      status: { conditions: [...(running.world.snapshot().nodes[1]?.status?.conditions ?? []).filter(({ type }) => type !== 'Ready')] },
+      status: {
+        conditions: [
+          ...(running.world.snapshot().nodes[1]?.status?.conditions ?? []).filter(
+            ({ type }) => type !== 'Ready',
+          ),
+        ],
+      },
     });
     const forecast = planRollout(running.world.snapshot(), {}, { now: running.now() });
     expect([schedule(forecast), forecast.endsAt]).toEqual(['12:3 28:4', '2026-11-30T13:04:00Z']);
@@ -105,18 +165,30 @@ describe('planRollout', () => {
     const running = drive(poolBeforeUpdate({ nodes: 1 }));
     running.settle();
     running.pass(4);
-    const { bands } = planRollout(running.world.snapshot(), { window: { start: '11:00', end: '13:00' } }, { now: running.now() });
-    expect(bands).toEqual([{ kind: 'window', from: '2026-11-30T12:00:00Z', to: '2026-11-30T12:10:00Z' }]);
+    const { bands } = planRollout(
+      running.world.snapshot(),
+      { window: { start: '11:00', end: '13:00' } },
+      { now: running.now() },
+    );
+    expect(bands).toEqual([
+      { kind: 'window', from: '2026-11-30T12:00:00Z', to: '2026-11-30T12:10:00Z' },
+    ]);
   });
 
   it('counts minReadySeconds', () => {
     const running = drive(poolBeforeUpdate({ nodes: 3 }));
     running.patchDeployment({ spec: { minReadySeconds: 3600 } });
-    expect(schedule(planRollout(running.world.snapshot(), { waitMinReadySeconds: true }, { now }))).toBe('0:1 70:2 140:3');
+    expect(
+      schedule(planRollout(running.world.snapshot(), { waitMinReadySeconds: true }, { now })),
+    ).toBe('0:1 70:2 140:3');
   });
 
   it('lets surge machines join', () => {
-    const forecast = planRollout(poolBeforeUpdate({ nodes: 3, maxSurge: 1, maxUnavailable: 0 }), {}, { now });
+    const forecast = planRollout(
+      poolBeforeUpdate({ nodes: 3, maxSurge: 1, maxUnavailable: 0 }),
+      {},
+      { now },
+    );
     expect([schedule(forecast), forecast.isComplete]).toEqual(['10:1 20:2', true]);
   });
 });

@@ -40,9 +40,16 @@ export class SimulatedCluster {
     const snapshot = this.world.snapshot();
     if (snapshot.budgets?.length === 0) return new CheckedSnapshot(snapshot);
     // Nothing updates the status of budgets here, so nodes that would have to wait for one are blocked instead.
-    const away = snapshot.nodes.filter((node) => inProgress.has(decodeNode(node).phase)).map(nameOf);
-    const short = snapshot.nodes.filter((node) => away.length > 0 && this.budgets.reservedBy(away).shortage(nameOf(node)) !== undefined);
-    const blockers = Object.fromEntries(short.map((node) => [nameOf(node), 'a disruption budget of its pods is in use']));
+    const away = snapshot.nodes
+      .filter((node) => inProgress.has(decodeNode(node).phase))
+      .map(nameOf);
+    const short = snapshot.nodes.filter(
+      (node) =>
+        away.length > 0 && this.budgets.reservedBy(away).shortage(nameOf(node)) !== undefined,
+    );
+    const blockers = Object.fromEntries(
+      short.map((node) => [nameOf(node), 'a disruption budget of its pods is in use']),
+    );
     return new CheckedSnapshot({ ...snapshot, blockers: { ...blockers, ...snapshot.blockers } });
   }
 
@@ -50,7 +57,9 @@ export class SimulatedCluster {
   settle(now: string): void {
     for (let round = 0, hasWritten = true; hasWritten && round < 1000; round += 1) {
       hasWritten = false;
-      for (const { writes } of planPool(this.snapshot(), this.policy, now).filter(({ kind }) => kind !== 'fail-overdue')) {
+      for (const { writes } of planPool(this.snapshot(), this.policy, now).filter(
+        ({ kind }) => kind !== 'fail-overdue',
+      )) {
         for (const write of writes) {
           if (!this.world.perform(write, now)) break;
           hasWritten ||= !write.verb.startsWith('check-');
@@ -64,14 +73,32 @@ export class SimulatedCluster {
     const node = this.world.snapshot().nodes.find((each) => nameOf(each) === name);
     if (node === undefined) return;
     const { vocabulary, target } = readiness(node);
-    const attempt = { ...(target !== undefined && { target }), bootID: 'simulated', started: now, ended: now };
-    this.world.change('nodes', name, resultPatch(node, vocabulary, { result: 'successful', attempt }));
+    const attempt = {
+      ...(target !== undefined && { target }),
+      bootID: 'simulated',
+      started: now,
+      ended: now,
+    };
+    this.world.change(
+      'nodes',
+      name,
+      resultPatch(node, vocabulary, { result: 'successful', attempt }),
+    );
   }
 
   /** A new machine gets its node. */
   join(machine: string, now: string): void {
     const body = backInService({ metadata: { name: machine } });
-    this.world.perform({ store: 'target', resource: resources.nodes, object: { name: machine }, verb: 'create', body }, now);
+    this.world.perform(
+      {
+        store: 'target',
+        resource: resources.nodes,
+        object: { name: machine },
+        verb: 'create',
+        body,
+      },
+      now,
+    );
     this.world.change('machines', machine, {
       metadata: { labels: { [marks.machineNode]: machine } },
       status: { currentStatus: { phase: 'Running' } },
@@ -87,25 +114,45 @@ export function awaitsAgent(node: Node): boolean {
 /** Removes what would pass by itself in a cluster: restarts, terminating pods, attached volumes, budgets used up by this rollout. */
 function optimistic({ view, starts }: StepContext): PoolSnapshot {
   const { snapshot, members, record, holder } = view;
-  const hasFailed = (name = ''): boolean => record?.progress !== undefined && starts().keptSlots.get(name)?.isFailed === true;
+  const hasFailed = (name = ''): boolean =>
+    record?.progress !== undefined && starts().keptSlots.get(name)?.isFailed === true;
   // Without a baseline, a node that is worse than before recovers.
-  const tracked = record?.progress?.tracked?.map((track) => (hasFailed(track.name) ? track : { ...track, baseline: undefined }));
-  const recorded = record?.progress && { [marks.poolRecord]: formatRecord({ ...record, progress: { ...record.progress, tracked } }) };
+  const tracked = record?.progress?.tracked?.map((track) =>
+    hasFailed(track.name) ? track : { ...track, baseline: undefined },
+  );
+  const recorded = record?.progress && {
+    [marks.poolRecord]: formatRecord({ ...record, progress: { ...record.progress, tracked } }),
+  };
   const workloads = [
     ...(snapshot.pods ?? []).flatMap((pod) => workloadOf(pod) ?? []),
     ...(record?.progress?.workloads ?? []).map(([uid]) => uid),
   ];
-  const inFlight = new Set(members.filter(({ holdsSlot, phase }) => holdsSlot && phase !== 'Failed').map(({ node }) => node));
-  const starting = new Set(members.filter(({ isUpdated, isReady }) => isUpdated && isReady).map(({ node }) => node));
+  const inFlight = new Set(
+    members
+      .filter(({ holdsSlot, phase }) => holdsSlot && phase !== 'Failed')
+      .map(({ node }) => node),
+  );
+  const starting = new Set(
+    members.filter(({ isUpdated, isReady }) => isUpdated && isReady).map(({ node }) => node),
+  );
   const hasBegun = inFlight.size + starting.size + (snapshot.awayElsewhere?.length ?? 0) > 0;
   return {
     ...snapshot,
     deployments: snapshot.deployments.map((each) =>
-      each === holder && recorded ? (mergePatch(each, { metadata: { annotations: recorded } }) as typeof each) : each,
+      each === holder && recorded
+        ? (mergePatch(each, { metadata: { annotations: recorded } }) as typeof each)
+        : each,
     ),
     nodes: snapshot.nodes
-      .map((node) => ((inFlight.has(node) || starting.has(node)) && !hasFailed(nameOf(node)) ? backInService(node) : node))
-      .map((node) => ({ ...node, status: { ...node.status, volumesAttached: [], volumesInUse: [] } })),
+      .map((node) =>
+        (inFlight.has(node) || starting.has(node)) && !hasFailed(nameOf(node))
+          ? backInService(node)
+          : node,
+      )
+      .map((node) => ({
+        ...node,
+        status: { ...node.status, volumesAttached: [], volumesInUse: [] },
+      })),
     pods: (snapshot.pods ?? [])
       .filter(({ metadata }) => metadata?.deletionTimestamp === undefined)
       .map((pod) => (hasFailed(pod.spec?.nodeName) ? pod : healthyPod(pod))),
@@ -121,7 +168,14 @@ function optimistic({ view, starts }: StepContext): PoolSnapshot {
 
 function backInService(node: Node): Node {
   const conditions = node.status?.conditions ?? [];
-  const ready = conditions.find(({ type, status }) => type === 'Ready' && status === 'True') ?? { type: 'Ready', status: 'True' };
+  const ready = conditions.find(({ type, status }) => type === 'Ready' && status === 'True') ?? {
+    type: 'Ready',
+    status: 'True',
+  };
   const update = conditions.filter(({ type }) => type === 'InPlaceUpdate');
-  return { ...node, spec: { ...node.spec, taints: [] }, status: { ...node.status, conditions: [ready, ...update] } };
+  return {
+    ...node,
+    spec: { ...node.spec, taints: [] },
+    status: { ...node.status, conditions: [ready, ...update] },
+  };
 }

@@ -9,13 +9,19 @@ import { replay } from './replay.js';
 const outcomes = ({ nodes, now }: RolloutForecast): readonly string[] =>
   nodes
     .map(({ name, outcome, phases: [first] }) =>
-      [name, outcome, ...(first ? [(Date.parse(first.from) - Date.parse(now)) / 60_000] : [])].join(' '),
+      [name, outcome, ...(first ? [(Date.parse(first.from) - Date.parse(now)) / 60_000] : [])].join(
+        ' ',
+      ),
     )
     .sort();
 
 const pool = { nodes: 2, maxUnavailable: 1, maxSurge: 0 };
 const notReady = { status: { conditions: [{ type: 'Ready', status: 'False' }] } };
-const starting = { spec: { taints: [{ key: 'node.gardener.cloud/critical-components-not-ready', effect: 'NoSchedule' }] } };
+const starting = {
+  spec: {
+    taints: [{ key: 'node.gardener.cloud/critical-components-not-ready', effect: 'NoSchedule' }],
+  },
+};
 
 function update(rollout: PoolDriver, node: string): void {
   rollout.report(node, 'successful');
@@ -55,7 +61,11 @@ describe('a rollout whose first node is marked ready', () => {
       (rollout) => {
         rollout.patchNode('node-01', starting);
         update(rollout, 'node-01');
-        rollout.patchNode('node-01', { metadata: { annotations: { 'inplace.gardener.cloud/hold': '{"until":"2026-11-30T12:01:00Z"}' } } });
+        rollout.patchNode('node-01', {
+          metadata: {
+            annotations: { 'inplace.gardener.cloud/hold': '{"until":"2026-11-30T12:01:00Z"}' },
+          },
+        });
         rollout.useClass('metal-v3');
         rollout.settle();
         rollout.pass(1);
@@ -66,8 +76,15 @@ describe('a rollout whose first node is marked ready', () => {
     const rollout = drive(poolBeforeUpdate(pool), policy);
     rollout.settle();
     happen(rollout);
-    const given = [rollout.world.snapshot(), policy, { now: rollout.now(), minutesPerNode: 10 }] as const;
-    expect([outcomes(planRollout(...given)), outcomes(replay(...given))]).toEqual([expected, expected]);
+    const given = [
+      rollout.world.snapshot(),
+      policy,
+      { now: rollout.now(), minutesPerNode: 10 },
+    ] as const;
+    expect([outcomes(planRollout(...given)), outcomes(replay(...given))]).toEqual([
+      expected,
+      expected,
+    ]);
   });
 });
 
@@ -76,7 +93,8 @@ it.each([
   ['Ready', 'twice', '2026-11-30T12:30:00Z'],
 ])('a node in phase %s when its target is abandoned is updated %s', (phase, _, end) => {
   const rollout = drive(poolBeforeUpdate(pool));
-  for (let round = 0; round < 20 && rollout.phases()['node-01'] !== phase; round += 1) rollout.writeOnly(Infinity);
+  for (let round = 0; round < 20 && rollout.phases()['node-01'] !== phase; round += 1)
+    rollout.writeOnly(Infinity);
   expect(rollout.phases()['node-01']).toBe(phase);
   rollout.useClass('metal-v3');
   const given = [rollout.world.snapshot(), {}, { now: rollout.now(), minutesPerNode: 10 }] as const;
@@ -90,7 +108,10 @@ it('a node that already runs the configuration takes no time', () => {
   rollout.pass(10);
   const given = [rollout.world.snapshot(), {}, { now: rollout.now(), minutesPerNode: 20 }] as const;
   const expected = ['node-01 updated -10', 'node-02 done'];
-  expect([outcomes(planRollout(...given)), outcomes(replay(...given))]).toEqual([expected, expected]);
+  expect([outcomes(planRollout(...given)), outcomes(replay(...given))]).toEqual([
+    expected,
+    expected,
+  ]);
 });
 
 it('a node whose ready mark is in the other vocabulary is updated', () => {
@@ -98,16 +119,36 @@ it('a node whose ready mark is in the other vocabulary is updated', () => {
   rollout.settle();
   const given = [rollout.world.snapshot(), { vocabulary: 'gep' }, { now: rollout.now() }] as const;
   const expected = ['node-01 updated 0', 'node-02 updated 10'];
-  expect([outcomes(planRollout(...given)), outcomes(replay(...given))]).toEqual([expected, expected]);
+  expect([outcomes(planRollout(...given)), outcomes(replay(...given))]).toEqual([
+    expected,
+    expected,
+  ]);
 });
 
 it('a budget that never allows a drain is named, without advice to force it', () => {
   const budget: PodDisruptionBudget = {
     metadata: { name: 'db', namespace: 'default', generation: 1 },
     spec: { selector: { matchLabels: { app: 'db' } }, maxUnavailable: 0 },
-    status: { observedGeneration: 1, expectedPods: 1, currentHealthy: 1, desiredHealthy: 1, disruptionsAllowed: 0 },
+    status: {
+      observedGeneration: 1,
+      expectedPods: 1,
+      currentHealthy: 1,
+      desiredHealthy: 1,
+      disruptionsAllowed: 0,
+    },
   };
-  const pods = [pod('db', 'node-01', { metadata: { labels: { app: 'db' } }, status: { conditions: [{ type: 'Ready', status: 'True' }] } })];
-  const { nodes } = planRollout({ ...poolBeforeUpdate(pool), pods, budgets: [budget] }, {}, { now: '2026-11-30T12:00:00Z' });
-  expect(nodes.find(({ name }) => name === 'node-01')?.reason).toMatch(/default\/db.*maxUnavailable to 1 and accept an outage$/);
+  const pods = [
+    pod('db', 'node-01', {
+      metadata: { labels: { app: 'db' } },
+      status: { conditions: [{ type: 'Ready', status: 'True' }] },
+    }),
+  ];
+  const { nodes } = planRollout(
+    { ...poolBeforeUpdate(pool), pods, budgets: [budget] },
+    {},
+    { now: '2026-11-30T12:00:00Z' },
+  );
+  expect(nodes.find(({ name }) => name === 'node-01')?.reason).toMatch(
+    /default\/db.*maxUnavailable to 1 and accept an outage$/,
+  );
 });

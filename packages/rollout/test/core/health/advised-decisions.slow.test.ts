@@ -5,7 +5,8 @@ import { type Kind, kinds } from '../../stories/kinds.js';
 import { InPlace, Plain } from '../../stories/plain-pools.js';
 import { first, gpus, type Rollout, second } from '../../stories/world.js';
 
-const moveTo = (pool: Rollout, name: string): Rollout => pool.change(first, { metadata: { labels: pool.labels(name) } });
+const moveTo = (pool: Rollout, name: string): Rollout =>
+  pool.change(first, { metadata: { labels: pool.labels(name) } });
 
 /** The first node is deleted during its update, and its kubelet registers again without the pool's label. */
 function returnedAsStranger<Pool extends Rollout>(pool: Pool): Pool {
@@ -35,7 +36,9 @@ it('does the same for a pool that is steered through its Lease', () => {
   const gone = { as: 'gone', at: pool.time(), uid: pool.node(first).metadata?.uid };
   const steering = { 'inplace.gardener.cloud/set-aside': JSON.stringify({ [first]: gone }) };
   expect(returnedAsStranger(pool).report().failed).toBe(1);
-  expect(planNodes({ ...pool.snapshot(), steering }, {}, pool.time()).poolStatus.counts.failed).toBe(0);
+  expect(
+    planNodes({ ...pool.snapshot(), steering }, {}, pool.time()).poolStatus.counts.failed,
+  ).toBe(0);
 });
 
 describe('an InPlacePool', () => {

@@ -5,7 +5,18 @@ import { InPlace } from '../../stories/plain-pools.js';
 import { matrix, matrixWith } from '../../support/matrix.js';
 import { Caller, url } from '../calls/caller.js';
 import { first, fourth, gpus, notReady, ready, type Rollout, second, third } from './rollouts.js';
-import { allow, app, automatic, becomes, crashing, draining, every, finishes, holdWaiting, land } from './workloads.js';
+import {
+  allow,
+  app,
+  automatic,
+  becomes,
+  crashing,
+  draining,
+  every,
+  finishes,
+  holdWaiting,
+  land,
+} from './workloads.js';
 
 type Deed = (pool: Rollout) => unknown;
 
@@ -76,7 +87,9 @@ describe.each(pools)('%s with %j', (kind, policy, it) => {
   it('hours on a node that is set aside prove nothing', () => {
     const pool = harmed(kind, policy, crash);
     recover(pool);
-    expect(startsAfter(pool.run(4), (each) => each.setAside(first, { as: 'accepted' }), 180)).toBe(policy === withCanary ? 1 : 3);
+    expect(startsAfter(pool.run(4), (each) => each.setAside(first, { as: 'accepted' }), 180)).toBe(
+      policy === withCanary ? 1 : 3,
+    );
     expect(finishes(land(pool.release(second), app('web', second, crashing)))).toBe(false);
     expect(finishes(land(pool, app('web', second)))).toBe(true);
   });
@@ -125,18 +138,24 @@ describe.each(matrix(automatic))('%s', (kind, it) => {
     [6, 3, 3],
     [6, 7, 1],
     [12, 7, 1],
-  ])('after a canary has passed a check for %i minutes and failed it for %i, %i nodes start', (passing, failing, starts) => {
-    const pool = kinds[kind]({ ...withCanary, maxUnavailable: 3, checks: [{ name: 'latency', url, when: 'after' }] }, 6);
-    const caller = new Caller(pool);
-    pool.after(0);
-    holdWaiting(pool, true).update(first);
-    caller.watch(passing);
-    caller.respond = () => false;
-    caller.watch(failing);
-    holdWaiting(pool, false);
-    caller.respond = () => true;
-    expect(caller.watch(12) - 1).toBe(starts);
-  });
+  ])(
+    'after a canary has passed a check for %i minutes and failed it for %i, %i nodes start',
+    (passing, failing, starts) => {
+      const pool = kinds[kind](
+        { ...withCanary, maxUnavailable: 3, checks: [{ name: 'latency', url, when: 'after' }] },
+        6,
+      );
+      const caller = new Caller(pool);
+      pool.after(0);
+      holdWaiting(pool, true).update(first);
+      caller.watch(passing);
+      caller.respond = () => false;
+      caller.watch(failing);
+      holdWaiting(pool, false);
+      caller.respond = () => true;
+      expect(caller.watch(12) - 1).toBe(starts);
+    },
+  );
 
   it('a failure that the policy has tolerated does not become a canary', () => {
     const pool = harmed(kind, withCanary, () => undefined);
@@ -171,22 +190,31 @@ describe.each(matrix(automatic))('%s', (kind, it) => {
     expect(waves.map(({ nodes }) => nodes.length)).toEqual([1, 3, 1]);
   });
 
-  it.each(['MaintenancePlanned', 'MaintenanceInProgress', 'DrainInProgress', 'Drained'])('the condition %s is no harm', (type) => {
-    const condition = (status: string) => ({ status: { conditions: [{ type, status }] } });
-    const pool = kinds[kind]({ ...withCanary, maxUnavailable: 3 }, 6).change(first, condition('False'));
-    pool.update(first);
-    expect([pool.change(first, condition('True')).after(0), pool.after(10)]).toEqual([1, 4]);
-  });
+  it.each(['MaintenancePlanned', 'MaintenanceInProgress', 'DrainInProgress', 'Drained'])(
+    'the condition %s is no harm',
+    (type) => {
+      const condition = (status: string) => ({ status: { conditions: [{ type, status }] } });
+      const pool = kinds[kind]({ ...withCanary, maxUnavailable: 3 }, 6).change(
+        first,
+        condition('False'),
+      );
+      pool.update(first);
+      expect([pool.change(first, condition('True')).after(0), pool.after(10)]).toEqual([1, 4]);
+    },
+  );
 });
 
-it.each(draining)('%s tries the second canary with an application that runs on the first', (kind) => {
-  const pool = harmed(kind, withCanary, crash);
-  startsAfter(pool, recover);
-  land(pool, app('other', third), app('web', fourth)).update(second);
-  expect([pool.stateAfter(10), pool.drained()]).toEqual(['away 4', []]);
-  land(pool, app('web', second, crashing)).run(10);
-  expect([pool.state(), pool.updated.size]).toEqual(['', 2]);
-});
+it.each(draining)(
+  '%s tries the second canary with an application that runs on the first',
+  (kind) => {
+    const pool = harmed(kind, withCanary, crash);
+    startsAfter(pool, recover);
+    land(pool, app('other', third), app('web', fourth)).update(second);
+    expect([pool.stateAfter(10), pool.drained()]).toEqual(['away 4', []]);
+    land(pool, app('web', second, crashing)).run(10);
+    expect([pool.state(), pool.updated.size]).toEqual(['', 2]);
+  },
+);
 
 it('a downgraded host that needs no new revision does not spare its canary the trial', () => {
   const pool = harmed('InPlacePool', withCanary, crash) as InPlace;
@@ -198,14 +226,17 @@ it('a downgraded host that needs no new revision does not spare its canary the t
   expect(finishes(land(pool, app('web', second)))).toBe(true);
 });
 
-it.each([3, 10])('a host whose clock is ahead does not vouch after a failure of %i minutes', (minutes) => {
-  const pool = new InPlace({}, 6);
-  pool.pods = [app('web', first)];
-  pool.after(0);
-  pool.minute += 60;
-  holdWaiting(pool, true).succeed(first);
-  pool.minute -= 60;
-  land(pool.run(1), app('web', first, crashing)).run(minutes);
-  startsAfter(pool, recover, 300);
-  expect(finishes(land(pool.release(second).run(1), app('web', second, crashing)))).toBe(false);
-});
+it.each([3, 10])(
+  'a host whose clock is ahead does not vouch after a failure of %i minutes',
+  (minutes) => {
+    const pool = new InPlace({}, 6);
+    pool.pods = [app('web', first)];
+    pool.after(0);
+    pool.minute += 60;
+    holdWaiting(pool, true).succeed(first);
+    pool.minute -= 60;
+    land(pool.run(1), app('web', first, crashing)).run(minutes);
+    startsAfter(pool, recover, 300);
+    expect(finishes(land(pool.release(second).run(1), app('web', second, crashing)))).toBe(false);
+  },
+);

@@ -11,8 +11,10 @@ import { app, automatic, crashing, every, finishes, land } from './workloads.js'
 const day = 1440;
 const week = 7 * day;
 const withCanary = { canary: 1, soak: '10m' };
-const isWarned = (pool: Rollout): boolean => pool.report().warnings.some(({ code }) => code === 'WORKLOAD_GONE');
-const blamed = (pool: Rollout): string | undefined => pool.report().poolStatus.needsPerson?.action?.workload;
+const isWarned = (pool: Rollout): boolean =>
+  pool.report().warnings.some(({ code }) => code === 'WORKLOAD_GONE');
+const blamed = (pool: Rollout): string | undefined =>
+  pool.report().poolStatus.needsPerson?.action?.workload;
 
 /** The only pod of `web` has crashed on the first node, and has just been deleted. From now on three nodes could start. */
 function afterDeletion<Pool extends Rollout>(pool: Pool, accused?: string): Pool {
@@ -34,13 +36,22 @@ describe.each(pools)('%s with %j', (kind, policy, it) => {
   it('the accused version stays stopped for months', () => {
     const pool = stopped();
     pool.after(90 * day);
-    expect([finishes(pool), pool.started, blamed(pool), isWarned(pool)]).toEqual([false, [first], 'apps/web', false]);
+    expect([finishes(pool), pool.started, blamed(pool), isWarned(pool)]).toEqual([
+      false,
+      [first],
+      'apps/web',
+      false,
+    ]);
   });
 
   it('a version after the week begins with one node, warns, and finishes', () => {
     const pool = stopped();
     pool.after(week);
-    expect([pool.newVersion().after(0), isWarned(pool), blamed(pool)]).toEqual([2, true, undefined]);
+    expect([pool.newVersion().after(0), isWarned(pool), blamed(pool)]).toEqual([
+      2,
+      true,
+      undefined,
+    ]);
     expect(finishes(pool)).toBe(true);
   });
 
@@ -49,7 +60,11 @@ describe.each(pools)('%s with %j', (kind, policy, it) => {
     const end = pool.minute + week;
     pool.newVersion().update(first);
     expect(pool.said()).toContain(`stops blocking later versions at ${pool.time(end)}`);
-    expect([pool.after(end - pool.minute - 1), pool.after(1), finishes(pool)]).toEqual([2, 3, true]);
+    expect([pool.after(end - pool.minute - 1), pool.after(1), finishes(pool)]).toEqual([
+      2,
+      3,
+      true,
+    ]);
   });
 
   it.each<[string, Pod]>([
@@ -77,7 +92,11 @@ describe.each(pools)('%s with %j', (kind, policy, it) => {
     pool.newVersion().update(first, kernel('6.2'));
     pool.formerVersion().update(first, kernel('6.1'));
     pool.after(2 * week);
-    expect([finishes(pool), new Set(pool.started), blamed(pool)]).toEqual([false, new Set([first]), 'apps/web']);
+    expect([finishes(pool), new Set(pool.started), blamed(pool)]).toEqual([
+      false,
+      new Set([first]),
+      'apps/web',
+    ]);
   });
 
   it('a workload that returns and fails stops the later version', () => {
@@ -86,85 +105,106 @@ describe.each(pools)('%s with %j', (kind, policy, it) => {
     pool.newVersion().after(0);
     const canary = pool.started.at(-1)!;
     land(pool.release(canary), app('web', canary, crashing)).after(0);
-    expect([finishes(pool), pool.started.length, blamed(pool), isWarned(pool)]).toEqual([false, 2, 'apps/web', false]);
+    expect([finishes(pool), pool.started.length, blamed(pool), isWarned(pool)]).toEqual([
+      false,
+      2,
+      'apps/web',
+      false,
+    ]);
   });
 });
 
-describe.each([{}, withCanary])('an InPlacePool without a target, with %j', (policy: PoolPolicy) => {
-  function aWeekLater(accused?: string): WithoutTarget {
-    const pool = afterDeletion(new WithoutTarget(policy, 4), accused);
-    pool.after(week);
-    return pool;
-  }
+describe.each([{}, withCanary])(
+  'an InPlacePool without a target, with %j',
+  (policy: PoolPolicy) => {
+    function aWeekLater(accused?: string): WithoutTarget {
+      const pool = afterDeletion(new WithoutTarget(policy, 4), accused);
+      pool.after(week);
+      return pool;
+    }
 
-  /** Whether the other nodes follow. Their Nodes report the kernel of the first. */
-  function othersFollow(pool: Rollout): boolean {
-    for (const name of [second, third, fourth]) pool.change(name, kernel(pool.node(first).status?.nodeInfo?.kernelVersion));
-    return finishes(pool);
-  }
+    /** Whether the other nodes follow. Their Nodes report the kernel of the first. */
+    function othersFollow(pool: Rollout): boolean {
+      for (const name of [second, third, fourth])
+        pool.change(name, kernel(pool.node(first).status?.nodeInfo?.kernelVersion));
+      return finishes(pool);
+    }
 
-  it.each([
-    ['6.1', '6.2', true],
-    ['6.1', '6.1', false],
-    ['6.1', '', false],
-    [undefined, undefined, true],
-  ])('after the host has gone from kernel %p to %p, the others follow: %p', (accused, next, isLater) => {
-    const pool = aWeekLater(accused).reboot(first, next);
-    expect([isWarned(pool), othersFollow(pool)]).toEqual([isLater, isLater]);
-  });
+    it.each([
+      ['6.1', '6.2', true],
+      ['6.1', '6.1', false],
+      ['6.1', '', false],
+      [undefined, undefined, true],
+    ])(
+      'after the host has gone from kernel %p to %p, the others follow: %p',
+      (accused, next, isLater) => {
+        const pool = aWeekLater(accused).reboot(first, next);
+        expect([isWarned(pool), othersFollow(pool)]).toEqual([isLater, isLater]);
+      },
+    );
 
-  it.each<[string, (pool: WithoutTarget) => unknown]>([
-    ['another host that asks', (pool) => pool.register('node-05')],
-    ['an edited command', (pool) => pool.patchPool({ spec: { apply: ['update', '-v'] } })],
-    ['a boot by hand', (pool) => pool.change(first, kernel('6.0'))],
-  ])('%s is no new version', (_, happen) => {
-    const pool = aWeekLater('6.1');
-    happen(pool);
-    expect([finishes(pool), isWarned(pool), pool.started]).toEqual([false, false, [first]]);
-  });
+    it.each<[string, (pool: WithoutTarget) => unknown]>([
+      ['another host that asks', (pool) => pool.register('node-05')],
+      ['an edited command', (pool) => pool.patchPool({ spec: { apply: ['update', '-v'] } })],
+      ['a boot by hand', (pool) => pool.change(first, kernel('6.0'))],
+    ])('%s is no new version', (_, happen) => {
+      const pool = aWeekLater('6.1');
+      happen(pool);
+      expect([finishes(pool), isWarned(pool), pool.started]).toEqual([false, false, [first]]);
+    });
 
-  it('nor is a host whose first update ends after the verdict', () => {
-    const pool = new WithoutTarget({ maxUnavailable: 2 }, 4);
-    afterDeletion(pool).update(second);
-    pool.after(2 * week);
-    expect([finishes(pool), isWarned(pool), pool.started]).toEqual([false, false, [first, second]]);
-  });
+    it('nor is a host whose first update ends after the verdict', () => {
+      const pool = new WithoutTarget({ maxUnavailable: 2 }, 4);
+      afterDeletion(pool).update(second);
+      pool.after(2 * week);
+      expect([finishes(pool), isWarned(pool), pool.started]).toEqual([
+        false,
+        false,
+        [first, second],
+      ]);
+    });
 
-  it('a host that still boots the accused kernel stops the pool again, until the next kernel', () => {
-    const pool = aWeekLater('6.1').reboot(first, '6.2');
-    pool.run(12).update(second, kernel('6.1'));
-    expect([finishes(pool), pool.started, blamed(pool)]).toEqual([false, [first, first, second], 'apps/web']);
-    expect(othersFollow(pool.reboot(second, '6.2'))).toBe(true);
-  });
+    it('a host that still boots the accused kernel stops the pool again, until the next kernel', () => {
+      const pool = aWeekLater('6.1').reboot(first, '6.2');
+      pool.run(12).update(second, kernel('6.1'));
+      expect([finishes(pool), pool.started, blamed(pool)]).toEqual([
+        false,
+        [first, first, second],
+        'apps/web',
+      ]);
+      expect(othersFollow(pool.reboot(second, '6.2'))).toBe(true);
+    });
 
-  it('it does so even if the workload has returned for a brief failure', () => {
-    const pool = aWeekLater('6.1').reboot(first, '6.2').run(12);
-    land(pool, app('web', first, crashing)).after(0);
-    pool.pods = [];
-    pool.update(second, kernel('6.1'));
-    expect([finishes(pool), pool.started]).toEqual([false, [first, first, second]]);
-  });
+    it('it does so even if the workload has returned for a brief failure', () => {
+      const pool = aWeekLater('6.1').reboot(first, '6.2').run(12);
+      land(pool, app('web', first, crashing)).after(0);
+      pool.pods = [];
+      pool.update(second, kernel('6.1'));
+      expect([finishes(pool), pool.started]).toEqual([false, [first, first, second]]);
+    });
 
-  it('a kernel that its kubelet reports late counts all the same', () => {
-    const pool = aWeekLater('6.1').reboot(first, '6.1');
-    expect(othersFollow(pool.change(first, kernel('6.2')))).toBe(true);
-  });
+    it('a kernel that its kubelet reports late counts all the same', () => {
+      const pool = aWeekLater('6.1').reboot(first, '6.1');
+      expect(othersFollow(pool.change(first, kernel('6.2')))).toBe(true);
+    });
 
-  it('the warning lasts for a week, and leaves nothing behind', () => {
-    const pool = aWeekLater('6.1');
-    expect(awaitedNamespaces({ record: pool.record() })).toEqual(['apps']);
-    othersFollow(pool.reboot(first, '6.2'));
-    pool.after(6 * day);
-    expect([isWarned(pool), awaitedNamespaces({ record: pool.record() })]).toEqual([true, []]);
-    pool.after(day);
-    expect(pool.record()).not.toContain('apps/web');
-  });
+    it('the warning lasts for a week, and leaves nothing behind', () => {
+      const pool = aWeekLater('6.1');
+      expect(awaitedNamespaces({ record: pool.record() })).toEqual(['apps']);
+      othersFollow(pool.reboot(first, '6.2'));
+      pool.after(6 * day);
+      expect([isWarned(pool), awaitedNamespaces({ record: pool.record() })]).toEqual([true, []]);
+      pool.after(day);
+      expect(pool.record()).not.toContain('apps/web');
+    });
 
-  it('a verdict of an earlier release gets its week, and its kernel, from the upgrade', () => {
-    const pool = aWeekLater('6.1');
-    const withoutNewFields = (key: string, value: unknown) => (['accused', 'goneSince'].includes(key) ? undefined : value);
-    pool.setRecord(JSON.stringify(JSON.parse(pool.record()), withoutNewFields)).after(0);
-    pool.reboot(first, '6.1').after(week);
-    expect([othersFollow(pool), othersFollow(pool.reboot(first, '6.2'))]).toEqual([false, true]);
-  });
-});
+    it('a verdict of an earlier release gets its week, and its kernel, from the upgrade', () => {
+      const pool = aWeekLater('6.1');
+      const withoutNewFields = (key: string, value: unknown) =>
+        ['accused', 'goneSince'].includes(key) ? undefined : value;
+      pool.setRecord(JSON.stringify(JSON.parse(pool.record()), withoutNewFields)).after(0);
+      pool.reboot(first, '6.1').after(week);
+      expect([othersFollow(pool), othersFollow(pool.reboot(first, '6.2'))]).toEqual([false, true]);
+    });
+  },
+);

@@ -37,11 +37,15 @@ describe('an application fails on the updated node', () => {
     ['a host that has the stated version', false, InPlace, fourth, 'old'],
   ])('that it also fails on %s clears the version: %s', (_, isCleared, Pool, node, theirKernel) => {
     const pool = withUpToDateHosts(new Pool(), theirKernel);
-    expect(finishes(land(pool, app('web', first, crashing), app('web', node, crashing)))).toBe(isCleared);
+    expect(finishes(land(pool, app('web', first, crashing), app('web', node, crashing)))).toBe(
+      isCleared,
+    );
   });
 
   it('that it runs on a node that has joined does not', () => {
-    const pool = land(withUpToDateHosts(new Rebooting(), 'old'), app('web', first, crashing)).run(10);
+    const pool = land(withUpToDateHosts(new Rebooting(), 'old'), app('web', first, crashing)).run(
+      10,
+    );
     pool.pods = [app('web', joined)];
     expect(finishes(pool)).toBe(false);
   });
@@ -52,14 +56,19 @@ describe.each([
   ['runs', {}, true],
 ])('an evicted application %s on a node that has joined', (_, status, isFinished) => {
   it(`a pool of reboots finishes: ${isFinished}`, () => {
-    expect(finishes(land(withUpToDateHosts(new Rebooting(), 'new'), app('web', joined, status)))).toBe(isFinished);
+    expect(
+      finishes(land(withUpToDateHosts(new Rebooting(), 'new'), app('web', joined, status))),
+    ).toBe(isFinished);
   });
 
-  it.each(['conductor', 'selecting conductor', 'InPlacePool', 'manual InPlacePool'] as const)(`%s finishes: ${isFinished}`, (kind) => {
-    const pool = afterFirst(kind, [app('web', first)]).register(joined);
-    pool.updated.add(joined);
-    expect(finishes(land(pool, app('web', joined, status)))).toBe(isFinished);
-  });
+  it.each(['conductor', 'selecting conductor', 'InPlacePool', 'manual InPlacePool'] as const)(
+    `%s finishes: ${isFinished}`,
+    (kind) => {
+      const pool = afterFirst(kind, [app('web', first)]).register(joined);
+      pool.updated.add(joined);
+      expect(finishes(land(pool, app('web', joined, status)))).toBe(isFinished);
+    },
+  );
 });
 
 it('harm outlasts its round, although the other hosts ask days later', () => {

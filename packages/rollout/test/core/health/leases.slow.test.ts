@@ -59,7 +59,12 @@ describe('observeLeases', () => {
   ])('after %s, the kubelet is silent: %j', (_, reads, isSilent) => {
     let found: Heartbeats | undefined;
     for (const [read, renewed] of reads)
-      found = observeLeases([{ metadata: { name: 'a' }, spec: { renewTime: at(renewed) } }], [node], found, at(read));
+      found = observeLeases(
+        [{ metadata: { name: 'a' }, spec: { renewTime: at(renewed) } }],
+        [node],
+        found,
+        at(read),
+      );
     expect(found?.['a']?.isSilent).toBe(isSilent);
   });
 
@@ -71,16 +76,40 @@ describe('observeLeases', () => {
     ['is ahead, and has renewed since', 20 + hour, 22 + hour, true],
     ['is ahead, and has not', 20 + hour, 10 + hour, false],
     ['was set back after the update', 10, 22 - hour, true],
-  ])('only a renewal after the update shows life, on a host whose clock %s', (_, ended, renewed, isAlive) => {
-    const observe = (read: number, renewal: number, before?: Heartbeats) =>
-      observeLeases([{ metadata: { name: 'a' }, spec: { renewTime: at(renewal) } }], [node], before, at(read));
-    const attempt = { bootID: 'boot-1', started: at(ended - 60).toISOString(), ended: at(ended).toISOString() };
-    expect(hasShownLife(observe(25, renewed, observe(10, renewed - 10)), node, { ...readMarks(node), attempt })).toBe(isAlive);
-  });
+  ])(
+    'only a renewal after the update shows life, on a host whose clock %s',
+    (_, ended, renewed, isAlive) => {
+      const observe = (read: number, renewal: number, before?: Heartbeats) =>
+        observeLeases(
+          [{ metadata: { name: 'a' }, spec: { renewTime: at(renewal) } }],
+          [node],
+          before,
+          at(read),
+        );
+      const attempt = {
+        bootID: 'boot-1',
+        started: at(ended - 60).toISOString(),
+        ended: at(ended).toISOString(),
+      };
+      expect(
+        hasShownLife(observe(25, renewed, observe(10, renewed - 10)), node, {
+          ...readMarks(node),
+          attempt,
+        }),
+      ).toBe(isAlive);
+    },
+  );
 
   it('leaves out malformed Leases and those without a Ready node, and takes one without a time for stale', () => {
-    const leases = [null, { metadata: { name: 7 } }, { metadata: { name: 'gone' } }, { metadata: { name: 'a' }, spec: { renewTime: 7 } }];
-    expect(observeLeases(leases as never, [node], undefined, at(0))).toEqual({ a: expect.objectContaining({ isSilent: true }) });
+    const leases = [
+      null,
+      { metadata: { name: 7 } },
+      { metadata: { name: 'gone' } },
+      { metadata: { name: 'a' }, spec: { renewTime: 7 } },
+    ];
+    expect(observeLeases(leases as never, [node], undefined, at(0))).toEqual({
+      a: expect.objectContaining({ isSilent: true }),
+    });
   });
 });
 
@@ -88,13 +117,20 @@ describe('observeLeases', () => {
 function read(pool: Rollout, ...silent: readonly string[]): Rollout {
   const leases = pool.nodes.map(nameOf).map((name) => ({
     metadata: { name },
-    spec: { renewTime: silent.includes(name) ? (pool.facts.heartbeats?.[name]?.renewTime ?? pool.time(-10)) : pool.time() },
+    spec: {
+      renewTime: silent.includes(name)
+        ? (pool.facts.heartbeats?.[name]?.renewTime ?? pool.time(-10))
+        : pool.time(),
+    },
   }));
-  pool.facts = { heartbeats: observeLeases(leases, pool.nodes, pool.facts.heartbeats, pool.time()) };
+  pool.facts = {
+    heartbeats: observeLeases(leases, pool.nodes, pool.facts.heartbeats, pool.time()),
+  };
   return pool;
 }
 
-const later = (pool: Rollout, minutes: number): Rollout => Object.assign(pool, { minute: pool.minute + minutes });
+const later = (pool: Rollout, minutes: number): Rollout =>
+  Object.assign(pool, { minute: pool.minute + minutes });
 
 describe.each(matrix(every))('%s', (kind, it) => {
   it('a node with a stale Lease does not start, and the others do', () => {
@@ -107,7 +143,10 @@ describe.each(matrix(every))('%s', (kind, it) => {
   it('no node starts while most kubelets are silent', () => {
     const pool = kinds[kind]({}, 4);
     pool.pods = pool.nodes.map((node) => podOf('ReplicaSet', 'web', nameOf(node)));
-    expect([read(pool, second, third, fourth).after(0), read(pool, third, fourth).after(0)]).toEqual([0, 1]);
+    expect([
+      read(pool, second, third, fourth).after(0),
+      read(pool, third, fourth).after(0),
+    ]).toEqual([0, 1]);
   });
 
   it('no node follows one whose kubelet has been silent since its update', () => {
@@ -118,35 +157,44 @@ describe.each(matrix(every))('%s', (kind, it) => {
   });
 });
 
-it.each(every.filter((kind) => !kind.startsWith('manual')))('%s: a wrong clock at the first read does not restart the soak', (kind) => {
-  const pool = kinds[kind]({ soak: '10m' }, 4);
-  pool.update(first);
-  pool.after(5);
-  read(pool, first).after(0);
-  expect(read(later(pool, 5)).after(0)).toBe(2);
-});
+it.each(every.filter((kind) => !kind.startsWith('manual')))(
+  '%s: a wrong clock at the first read does not restart the soak',
+  (kind) => {
+    const pool = kinds[kind]({ soak: '10m' }, 4);
+    pool.update(first);
+    pool.after(5);
+    read(pool, first).after(0);
+    expect(read(later(pool, 5)).after(0)).toBe(2);
+  },
+);
 
 describe.each(matrix(driven))('%s', (kind, it) => {
   it('a success counts only after a renewal, although the Lease is not stale yet', () => {
     const pool = read(kinds[kind]({}, 4));
     pool.after(0);
     later(read(later(pool, 10)), 1).succeed(first);
-    expect([pool.stateAfter(0), pool.said()]).toEqual(['away 1', expect.stringContaining('KUBELET_SILENT')]);
+    expect([pool.stateAfter(0), pool.said()]).toEqual([
+      'away 1',
+      expect.stringContaining('KUBELET_SILENT'),
+    ]);
     expect(read(pool).stateAfter(0)).toBe('away 2');
   });
 
-  it.each([[[first]], [[second, third, fourth]]])('a drain is not forced while %j are silent, nor because they were', (silent) => {
-    const pool = read(kinds[kind]({ onDrainTimeout: 'force', drainTimeout: '10m' }, 4));
-    pool.pods = [podOf('ReplicaSet', 'web', first)];
-    pool.refusal = () => 'no';
-    pool.after(0);
-    read(later(pool, 30), ...silent).after(0);
-    expect(pool.pods).toHaveLength(1);
-    read(pool).after(0);
-    expect(pool.pods).toHaveLength(1);
-    for (let minute = 0; minute < 11; minute += 1) read(later(pool, 1)).after(0);
-    expect(pool.pods).toHaveLength(0);
-  });
+  it.each([[[first]], [[second, third, fourth]]])(
+    'a drain is not forced while %j are silent, nor because they were',
+    (silent) => {
+      const pool = read(kinds[kind]({ onDrainTimeout: 'force', drainTimeout: '10m' }, 4));
+      pool.pods = [podOf('ReplicaSet', 'web', first)];
+      pool.refusal = () => 'no';
+      pool.after(0);
+      read(later(pool, 30), ...silent).after(0);
+      expect(pool.pods).toHaveLength(1);
+      read(pool).after(0);
+      expect(pool.pods).toHaveLength(1);
+      for (let minute = 0; minute < 11; minute += 1) read(later(pool, 1)).after(0);
+      expect(pool.pods).toHaveLength(0);
+    },
+  );
 
   it('a stale Lease does not block the repair of an empty node', () => {
     const pool = read(kinds[kind]({}, 4));
@@ -157,23 +205,29 @@ describe.each(matrix(driven))('%s', (kind, it) => {
   });
 
   describe('a control plane node that asks before it reboots', () => {
-    const answer = (pool: Rollout): string | undefined => pool.node(first).metadata?.annotations?.[marks.reboot]?.split(' ')[0];
+    const answer = (pool: Rollout): string | undefined =>
+      pool.node(first).metadata?.annotations?.[marks.reboot]?.split(' ')[0];
 
     function asking(members: readonly string[]): Rollout {
       const pool = read(kinds[kind]({ updateTimeout: '20m' }, 4));
-      for (const name of members) pool.change(name, { metadata: { labels: { 'node-role.kubernetes.io/etcd': 'true' } } });
+      for (const name of members)
+        pool.change(name, { metadata: { labels: { 'node-role.kubernetes.io/etcd': 'true' } } });
       pool.change(first, acceptsOutage).after(0);
       const { target = '' } = readiness(pool.node(first));
-      return pool.change(first, attemptPatch(pool.node(first), { target, bootID: 'before', started: pool.time() }));
+      return pool.change(
+        first,
+        attemptPatch(pool.node(first), { target, bootID: 'before', started: pool.time() }),
+      );
     }
-    const ask = (pool: Rollout) => pool.change(first, { metadata: { annotations: { [marks.reboot]: 'asked' } } });
+    const ask = (pool: Rollout) =>
+      pool.change(first, { metadata: { annotations: { [marks.reboot]: 'asked' } } });
 
     it('has to ask only if it has peers', () => {
-      expect([answer(asking([first, second])), answer(asking([first])), answer(asking([second, third]))]).toEqual([
-        'ask',
-        undefined,
-        undefined,
-      ]);
+      expect([
+        answer(asking([first, second])),
+        answer(asking([first])),
+        answer(asking([second, third])),
+      ]).toEqual(['ask', undefined, undefined]);
     });
 
     it('gets its answer once the others have shown life since, however long that takes', () => {
@@ -181,7 +235,11 @@ describe.each(matrix(driven))('%s', (kind, it) => {
       pool.after(0);
       expect(answer(pool)).toBe('seen');
       read(later(pool, 60), third).after(0);
-      expect([answer(pool), pool.report().failed, pool.said()]).toEqual(['seen', 0, expect.stringContaining('node-03 has not renewed')]);
+      expect([answer(pool), pool.report().failed, pool.said()]).toEqual([
+        'seen',
+        0,
+        expect.stringContaining('node-03 has not renewed'),
+      ]);
       read(later(pool, 1)).after(0);
       expect([answer(pool), pool.after(19), pool.report().failed]).toEqual(['agreed', 1, 0]);
       expect([pool.after(2), pool.report().failed]).toEqual([1, 1]);
@@ -192,26 +250,36 @@ describe.each(matrix(driven))('%s', (kind, it) => {
       pool.after(0);
       const { [third]: _, ...heartbeats } = read(later(pool, 1)).facts.heartbeats!;
       Object.assign(pool, { facts: { heartbeats } }).after(0);
-      expect([answer(pool), read(later(pool, 1)).after(0) && read(later(pool, 1)).after(0) && answer(pool)]).toEqual(['seen', 'agreed']);
+      expect([
+        answer(pool),
+        read(later(pool, 1)).after(0) && read(later(pool, 1)).after(0) && answer(pool),
+      ]).toEqual(['seen', 'agreed']);
     });
 
     it('goes by the Nodes where there are no Leases', () => {
       const pool = Object.assign(asking([first, second]), { facts: {} });
-      const voter = (status: string) => ({ status: { conditions: [{ type: 'EtcdIsVoter', status }] } });
+      const voter = (status: string) => ({
+        status: { conditions: [{ type: 'EtcdIsVoter', status }] },
+      });
       ask(pool.change(second, voter('False'))).after(1);
-      expect([answer(pool), pool.change(second, voter('True')).after(0) && answer(pool)]).toEqual(['seen', 'agreed']);
+      expect([answer(pool), pool.change(second, voter('True')).after(0) && answer(pool)]).toEqual([
+        'seen',
+        'agreed',
+      ]);
     });
   });
 });
 
-it.each(['node-role.kubernetes.io/etcd', 'node-role.kubernetes.io/master', 'node.kubernetes.io/microk8s-controlplane'])(
-  'nodes with the label %s go one at a time',
-  (key) => {
-    const pool = kinds.InPlacePool({ maxUnavailable: 3 }, 3);
-    for (const name of [first, second, third]) pool.change(name, { metadata: { labels: { [key]: 'true' } } });
-    expect([pool.after(0), pool.update(first), pool.update(second)]).toEqual([1, 2, 3]);
-  },
-);
+it.each([
+  'node-role.kubernetes.io/etcd',
+  'node-role.kubernetes.io/master',
+  'node.kubernetes.io/microk8s-controlplane',
+])('nodes with the label %s go one at a time', (key) => {
+  const pool = kinds.InPlacePool({ maxUnavailable: 3 }, 3);
+  for (const name of [first, second, third])
+    pool.change(name, { metadata: { labels: { [key]: 'true' } } });
+  expect([pool.after(0), pool.update(first), pool.update(second)]).toEqual([1, 2, 3]);
+});
 
 it.each([
   ['control-plane', 'master', 'etcd kube-apiserver', 'kube-apiserver', 0],
@@ -220,17 +288,30 @@ it.each([
   ['control-plane etcd', 'etcd', 'etcd kube-apiserver', 'etcd', 1],
   ['control-plane etcd', 'control-plane', 'etcd kube-apiserver', '', 0],
   ['control-plane etcd', 'control-plane', 'etcd kube-apiserver', 'kube-apiserver', 1],
-])('members with the roles %j and %j, which run %j and %j: the first starts: %j', (roles, otherRoles, runs, otherRuns, started) => {
-  const pool = kinds.InPlacePool({}, 2);
-  const words = (text: string): string[] => text.split(' ').filter(Boolean);
-  const member = (name: string, its: string, components: string) => {
-    pool.change(name, { metadata: { labels: Object.fromEntries(words(its).map((role) => [`node-role.kubernetes.io/${role}`, ''])) } });
-    return words(components).map((component) => ({
-      ...podOf('Node', component, name),
-      metadata: { name: `${component}-${name}`, namespace: 'kube-system', annotations: { 'kubernetes.io/config.mirror': 'hash' } },
-    }));
-  };
-  pool.pods = [...member(first, roles, runs), ...member(second, otherRoles, otherRuns)];
-  pool.change(first, acceptsOutage).after(0);
-  expect(pool.started.filter((name) => name === first)).toHaveLength(started);
-});
+])(
+  'members with the roles %j and %j, which run %j and %j: the first starts: %j',
+  (roles, otherRoles, runs, otherRuns, started) => {
+    const pool = kinds.InPlacePool({}, 2);
+    const words = (text: string): string[] => text.split(' ').filter(Boolean);
+    const member = (name: string, its: string, components: string) => {
+      pool.change(name, {
+        metadata: {
+          labels: Object.fromEntries(
+            words(its).map((role) => [`node-role.kubernetes.io/${role}`, '']),
+          ),
+        },
+      });
+      return words(components).map((component) => ({
+        ...podOf('Node', component, name),
+        metadata: {
+          name: `${component}-${name}`,
+          namespace: 'kube-system',
+          annotations: { 'kubernetes.io/config.mirror': 'hash' },
+        },
+      }));
+    };
+    pool.pods = [...member(first, roles, runs), ...member(second, otherRoles, otherRuns)];
+    pool.change(first, acceptsOutage).after(0);
+    expect(pool.started.filter((name) => name === first)).toHaveLength(started);
+  },
+);

@@ -1,6 +1,17 @@
 import { marks } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
-import { Conducted, Controlled, first, fourth, gpus, notReady, planners, type Rollout as Pool, second, third } from './rollouts.js';
+import {
+  Conducted,
+  Controlled,
+  first,
+  fourth,
+  gpus,
+  notReady,
+  planners,
+  type Rollout as Pool,
+  second,
+  third,
+} from './rollouts.js';
 import { app, crashing, land, pulling } from './workloads.js';
 
 const soak = { canary: 1, soak: '1h' };
@@ -10,38 +21,54 @@ const losses: readonly [string, (pool: Pool) => unknown][] = [
   ['its Node is deleted during the update', (pool) => pool.removeNode(first)],
   ['it is replaced during the update', (pool) => pool.remove(first)],
   ['it is replaced after it failed', (pool) => pool.fail(first).after(1) && pool.remove(first)],
-  ['it is replaced while it is worse', (pool) => pool.update(first, gpus('0')) && pool.remove(first)],
-  ['it is scaled down while it is worse', (pool) => pool.update(first, gpus('0')) && pool.scaleDown(first)],
+  [
+    'it is replaced while it is worse',
+    (pool) => pool.update(first, gpus('0')) && pool.remove(first),
+  ],
+  [
+    'it is scaled down while it is worse',
+    (pool) => pool.update(first, gpus('0')) && pool.scaleDown(first),
+  ],
 ];
 
 describe.each(planners)('under %s', (_, Rollout) => {
   describe.each([{}, soak])('and the policy %j', (policy) => {
-    it.each(losses)('a node keeps its slot and fails if %s, until a person sets it aside', (__, lose) => {
-      const pool = new Rollout(policy);
-      pool.after(0);
-      lose(pool);
-      expect([pool.after(1), pool.after(600), pool.report().failed]).toEqual([1, 1, 1]);
-      expect(pool.said()).toMatch(/NODE_LOST: node-01 disappeared .*set it aside as (gone|accepted)/);
-      expect(pool.setAside(first, { as: 'gone', reason: 'burnt' })).toBeUndefined();
-      expect([pool.after(0), pool.report().failed]).toEqual([2, 0]);
-      expect(pool.said()).toMatch(/gone for good since .* \(burnt\)/);
-    });
+    it.each(losses)(
+      'a node keeps its slot and fails if %s, until a person sets it aside',
+      (__, lose) => {
+        const pool = new Rollout(policy);
+        pool.after(0);
+        lose(pool);
+        expect([pool.after(1), pool.after(600), pool.report().failed]).toEqual([1, 1, 1]);
+        expect(pool.said()).toMatch(
+          /NODE_LOST: node-01 disappeared .*set it aside as (gone|accepted)/,
+        );
+        expect(pool.setAside(first, { as: 'gone', reason: 'burnt' })).toBeUndefined();
+        expect([pool.after(0), pool.report().failed]).toEqual([2, 0]);
+        expect(pool.said()).toMatch(/gone for good since .* \(burnt\)/);
+      },
+    );
   });
 
   it('a lost node is no failure before its time is up, and leaves the other slot in use', () => {
     const pool = new Rollout({ maxUnavailable: 2 });
     pool.after(0);
-    expect([pool.removeNode(first).after(1), pool.update(second), pool.report().failed]).toEqual([2, 3, 0]);
+    expect([pool.removeNode(first).after(1), pool.update(second), pool.report().failed]).toEqual([
+      2, 3, 0,
+    ]);
   });
 
-  it.each([{}, soak])('under %j an updated node that dies and is replaced keeps its slot', (policy) => {
-    const pool = new Rollout(policy);
-    const started = pool.update(first);
-    pool.change(first, notReady).after(1);
-    pool.remove(first).after(1);
-    if (started > 1) pool.update(second);
-    expect([pool.after(600), pool.report().failed]).toEqual([started, 1]);
-  });
+  it.each([{}, soak])(
+    'under %j an updated node that dies and is replaced keeps its slot',
+    (policy) => {
+      const pool = new Rollout(policy);
+      const started = pool.update(first);
+      pool.change(first, notReady).after(1);
+      pool.remove(first).after(1);
+      if (started > 1) pool.update(second);
+      expect([pool.after(600), pool.report().failed]).toEqual([started, 1]);
+    },
+  );
 
   it('a pool is complete without a node that is gone for good', () => {
     const pool = new Rollout({}, 2);
@@ -80,18 +107,24 @@ describe.each(planners)('under %s', (_, Rollout) => {
   it.each([
     ['0', [first, first]],
     ['8', [first, first, second]],
-  ])('a node that registers again is updated again in its own slot, and with %s GPUs the starts are %j', (amount, started) => {
-    const pool = new Rollout({ canary: 1 });
-    pool.after(0);
-    pool.removeNode(first).register(first).change(first, gpus('0'));
-    if (pool instanceof Conducted) {
-      expect([pool.after(1), pool.said()]).toEqual([1, expect.stringContaining('registered again without proof')]);
-      pool.newVersion();
-    }
-    pool.update(first, gpus(amount));
-    pool.after(1);
-    expect(pool.started).toEqual(started);
-  });
+  ])(
+    'a node that registers again is updated again in its own slot, and with %s GPUs the starts are %j',
+    (amount, started) => {
+      const pool = new Rollout({ canary: 1 });
+      pool.after(0);
+      pool.removeNode(first).register(first).change(first, gpus('0'));
+      if (pool instanceof Conducted) {
+        expect([pool.after(1), pool.said()]).toEqual([
+          1,
+          expect.stringContaining('registered again without proof'),
+        ]);
+        pool.newVersion();
+      }
+      pool.update(first, gpus(amount));
+      pool.after(1);
+      expect(pool.started).toEqual(started);
+    },
+  );
 
   it('a healthy canary that is scaled down is no failure, and the next node soaks for the whole time', () => {
     const pool = new Rollout({ ...soak, maxUnavailable: 2 });
@@ -104,24 +137,45 @@ describe.each(planners)('under %s', (_, Rollout) => {
   it('a canary is protected from the autoscaler until its soak ends', () => {
     const pool = new Rollout(soak);
     pool.update(first);
-    expect([pool.after(59), pool.isProtected(first), pool.after(1), pool.isProtected(first)]).toEqual([1, true, 2, false]);
-    expect(Object.keys(pool.node(first).metadata?.annotations ?? {}).join()).not.toMatch(/autoscaler|canary/);
+    expect([
+      pool.after(59),
+      pool.isProtected(first),
+      pool.after(1),
+      pool.isProtected(first),
+    ]).toEqual([1, true, 2, false]);
+    expect(Object.keys(pool.node(first).metadata?.annotations ?? {}).join()).not.toMatch(
+      /autoscaler|canary/,
+    );
   });
 
   it('a failed canary that is set aside proves nothing, so the next node is the canary', () => {
     const pool = new Rollout({ ...soak, maxUnavailable: 2, stopAfterFailures: 1 });
     pool.after(0);
     pool.fail(first).after(1);
-    expect([pool.setAside(first, { as: 'accepted' }), pool.setAside(first, { as: 'repair' })]).toEqual(['NOT_IN_SERVICE', undefined]);
-    expect([pool.update(second), pool.after(60), pool.started.slice(2)]).toEqual([2, 4, [third, fourth]]);
+    expect([
+      pool.setAside(first, { as: 'accepted' }),
+      pool.setAside(first, { as: 'repair' }),
+    ]).toEqual(['NOT_IN_SERVICE', undefined]);
+    expect([pool.update(second), pool.after(60), pool.started.slice(2)]).toEqual([
+      2,
+      4,
+      [third, fourth],
+    ]);
   });
 
   it('a worse node can be accepted as it is, for this update only', () => {
     const pool = new Rollout({}, 1);
     pool.update(first, gpus('7'));
     pool.setAside(first, { as: 'accepted' });
-    expect([pool.after(0), pool.report().isComplete, pool.said()]).toEqual([1, true, expect.stringContaining('accepted as it is')]);
-    expect([pool.newVersion().update(first, gpus('6')), pool.report().isComplete]).toEqual([2, false]);
+    expect([pool.after(0), pool.report().isComplete, pool.said()]).toEqual([
+      1,
+      true,
+      expect.stringContaining('accepted as it is'),
+    ]);
+    expect([pool.newVersion().update(first, gpus('6')), pool.report().isComplete]).toEqual([
+      2,
+      false,
+    ]);
   });
 
   it('a worse node is compared again when its repair is declared over', () => {
@@ -130,7 +184,10 @@ describe.each(planners)('under %s', (_, Rollout) => {
     pool.setAside(first, { as: 'repair' });
     expect([pool.update(second), pool.report().isComplete]).toEqual([2, false]);
     pool.setAside(first, undefined);
-    expect([pool.after(0), pool.said()]).toEqual([2, expect.stringContaining('node-01 NODE_WORSE')]);
+    expect([pool.after(0), pool.said()]).toEqual([
+      2,
+      expect.stringContaining('node-01 NODE_WORSE'),
+    ]);
     expect([pool.change(first, gpus('8')).after(0), pool.report().isComplete]).toEqual([2, true]);
   });
 
@@ -155,7 +212,12 @@ describe.each(planners)('under %s', (_, Rollout) => {
     const pool = new Rollout({ canary: 2, soak: '1h' }, 2);
     pool.setAside(second, { as: 'repair' });
     pool.update(first);
-    expect([pool.after(59), pool.isProtected(first), pool.after(1), pool.isProtected(first)]).toEqual([1, true, 1, false]);
+    expect([
+      pool.after(59),
+      pool.isProtected(first),
+      pool.after(1),
+      pool.isProtected(first),
+    ]).toEqual([1, true, 1, false]);
   });
 
   it('a node that was gone for good counts again when it registers', () => {
@@ -170,11 +232,20 @@ describe.each(planners)('under %s', (_, Rollout) => {
   });
 });
 
-it.each(['{"node-01":{"as":"repiar"}}', '{"node-01":{"as":"rep'])('a node stays set aside if its entry is damaged: %s', (text) => {
-  const pool = new Conducted();
-  pool.lease = { metadata: { resourceVersion: '1', annotations: { 'inplace.gardener.cloud/set-aside': text } } };
-  expect([pool.after(0), pool.started, pool.said()]).toEqual([1, [second], expect.stringContaining('its entry is damaged')]);
-});
+it.each(['{"node-01":{"as":"repiar"}}', '{"node-01":{"as":"rep'])(
+  'a node stays set aside if its entry is damaged: %s',
+  (text) => {
+    const pool = new Conducted();
+    pool.lease = {
+      metadata: { resourceVersion: '1', annotations: { 'inplace.gardener.cloud/set-aside': text } },
+    };
+    expect([pool.after(0), pool.started, pool.said()]).toEqual([
+      1,
+      [second],
+      expect.stringContaining('its entry is damaged'),
+    ]);
+  },
+);
 
 it('a new target clears the failure of a lost node', () => {
   const pool = new Controlled(soak);
@@ -186,18 +257,23 @@ it('a new target clears the failure of a lost node', () => {
 it('a canary whose Node is deleted while its machine stays is lost, although it was healthy', () => {
   const pool = new Controlled({ ...soak, maxUnavailable: 2 });
   pool.update(first);
-  expect([pool.removeNode(first).after(1), pool.after(600), pool.report().failed]).toEqual([1, 1, 1]);
+  expect([pool.removeNode(first).after(1), pool.after(600), pool.report().failed]).toEqual([
+    1, 1, 1,
+  ]);
 });
 
 it.each([
   [false, 2],
   [true, 1],
-])('a soaking canary that was healthy disappears (unseen: %j): %i updates have started', (isAfterGap, started) => {
-  const pool = new Conducted(soak);
-  pool.update(first);
-  pool.isAfterGap = isAfterGap;
-  expect(pool.removeNode(first).after(30)).toBe(started);
-});
+])(
+  'a soaking canary that was healthy disappears (unseen: %j): %i updates have started',
+  (isAfterGap, started) => {
+    const pool = new Conducted(soak);
+    pool.update(first);
+    pool.isAfterGap = isAfterGap;
+    expect(pool.removeNode(first).after(30)).toBe(started);
+  },
+);
 
 it.each([
   ['crashes', crashing, 1],
@@ -227,14 +303,18 @@ it('a pool of one node is not done if its canary was replaced unseen', () => {
   const pool = new Conducted(soak, 1);
   pool.update(first);
   pool.isAfterGap = true;
-  expect([pool.removeNode(first).register(first).after(1), pool.plan().state]).toEqual([1, 'rolling']);
+  expect([pool.removeNode(first).register(first).after(1), pool.plan().state]).toEqual([
+    1,
+    'rolling',
+  ]);
 });
 
 it('hibernation during a soak is no failure', () => {
   const pool = new Conducted(soak);
   pool.update(first);
   pool.isAfterGap = true;
-  for (const name of [first, second, third, fourth]) pool.removeNode(name).register(`woken-${name}`);
+  for (const name of [first, second, third, fourth])
+    pool.removeNode(name).register(`woken-${name}`);
   expect([pool.after(600), pool.plan().state]).toEqual([1, 'done']);
 });
 
@@ -244,5 +324,8 @@ it('a soaking canary whose Machine is gone counts as lost, although a lagging wa
   pool.control = { ...pool.control, machines: [] };
   pool.after(1);
   pool.remove(first).after(600);
-  expect([pool.report().isComplete, pool.said()]).toEqual([false, expect.stringContaining('NODE_LOST: node-01')]);
+  expect([pool.report().isComplete, pool.said()]).toEqual([
+    false,
+    expect.stringContaining('NODE_LOST: node-01'),
+  ]);
 });

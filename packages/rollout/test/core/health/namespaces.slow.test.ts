@@ -4,7 +4,19 @@ import { checkPolicy, type PoolPolicy } from '../../../src/index.js';
 import { kinds } from '../../stories/kinds.js';
 import { matrixWith } from '../../support/matrix.js';
 import { first, fourth, gpus, second } from './rollouts.js';
-import { afterFirst, app, automatic, crashing, daemon, draining, every, finishes, land, noImage, pulling } from './workloads.js';
+import {
+  afterFirst,
+  app,
+  automatic,
+  crashing,
+  daemon,
+  draining,
+  every,
+  finishes,
+  land,
+  noImage,
+  pulling,
+} from './workloads.js';
 
 const none = { workloadNamespaces: [] };
 const strict = { canary: 1, soak: '10m', waitForPods: true };
@@ -12,7 +24,8 @@ const pools = [...matrixWith(every, {}), ...matrixWith(automatic, strict)];
 
 describe.each(pools)('%s with %j', (kind, policy, it) => {
   const before = [app('web', first), app('api', first), daemon(first), daemon(second)];
-  const withTrouble = (more: PoolPolicy, ...pods: readonly Pod[]) => land(afterFirst(kind, before, { ...policy, ...more }), ...pods);
+  const withTrouble = (more: PoolPolicy, ...pods: readonly Pod[]) =>
+    land(afterFirst(kind, before, { ...policy, ...more }), ...pods);
 
   it.each([
     [['apps'], false],
@@ -21,7 +34,11 @@ describe.each(pools)('%s with %j', (kind, policy, it) => {
     [['app', 'apps-*'], true],
     [[], true],
   ])('with %j, a rollout in which all of apps fails finishes: %p', (workloadNamespaces, isDone) => {
-    const pool = withTrouble({ workloadNamespaces }, app('web', first, crashing), app('api', first, noImage));
+    const pool = withTrouble(
+      { workloadNamespaces },
+      app('web', first, crashing),
+      app('api', first, noImage),
+    );
     expect(finishes(pool)).toBe(isDone);
   });
 
@@ -49,7 +66,9 @@ describe.each(pools)('%s with %j', (kind, policy, it) => {
   });
 
   it('with an empty list, pods that have never run anywhere stop nothing', () => {
-    expect(finishes(withTrouble(none, app('new', first, pulling), app('newer', first, pulling)))).toBe(true);
+    expect(
+      finishes(withTrouble(none, app('new', first, pulling), app('newer', first, pulling))),
+    ).toBe(true);
   });
 
   it('with an empty list, a lost GPU stops the pool', () => {
@@ -62,13 +81,25 @@ it.each(draining)('with an empty list, a disruption budget holds in %s', (kind) 
   const pool = kinds[kind](none, 2);
   const status = { disruptionsAllowed: 0, currentHealthy: 1, desiredHealthy: 1, expectedPods: 1 };
   pool.pods = [app('web', first)];
-  pool.budgets = [{ metadata: { name: 'web', namespace: 'apps' }, spec: { selector: {}, minAvailable: 1 }, status }];
+  pool.budgets = [
+    {
+      metadata: { name: 'web', namespace: 'apps' },
+      spec: { selector: {}, minAvailable: 1 },
+      status,
+    },
+  ];
   expect([finishes(pool), pool.pods.length]).toEqual([false, 1]);
 });
 
-it.each(['apps/*', 'apps/web', 'Apps', '*-prod', ''])('%p is refused, because it would match no namespace', (pattern) => {
-  expect(checkPolicy({ workloadNamespaces: [pattern] })).toMatchObject({ ok: false, errors: [{ field: 'workloadNamespaces[0]' }] });
-});
+it.each(['apps/*', 'apps/web', 'Apps', '*-prod', ''])(
+  '%p is refused, because it would match no namespace',
+  (pattern) => {
+    expect(checkPolicy({ workloadNamespaces: [pattern] })).toMatchObject({
+      ok: false,
+      errors: [{ field: 'workloadNamespaces[0]' }],
+    });
+  },
+);
 
 it.each(draining)('in %s, the canary is tried with a workload that counts', (kind) => {
   const shop = app('shop', fourth);

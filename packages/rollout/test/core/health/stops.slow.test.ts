@@ -6,17 +6,33 @@ import { InPlace } from '../../stories/plain-pools.js';
 import { matrix, matrixWith } from '../../support/matrix.js';
 import { exited, first, fourth, type Rollout, second, third, unready } from './rollouts.js';
 import { kernel, WithoutTarget } from './without-target.js';
-import { afterFirst, app, automatic, becomes, crashing, daemon, database, draining, every, finishes, land } from './workloads.js';
+import {
+  afterFirst,
+  app,
+  automatic,
+  becomes,
+  crashing,
+  daemon,
+  database,
+  draining,
+  every,
+  finishes,
+  land,
+} from './workloads.js';
 
 const day = 1440;
 const week = 7 * day;
 const withCanary = { canary: 1, soak: '10m' };
 const needOf = (pool: Rollout) => pool.report().poolStatus.needsPerson;
 const blamed = (pool: Rollout): string | undefined => needOf(pool)?.action?.workload;
-const isWarned = (pool: Rollout): boolean => pool.report().warnings.some(({ code }) => code === 'WORKLOAD_GONE');
+const isWarned = (pool: Rollout): boolean =>
+  pool.report().warnings.some(({ code }) => code === 'WORKLOAD_GONE');
 
 /** A pod of `web` has crashed on the first node for a quarter of an hour. The others run on old nodes. */
-function stop<Pool extends Rollout>(pool: Pool, others: readonly Pod[] = [app('web', fourth)]): Pool {
+function stop<Pool extends Rollout>(
+  pool: Pool,
+  others: readonly Pod[] = [app('web', fourth)],
+): Pool {
   pool.pods = [app('web', first), ...others];
   land(pool.release(first), app('web', first, crashing)).after(0);
   pool.after(5);
@@ -24,63 +40,82 @@ function stop<Pool extends Rollout>(pool: Pool, others: readonly Pod[] = [app('w
   return pool;
 }
 
-describe.each([...matrixWith(every, {}), ...matrixWith(automatic, withCanary)])('%s with %j', (kind, policy, it) => {
-  const stopped = (): Rollout => stop(kinds[kind](policy, 4));
+describe.each([...matrixWith(every, {}), ...matrixWith(automatic, withCanary)])(
+  '%s with %j',
+  (kind, policy, it) => {
+    const stopped = (): Rollout => stop(kinds[kind](policy, 4));
 
-  it.each([
-    ['crash', crashing],
-    ['are unready', unready],
-  ])('a verdict outlasts an outage in which all pods %s, and ends with the repair', (_, status) => {
-    const pool = stopped();
-    for (const name of [first, fourth]) becomes(pool, app('web', name, status));
-    expect([pool.run(20).started, blamed(pool)]).toEqual([[first], 'apps/web']);
-    becomes(pool, app('web', first, crashing));
-    becomes(pool, app('web', fourth));
-    expect([pool.run(20).started, blamed(pool)]).toEqual([[first], 'apps/web']);
-    becomes(pool, app('web', first));
-    expect(finishes(pool)).toBe(true);
-  });
+    it.each([
+      ['crash', crashing],
+      ['are unready', unready],
+    ])(
+      'a verdict outlasts an outage in which all pods %s, and ends with the repair',
+      (_, status) => {
+        const pool = stopped();
+        for (const name of [first, fourth]) becomes(pool, app('web', name, status));
+        expect([pool.run(20).started, blamed(pool)]).toEqual([[first], 'apps/web']);
+        becomes(pool, app('web', first, crashing));
+        becomes(pool, app('web', fourth));
+        expect([pool.run(20).started, blamed(pool)]).toEqual([[first], 'apps/web']);
+        becomes(pool, app('web', first));
+        expect(finishes(pool)).toBe(true);
+      },
+    );
 
-  it('after a week of failure on old nodes too, a later version begins with one node, and finishes', () => {
-    const pool = stopped();
-    becomes(pool, app('web', fourth, crashing));
-    pool.after(0);
-    expect([pool.after(2 * week), blamed(pool)]).toEqual([1, 'apps/web']);
-    pool.policy = { ...pool.policy, maxUnavailable: 3, manualMaximumParallel: 3 };
-    expect([pool.newVersion().after(0), isWarned(pool), finishes(pool)]).toEqual([2, true, true]);
-  });
+    it('after a week of failure on old nodes too, a later version begins with one node, and finishes', () => {
+      const pool = stopped();
+      becomes(pool, app('web', fourth, crashing));
+      pool.after(0);
+      expect([pool.after(2 * week), blamed(pool)]).toEqual([1, 'apps/web']);
+      pool.policy = { ...pool.policy, maxUnavailable: 3, manualMaximumParallel: 3 };
+      expect([pool.newVersion().after(0), isWarned(pool), finishes(pool)]).toEqual([2, true, true]);
+    });
 
-  it('a moment between two crashes does not start the week again, and a recovery does', () => {
-    const pool = stopped();
-    becomes(pool, app('web', fourth, crashing));
-    pool.after(0);
-    const end = `stops blocking later versions at ${pool.time(pool.minute + week)}`;
-    pool.minute += day;
-    becomes(pool, app('web', fourth, { containerStatuses: [exited(1, pool.time())] }));
-    expect(pool.run(2).said()).toContain(end);
-    expect(pool.run(10).said()).not.toContain('stops blocking');
-  });
+    it('a moment between two crashes does not start the week again, and a recovery does', () => {
+      const pool = stopped();
+      becomes(pool, app('web', fourth, crashing));
+      pool.after(0);
+      const end = `stops blocking later versions at ${pool.time(pool.minute + week)}`;
+      pool.minute += day;
+      becomes(pool, app('web', fourth, { containerStatuses: [exited(1, pool.time())] }));
+      expect(pool.run(2).said()).toContain(end);
+      expect(pool.run(10).said()).not.toContain('stops blocking');
+    });
 
-  it('a workload that fails only on updated nodes never lapses, although a standby on an old node is not ready', () => {
-    const pool = stopped();
-    pool.pods = [...pool.pods, app('web', third, unready)];
-    pool.after(0);
-    pool.after(90 * day);
-    land(pool.newVersion().release(first), app('web', first, crashing)).after(0);
-    pool.after(90 * day);
-    expect([finishes(pool), new Set(pool.started), blamed(pool), isWarned(pool)]).toEqual([false, new Set([first]), 'apps/web', false]);
-  });
-});
+    it('a workload that fails only on updated nodes never lapses, although a standby on an old node is not ready', () => {
+      const pool = stopped();
+      pool.pods = [...pool.pods, app('web', third, unready)];
+      pool.after(0);
+      pool.after(90 * day);
+      land(pool.newVersion().release(first), app('web', first, crashing)).after(0);
+      pool.after(90 * day);
+      expect([finishes(pool), new Set(pool.started), blamed(pool), isWarned(pool)]).toEqual([
+        false,
+        new Set([first]),
+        'apps/web',
+        false,
+      ]);
+    });
+  },
+);
 
 describe.each(matrix(every))('%s', (kind, it) => {
-  const onOldNodes = (status?: object): readonly Pod[] => [second, third, fourth].map((name) => app('web', name, status));
+  const onOldNodes = (status?: object): readonly Pod[] =>
+    [second, third, fourth].map((name) => app('web', name, status));
 
   it.each<[string, readonly Pod[]]>([
     ['of all pods', onOldNodes(crashing)],
-    ['of most pods', [app('web', second, crashing), app('web', third, crashing), app('web', fourth)]],
+    [
+      'of most pods',
+      [app('web', second, crashing), app('web', third, crashing), app('web', fourth)],
+    ],
   ])('an outage %s excuses the version only while it lasts', (_, during) => {
     const withOldPods = (old: readonly Pod[]): Rollout =>
-      land(afterFirst(kind, [app('web', first, crashing), ...during]), app('web', first, crashing), ...old);
+      land(
+        afterFirst(kind, [app('web', first, crashing), ...during]),
+        app('web', first, crashing),
+        ...old,
+      );
     const over = withOldPods(onOldNodes());
     expect([finishes(over), over.started, blamed(over)]).toEqual([false, [first], 'apps/web']);
     expect(finishes(withOldPods(during))).toBe(true);
@@ -88,7 +123,12 @@ describe.each(matrix(every))('%s', (kind, it) => {
 
   it('an outage is measured by the last drain, since each drain leaves fewer pods on old nodes', () => {
     const pool = kinds[kind]({}, 4);
-    pool.pods = [app('web', first, crashing), app('web', second), app('web', third, crashing), app('web', fourth)];
+    pool.pods = [
+      app('web', first, crashing),
+      app('web', second),
+      app('web', third, crashing),
+      app('web', fourth),
+    ];
     pool.after(0);
     pool.pods = [app('web', third, crashing), app('web', fourth)];
     land(pool.release(first), app('web', first, crashing)).after(0);
@@ -142,7 +182,11 @@ describe.each(matrix(draining))('a retrial in %s', (kind, it) => {
 
   it('spares the last ready pod until there is a later version', () => {
     const pool = rescued(app('web', third), app('web', fourth, unready));
-    expect([pool.run(30).started, pool.pods.length, blamed(pool)]).toEqual([[first], 2, 'apps/web']);
+    expect([pool.run(30).started, pool.pods.length, blamed(pool)]).toEqual([
+      [first],
+      2,
+      'apps/web',
+    ]);
     pool.newVersion().update(first);
     expect(pool.started).toEqual([first, first, third]);
   });
@@ -152,7 +196,8 @@ describe.each(matrix(draining))('a retrial in %s', (kind, it) => {
   });
 });
 
-const giveUp = (pool: Rollout, name: string): unknown => pool.scaleDown(name).setAside(name, { as: 'gone' });
+const giveUp = (pool: Rollout, name: string): unknown =>
+  pool.scaleDown(name).setAside(name, { as: 'gone' });
 
 describe('an InPlacePool without a target, which cannot see its version', () => {
   function withoutHost(takeAway: (pool: Rollout, name: string) => unknown): Rollout {
@@ -169,8 +214,17 @@ describe('an InPlacePool without a target, which cannot see its version', () => 
   ])('whose only updated host is %s', (_way, takeAway) => {
     it('updates one other host after a week, and finishes once the workload runs there', () => {
       const pool = withoutHost(takeAway);
-      expect([pool.after(0), pool.after(week - 60), needOf(pool)?.help]).toEqual([1, 1, expect.stringContaining('one other host')]);
-      expect([pool.after(60), pool.update(second), pool.after(3 * week), blamed(pool)]).toEqual([2, 2, 2, 'apps/web']);
+      expect([pool.after(0), pool.after(week - 60), needOf(pool)?.help]).toEqual([
+        1,
+        1,
+        expect.stringContaining('one other host'),
+      ]);
+      expect([pool.after(60), pool.update(second), pool.after(3 * week), blamed(pool)]).toEqual([
+        2,
+        2,
+        2,
+        'apps/web',
+      ]);
       finishes(land(pool, app('web', second)));
       expect(pool.updated).toEqual(new Set([first, second, third, fourth]));
     });
@@ -236,19 +290,24 @@ describe.each<Kind>(['conductor', 'selecting conductor'])('under a %s', (kind) =
   });
 });
 
-it.each<Kind>(['Machines', 'planNodes', 'InPlacePool'])('%s gives a cordoned canary its fix only if the policy allows that', (kind) => {
-  const startsWith = (skipForeignCordons: boolean): number => {
-    const pool = stop(kinds[kind]({ ...withCanary, skipForeignCordons }, 4));
-    pool.change(first, { spec: { unschedulable: true } }).after(0);
-    return pool.newVersion().after(0);
-  };
-  expect([startsWith(false), startsWith(true)]).toEqual([2, 1]);
-});
+it.each<Kind>(['Machines', 'planNodes', 'InPlacePool'])(
+  '%s gives a cordoned canary its fix only if the policy allows that',
+  (kind) => {
+    const startsWith = (skipForeignCordons: boolean): number => {
+      const pool = stop(kinds[kind]({ ...withCanary, skipForeignCordons }, 4));
+      pool.change(first, { spec: { unschedulable: true } }).after(0);
+      return pool.newVersion().after(0);
+    };
+    expect([startsWith(false), startsWith(true)]).toEqual([2, 1]);
+  },
+);
 
 describe('the alarm of an InPlacePool', () => {
   it('names the target after the repair, and setting it back ends the stop', () => {
     const pool = stop(new InPlace({}, 4));
-    expect(needOf(pool)?.help).toMatch(/repair the application.*setting target back also helps, if apply can downgrade/);
+    expect(needOf(pool)?.help).toMatch(
+      /repair the application.*setting target back also helps, if apply can downgrade/,
+    );
     pool.formerVersion();
     for (const name of [second, third, fourth]) pool.updated.add(name);
     pool.patchPool({ metadata: { generation: 3 } }).update(first);
@@ -256,6 +315,8 @@ describe('the alarm of an InPlacePool', () => {
   });
 
   it('does not name a target that the pool lacks', () => {
-    expect(needOf(stop(new WithoutTarget({}, 4)))?.help).toMatch(/^repair the application(?!.*target)/);
+    expect(needOf(stop(new WithoutTarget({}, 4)))?.help).toMatch(
+      /^repair the application(?!.*target)/,
+    );
   });
 });

@@ -3,7 +3,18 @@ import type { PoolPolicy } from '../../../src/index.js';
 import { type Kind, kinds } from '../../stories/kinds.js';
 import { matrix, matrixWith } from '../../support/matrix.js';
 import { first, type Rollout, second, third } from './rollouts.js';
-import { app, automatic, becomes, crashing, daemon, every, finishes, holdWaiting, land, noImage } from './workloads.js';
+import {
+  app,
+  automatic,
+  becomes,
+  crashing,
+  daemon,
+  every,
+  finishes,
+  holdWaiting,
+  land,
+  noImage,
+} from './workloads.js';
 
 const day = 1440;
 const pools = [...matrixWith(every, {}), ...matrixWith(automatic, { canary: 1, soak: '10m' })];
@@ -20,50 +31,75 @@ function afterRunning(kind: Kind, policy: PoolPolicy, minutes: number): Rollout 
 }
 
 const goDown = (pool: Rollout): Rollout =>
-  pool.change(first, { status: { conditions: [{ type: 'Ready', status: 'Unknown', lastTransitionTime: pool.time() }] } });
+  pool.change(first, {
+    status: { conditions: [{ type: 'Ready', status: 'Unknown', lastTransitionTime: pool.time() }] },
+  });
 
 describe.each(pools)('%s with %j', (kind, policy, it) => {
   it.each([
     [119, false],
     [120, true],
     [3 * day, true],
-  ])('if an application breaks after %i minutes, the rollout finishes: %s', (minutes, isFinished) => {
-    const pool = afterRunning(kind, policy, minutes);
-    becomes(pool, app('web', first, crashing));
-    expect(finishes(holdWaiting(pool.run(10), false))).toBe(isFinished);
-  });
+  ])(
+    'if an application breaks after %i minutes, the rollout finishes: %s',
+    (minutes, isFinished) => {
+      const pool = afterRunning(kind, policy, minutes);
+      becomes(pool, app('web', first, crashing));
+      expect(finishes(holdWaiting(pool.run(10), false))).toBe(isFinished);
+    },
+  );
 
   it.each([
     ['a proven application fails', [app('web', second, crashing)], true],
-    ['two applications fail that have never worked', [app('new', second, crashing), app('newer', second, crashing)], true],
+    [
+      'two applications fail that have never worked',
+      [app('new', second, crashing), app('newer', second, crashing)],
+      true,
+    ],
     ['a proven DaemonSet fails', [daemon(second, crashing)], false],
-    ['no proven application starts', [app('web', second, noImage), app('shop', second, noImage)], false],
-  ])('if %s on the next node, the rollout finishes or stops as it should', (_, pods, isFinished) => {
-    const pool = holdWaiting(afterRunning(kind, policy, 180), false).release(second);
-    expect(finishes(land(pool, ...pods))).toBe(isFinished);
-  });
+    [
+      'no proven application starts',
+      [app('web', second, noImage), app('shop', second, noImage)],
+      false,
+    ],
+  ])(
+    'if %s on the next node, the rollout finishes or stops as it should',
+    (_, pods, isFinished) => {
+      const pool = holdWaiting(afterRunning(kind, policy, 180), false).release(second);
+      expect(finishes(land(pool, ...pods))).toBe(isFinished);
+    },
+  );
 
   it.each([
     [day - 60, 0, true],
     [day - 60, 2 * day, true],
     [3 * day, 0, false],
-  ])('a node that dies after %i minutes, which is seen %i minutes later, is missed: %s', (minutes, delay, isMissed) => {
-    const pool = goDown(afterRunning(kind, policy, minutes));
-    pool.after(delay);
-    holdWaiting(pool.run(10).remove(first), false);
-    expect([pool.run(2).started.length > 1, pool.said().includes('NODE_LOST')]).toEqual([!isMissed, isMissed]);
-  });
+  ])(
+    'a node that dies after %i minutes, which is seen %i minutes later, is missed: %s',
+    (minutes, delay, isMissed) => {
+      const pool = goDown(afterRunning(kind, policy, minutes));
+      pool.after(delay);
+      holdWaiting(pool.run(10).remove(first), false);
+      expect([pool.run(2).started.length > 1, pool.said().includes('NODE_LOST')]).toEqual([
+        !isMissed,
+        isMissed,
+      ]);
+    },
+  );
 });
 
 describe.each(matrix(automatic))('%s', (kind, it) => {
   it.each([
     [230, false],
     [250, true],
-  ])('under a soak of four hours, an application is proven after %i minutes: %s', (minutes, isProven) => {
-    const pool = afterRunning(kind, { soak: '4h' }, minutes);
-    becomes(pool, app('web', first, crashing));
-    expect(finishes(holdWaiting(pool, false))).toBe(isProven);
-  });
+  ])(
+    'under a soak of four hours, an application is proven after %i minutes: %s',
+    (minutes, isProven) => {
+      const pool = afterRunning(kind, { soak: '4h' }, minutes);
+      becomes(pool, app('web', first, crashing));
+      expect(finishes(holdWaiting(pool, false))).toBe(isProven);
+    },
+  );
 
   it('the next node is a canary if the only updated one dies days after its soak', () => {
     const pool = goDown(afterRunning(kind, { canary: 1, maxUnavailable: 4 }, 3 * day));
@@ -77,7 +113,9 @@ describe.each(matrix(automatic))('%s', (kind, it) => {
 });
 
 it.each(every)('%s misses a control plane node however late it dies', (kind) => {
-  const pool = afterRunning(kind, {}, 3 * day).change(first, { metadata: { labels: { 'node-role.kubernetes.io/control-plane': '' } } });
+  const pool = afterRunning(kind, {}, 3 * day).change(first, {
+    metadata: { labels: { 'node-role.kubernetes.io/control-plane': '' } },
+  });
   expect(goDown(pool).run(10).remove(first).run(2).said()).toContain('NODE_LOST');
 });
 

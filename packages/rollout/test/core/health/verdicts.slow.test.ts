@@ -5,7 +5,19 @@ import { type Kind, kinds } from '../../stories/kinds.js';
 import { matrix, matrixWith } from '../../support/matrix.js';
 import { Caller, url } from '../calls/caller.js';
 import { exited, first, fourth, podOf, type Rollout, second, third, unready } from './rollouts.js';
-import { afterFirst, app, automatic, becomes, crashing, daemon, database, draining, every, land, noImage } from './workloads.js';
+import {
+  afterFirst,
+  app,
+  automatic,
+  becomes,
+  crashing,
+  daemon,
+  database,
+  draining,
+  every,
+  land,
+  noImage,
+} from './workloads.js';
 
 const cordon = (unschedulable: true | null) => ({ spec: { unschedulable } });
 const withCanary = { canary: 1, soak: '10m' };
@@ -36,14 +48,21 @@ describe.each(pools)('%s with %j', (kind, policy, it) => {
 
   it.each<[string, (pool: Rollout) => unknown]>([
     ['the workload is deleted', (pool) => (pool.pods = [])],
-    ['the node is drained', (pool) => (pool.change(first, cordon(true)).pods = [app('web', second)])],
+    [
+      'the node is drained',
+      (pool) => (pool.change(first, cordon(true)).pods = [app('web', second)]),
+    ],
     ['the node is removed', (pool) => pool.scaleDown(first).setAside(first, { as: 'gone' })],
     ['the node is set aside for repair', (pool) => pool.setAside(first, { as: 'repair' })],
   ])('a verdict stands for days after %s, until a person accepts it', (_, takeAway) => {
     const pool = withVerdict(kind, policy);
     takeAway(pool);
     expect([later(pool), pool.after(3 * 1440), pool.report().isComplete]).toEqual([1, 1, false]);
-    expect(needOf(pool)?.action).toMatchObject({ type: 'accept', node: first, workload: 'apps/web' });
+    expect(needOf(pool)?.action).toMatchObject({
+      type: 'accept',
+      node: first,
+      workload: 'apps/web',
+    });
     expect(pool.setAside('apps/web', { as: 'accepted' })).toBeUndefined();
     if (pool.nodes.length === 4) pool.change(first, cordon(null));
     expect(later(pool)).toBeGreaterThan(1);
@@ -65,7 +84,9 @@ describe.each(pools)('%s with %j', (kind, policy, it) => {
     pool.after(9);
     expect(needOf(pool)).toBeUndefined();
     pool.after(1);
-    expect(needOf(pool)?.detail).toMatch(/node-01, pod apps\/web-node-01 is crash-looping.*repair the application.*cordon.*accept/);
+    expect(needOf(pool)?.detail).toMatch(
+      /node-01, pod apps\/web-node-01 is crash-looping.*repair the application.*cordon.*accept/,
+    );
   });
 
   it('a fix goes to the ill node alone, although its pods have left', () => {
@@ -107,7 +128,10 @@ describe.each(matrix(every))('%s', (kind, it) => {
       pool.after(2);
     }
     pool.pods = [];
-    expect([pool.after(0), pool.said()]).toEqual([1, expect.stringContaining('apps/web failed at')]);
+    expect([pool.after(0), pool.said()]).toEqual([
+      1,
+      expect.stringContaining('apps/web failed at'),
+    ]);
   });
 
   it('so do those of a pod that runs for minutes between its crashes', () => {
@@ -178,8 +202,20 @@ describe.each(matrix(every))('%s', (kind, it) => {
   });
 
   it.each<[string, Pod, Pod, string, string]>([
-    ['a Deployment', released('6d4b9', first), released('6d4b9', first, crashing), 'Deployment apps/wiki', 'apps/wiki-6d4b9'],
-    ['a StatefulSet', database('1', first), database('1', first, crashing), 'StatefulSet apps/db', 'apps/db-node-01'],
+    [
+      'a Deployment',
+      released('6d4b9', first),
+      released('6d4b9', first, crashing),
+      'Deployment apps/wiki',
+      'apps/wiki-6d4b9',
+    ],
+    [
+      'a StatefulSet',
+      database('1', first),
+      database('1', first, crashing),
+      'StatefulSet apps/db',
+      'apps/db-node-01',
+    ],
     ['a DaemonSet', daemon(first), daemon(first, crashing), 'DaemonSet apps/logs', 'apps/logs'],
   ])('%s has the name that people use, and its former one', (_, before, after, title, former) => {
     for (const name of [title.split(' ')[1]!, former]) {
@@ -191,7 +227,10 @@ describe.each(matrix(every))('%s', (kind, it) => {
   });
 
   it('a repaired release ends the verdict on the one before', () => {
-    const pool = land(afterFirst(kind, [released('6d4b9', first)]), released('6d4b9', first, crashing));
+    const pool = land(
+      afterFirst(kind, [released('6d4b9', first)]),
+      released('6d4b9', first, crashing),
+    );
     pool.after(6);
     pool.pods = [released('7f5c8', first)];
     expect([pool.after(0), pool.after(1)]).toEqual([1, 2]);
@@ -242,7 +281,8 @@ describe.each(matrix(every))('%s', (kind, it) => {
 
 describe.each(matrix(draining))('the drains of %s', (kind, it) => {
   const isOrdered = (pool: Rollout, name: string): boolean =>
-    pool.drained().includes(name) && pool.node(name).metadata?.labels?.[marks.selected] !== undefined;
+    pool.drained().includes(name) &&
+    pool.node(name).metadata?.labels?.[marks.selected] !== undefined;
 
   /** The second node is being drained, and its pod does not leave yet. */
   function whileDraining(policy: PoolPolicy): Rollout {
@@ -256,9 +296,24 @@ describe.each(matrix(draining))('the drains of %s', (kind, it) => {
   }
 
   it.each<[string, PoolPolicy, (pool: Rollout) => unknown, boolean]>([
-    ['are called off by a verdict', {}, (pool) => land(pool.release(first), app('web', first, crashing)), true],
-    ['are called off when failures stop the pool', { stopAfterFailures: 1 }, (pool) => pool.fail(first), true],
-    ['go on after a failure that the policy allows', { stopAfterFailures: 2 }, (pool) => pool.fail(first), false],
+    [
+      'are called off by a verdict',
+      {},
+      (pool) => land(pool.release(first), app('web', first, crashing)),
+      true,
+    ],
+    [
+      'are called off when failures stop the pool',
+      { stopAfterFailures: 1 },
+      (pool) => pool.fail(first),
+      true,
+    ],
+    [
+      'go on after a failure that the policy allows',
+      { stopAfterFailures: 2 },
+      (pool) => pool.fail(first),
+      false,
+    ],
   ])('%s', (_, policy, happen, isCalledOff) => {
     const pool = whileDraining(policy);
     happen(pool);
@@ -280,17 +335,32 @@ describe.each(matrix(draining))('the drains of %s', (kind, it) => {
   it.each([
     ['runs', undefined, 4],
     ['crashes too', crashing, 2],
-  ])('try the release before one that crashes on a soaking canary, and it %s', (_, status, started) => {
-    const pool = afterFirst(kind, [released('6d4b9', third)], { canary: 1, soak: '1h', maxUnavailable: 2 });
-    land(pool, released('7f5c8', first, crashing)).after(0);
-    land(pool, released('6d4b9', first, status)).after(0);
-    pool.after(5);
-    expect([[...pool.started], pool.state(), pool.after(55)]).toEqual([[first, third], '', started]);
-  });
+  ])(
+    'try the release before one that crashes on a soaking canary, and it %s',
+    (_, status, started) => {
+      const pool = afterFirst(kind, [released('6d4b9', third)], {
+        canary: 1,
+        soak: '1h',
+        maxUnavailable: 2,
+      });
+      land(pool, released('7f5c8', first, crashing)).after(0);
+      land(pool, released('6d4b9', first, status)).after(0);
+      pool.after(5);
+      expect([[...pool.started], pool.state(), pool.after(55)]).toEqual([
+        [first, third],
+        '',
+        started,
+      ]);
+    },
+  );
 
   it('force neither a pod nor an update for a trial', () => {
     const pool = withVerdict(kind, { drainTimeout: '2m', onDrainTimeout: 'force' });
-    Object.assign(pool, { pods: [app('web', third), spare], evictions: {}, refusal: () => 'admission webhook "web" denied the request' });
+    Object.assign(pool, {
+      pods: [app('web', third), spare],
+      evictions: {},
+      refusal: () => 'admission webhook "web" denied the request',
+    });
     for (let minute = 0; minute < 15; minute += 1) pool.after(1);
     expect([pool.started.length, pool.pods.length, pool.state()]).toEqual([4, 2, '']);
   });
@@ -301,7 +371,11 @@ describe.each(matrix(draining))('the drains of %s', (kind, it) => {
       pool.pods = [app('api', second), app('web', third), spare];
       pool.after(0);
       land(pool, app('web', first)).after(0);
-      expect([pool.started, pool.state(), isOrdered(pool, third)]).toEqual([[first, third], 'away 3', false]);
+      expect([pool.started, pool.state(), isOrdered(pool, third)]).toEqual([
+        [first, third],
+        'away 3',
+        false,
+      ]);
       for (const minutes of [1, 10]) pool.after(minutes);
       expect(pool.started.length).toBeGreaterThan(2);
     });
@@ -324,7 +398,10 @@ describe.each(matrix(draining))('the drains of %s', (kind, it) => {
 });
 
 it.each(automatic)('%s: after an ill canary has gone, one node starts, and soaks', (kind) => {
-  const pool = kinds[kind]({ ...withCanary, maxUnavailable: 3, window: '12:00-12:25', expectedNodeDuration: '20m' }, 5);
+  const pool = kinds[kind](
+    { ...withCanary, maxUnavailable: 3, window: '12:00-12:25', expectedNodeDuration: '20m' },
+    5,
+  );
   pool.update(first);
   pool.after(10);
   pool.change(first, { status: { conditions: [{ type: 'Ready', status: 'Unknown' }] } }).after(0);
@@ -335,7 +412,8 @@ it.each(automatic)('%s: after an ill canary has gone, one node starts, and soaks
 });
 
 it.each(automatic)('%s: a canary without a stated soak soaks for a minute', (kind) => {
-  const started = (policy: PoolPolicy) => [kinds[kind](policy, 2)].flatMap((pool) => [pool.update(first), pool.after(1)]);
+  const started = (policy: PoolPolicy) =>
+    [kinds[kind](policy, 2)].flatMap((pool) => [pool.update(first), pool.after(1)]);
   expect([started({ canary: 1 }), started({ canary: 1, soak: '0s' })]).toEqual([
     [1, 2],
     [2, 2],

@@ -17,7 +17,10 @@ describe.each(planners)('waitForPods under %s', (_, Rollout) => {
   it('waits for pods that do not exist for as long as the workload wants them', () => {
     const pool = drained();
     pool.replicas = { shop: 2 };
-    expect([pool.after(600), pool.said()]).toEqual([1, expect.stringContaining('ReplicaSet apps/shop has 1 of 2 pods;')]);
+    expect([pool.after(600), pool.said()]).toEqual([
+      1,
+      expect.stringContaining('ReplicaSet apps/shop has 1 of 2 pods;'),
+    ]);
     pool.pods = [...pool.pods, shop('another')];
     expect(pool.after(0)).toBe(2);
   });
@@ -35,9 +38,17 @@ describe.each(planners)('waitForPods under %s', (_, Rollout) => {
   it('waits an hour for a workload that cannot be read, and says so', () => {
     const pool = drained();
     expect(awaitedWorkloads(pool.snapshot())).toMatchObject([
-      { uid: 'shop', resource: { plural: 'replicasets' }, object: { namespace: 'apps', name: 'shop' } },
+      {
+        uid: 'shop',
+        resource: { plural: 'replicasets' },
+        object: { namespace: 'apps', name: 'shop' },
+      },
     ]);
-    expect([pool.after(59), pool.said(), pool.after(1)]).toEqual([1, expect.stringContaining('cannot be read'), 2]);
+    expect([pool.after(59), pool.said(), pool.after(1)]).toEqual([
+      1,
+      expect.stringContaining('cannot be read'),
+      2,
+    ]);
   });
 
   it('waits for an unready pod without a limit, and the hour starts only when that pod is gone', () => {
@@ -49,9 +60,21 @@ describe.each(planners)('waitForPods under %s', (_, Rollout) => {
   });
 
   it.each<[string, readonly Pod[], readonly Pod[]]>([
-    ['a pod that runs to completion', [{ ...shop(first), spec: { nodeName: first, restartPolicy: 'Never' } }], []],
-    ['a replica that crashed before', [shop(first), shop('elsewhere', backedOff(1))], [shop('another')]],
-    ['a DaemonSet that was broken before', [podOf('DaemonSet', 'logs', first, backedOff(1)), podOf('DaemonSet', 'network', first)], []],
+    [
+      'a pod that runs to completion',
+      [{ ...shop(first), spec: { nodeName: first, restartPolicy: 'Never' } }],
+      [],
+    ],
+    [
+      'a replica that crashed before',
+      [shop(first), shop('elsewhere', backedOff(1))],
+      [shop('another')],
+    ],
+    [
+      'a DaemonSet that was broken before',
+      [podOf('DaemonSet', 'logs', first, backedOff(1)), podOf('DaemonSet', 'network', first)],
+      [],
+    ],
   ])('does not wait for %s', (__, before, added) => {
     const pool = drained(before);
     pool.pods = [...pool.pods, ...added];
@@ -60,7 +83,10 @@ describe.each(planners)('waitForPods under %s', (_, Rollout) => {
 
   it('calls the pool complete only when the pods of the last wave are back', () => {
     const pool = drained(undefined, 1);
-    expect([pool.report().isComplete, pool.said()]).toEqual([false, expect.stringContaining('PODS_NOT_READY')]);
+    expect([pool.report().isComplete, pool.said()]).toEqual([
+      false,
+      expect.stringContaining('PODS_NOT_READY'),
+    ]);
     pool.pods = [...pool.pods, shop(first)];
     expect([pool.after(0), pool.report().isComplete]).toEqual([1, true]);
   });

@@ -4,11 +4,22 @@ import { describe, expect, it } from '@jest/globals';
 import { type Kind, kinds } from '../../stories/kinds.js';
 import { matrix } from '../../support/matrix.js';
 import { exited, first, fourth, notReady, podOf, type Rollout, second, third } from './rollouts.js';
-import { afterFirst, app, becomes, crashing, daemon, draining, every, finishes, land } from './workloads.js';
+import {
+  afterFirst,
+  app,
+  becomes,
+  crashing,
+  daemon,
+  draining,
+  every,
+  finishes,
+  land,
+} from './workloads.js';
 
 const wayBackIn = (pool: Rollout) => pool.report().poolStatus.wayBack;
 const podsIn = (pool: Rollout) => wayBackIn(pool)?.pods.map(({ name }) => name);
-const cordonedIn = ({ nodes }: Rollout) => nodes.filter(({ spec }) => spec?.unschedulable).map(nameOf);
+const cordonedIn = ({ nodes }: Rollout) =>
+  nodes.filter(({ spec }) => spec?.unschedulable).map(nameOf);
 const byPerson = { spec: { unschedulable: true } };
 const cordonOf = (owner: string | null) => ({
   metadata: { annotations: { [marks.cordonOwner]: owner } },
@@ -41,14 +52,24 @@ function halfway(kind: Kind): Rollout {
 
 describe.each(matrix(every))('%s', (kind, it) => {
   it('the way back has the failing pods of every workload on updated nodes, and no pod that works', () => {
-    const pool = failing(halfway(kind), app('web', first, crashing), app('web', second), app('api', second, crashing), app('db', first));
+    const pool = failing(
+      halfway(kind),
+      app('web', first, crashing),
+      app('web', second),
+      app('api', second, crashing),
+      app('db', first),
+    );
     expect(podsIn(pool)).toEqual([`api-${second}`, `web-${first}`]);
     expect(wayBackIn(pool)).toMatchObject({ cordon: [first, second], notes: [] });
   });
 
   describe.each([first, second])('with a pod that stays ready on %s', (node) => {
     function afterUndo(): Rollout {
-      const pool = failing(halfway(kind), app('web', first, crashing), podOf('ReplicaSet', 'web', node, {}, 'web-stays'));
+      const pool = failing(
+        halfway(kind),
+        app('web', first, crashing),
+        podOf('ReplicaSet', 'web', node, {}, 'web-stays'),
+      );
       follow(pool);
       undo(land(pool, app('web', third)).run(4));
       return pool.run(12);
@@ -57,11 +78,16 @@ describe.each(matrix(every))('%s', (kind, it) => {
     it(`the undo without a fix ends nothing on ${node}, and moves nothing`, () => {
       const pool = afterUndo();
       pool.after(1440);
-      expect([pool.started, pool.report().poolStatus.needsPerson?.action?.workload]).toEqual([[first, second], 'apps/web']);
+      expect([pool.started, pool.report().poolStatus.needsPerson?.action?.workload]).toEqual([
+        [first, second],
+        'apps/web',
+      ]);
     });
 
     it(`a new pod that runs on ${node} ends the verdict`, () => {
-      expect(finishes(land(afterUndo(), podOf('ReplicaSet', 'web', node, {}, 'web-new')))).toBe(true);
+      expect(finishes(land(afterUndo(), podOf('ReplicaSet', 'web', node, {}, 'web-new')))).toBe(
+        true,
+      );
     });
   });
 
@@ -88,7 +114,11 @@ describe.each(matrix(every))('%s', (kind, it) => {
     follow(pool);
     const { pods } = pool;
     for (const minutes of [0, 10, 60, 1440]) pool.after(minutes);
-    expect([pool.started, cordonedIn(pool), pool.pods]).toEqual([[first, second], [first, second], pods]);
+    expect([pool.started, cordonedIn(pool), pool.pods]).toEqual([
+      [first, second],
+      [first, second],
+      pods,
+    ]);
     expect(pool.report().poolStatus.state).toBe('stopped');
     expect(wayBackIn(pool)).toMatchObject({ cordon: [], pods: [], uncordon: [first, second] });
     undo(pool.newVersion());
@@ -113,7 +143,10 @@ describe.each(matrix(every))('%s', (kind, it) => {
     follow(failing(pool, app('web', first, crashing)));
     pool.update(second);
     const isOurs = !kind.includes('conductor');
-    expect(wayBackIn(pool)).toMatchObject({ cordon: isOurs ? [] : [second], uncordon: [first, second] });
+    expect(wayBackIn(pool)).toMatchObject({
+      cordon: isOurs ? [] : [second],
+      uncordon: [first, second],
+    });
   });
 
   const web = app('web', first, crashing);
@@ -133,13 +166,23 @@ describe.each(matrix(every))('%s', (kind, it) => {
     const pool = halfway(kind);
     pool.update(third);
     failing(pool.release(fourth), web);
-    expect(wayBackIn(pool)).toMatchObject({ cordon: [], pods: [], notes: [expect.stringContaining('no old node left')] });
+    expect(wayBackIn(pool)).toMatchObject({
+      cordon: [],
+      pods: [],
+      notes: [expect.stringContaining('no old node left')],
+    });
   });
 
   it('a pod without a controller is never to be deleted', () => {
-    const bare = (pod: Pod): Pod => ({ ...pod, metadata: { ...pod.metadata, ownerReferences: [] } });
+    const bare = (pod: Pod): Pod => ({
+      ...pod,
+      metadata: { ...pod.metadata, ownerReferences: [] },
+    });
     const pool = failing(afterFirst(kind, [bare(app('web', first))]), bare(web));
-    expect(wayBackIn(pool)).toMatchObject({ pods: [], notes: [expect.stringContaining('no controller')] });
+    expect(wayBackIn(pool)).toMatchObject({
+      pods: [],
+      notes: [expect.stringContaining('no controller')],
+    });
   });
 });
 

@@ -2,7 +2,17 @@ import type { Pod } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import { kinds } from '../../stories/kinds.js';
 import { matrix } from '../../support/matrix.js';
-import { exited, first, fourth, notReady, ready, type Rollout, second, third, unready } from './rollouts.js';
+import {
+  exited,
+  first,
+  fourth,
+  notReady,
+  ready,
+  type Rollout,
+  second,
+  third,
+  unready,
+} from './rollouts.js';
 import {
   afterFirst,
   app,
@@ -29,10 +39,30 @@ describe.each(matrix(every))('%s', (kind, it) => {
   }
 
   it.each<[string, readonly Pod[], readonly Pod[], string]>([
-    ['crashes, and was well before', [app('web', first)], [app('web', first, crashing)], 'had 1 ready pods before the update'],
-    ['crashes, and is well on an old node', [app('web', third)], [app('web', first, crashing)], 'healthy on nodes without the update'],
-    ['cannot pull its image', [app('web', first)], [app('web', first, noImage), app('api', first)], 'does not start (ImagePullBackOff)'],
-    ['is unready, and has fewer ready pods', [app('web', first)], [app('web', first, unready), app('api', first)], 'is not ready'],
+    [
+      'crashes, and was well before',
+      [app('web', first)],
+      [app('web', first, crashing)],
+      'had 1 ready pods before the update',
+    ],
+    [
+      'crashes, and is well on an old node',
+      [app('web', third)],
+      [app('web', first, crashing)],
+      'healthy on nodes without the update',
+    ],
+    [
+      'cannot pull its image',
+      [app('web', first)],
+      [app('web', first, noImage), app('api', first)],
+      'does not start (ImagePullBackOff)',
+    ],
+    [
+      'is unready, and has fewer ready pods',
+      [app('web', first)],
+      [app('web', first, unready), app('api', first)],
+      'is not ready',
+    ],
     [
       'has one broken replica of three on old nodes',
       [app('web', second), app('web', third), app('web', fourth, crashing)],
@@ -47,12 +77,20 @@ describe.each(matrix(every))('%s', (kind, it) => {
     ],
     [
       'crashed once shortly before',
-      [app('web', first, { containerStatuses: [exited(1, '2026-11-30T11:56:00Z')] }), app('web', third)],
+      [
+        app('web', first, { containerStatuses: [exited(1, '2026-11-30T11:56:00Z')] }),
+        app('web', third),
+      ],
       [app('web', first, crashing)],
       'is crash-looping',
     ],
     ['is a new DaemonSet', [], [daemon(first, crashing)], 'apps/logs'],
-    ['is one of several that never start', [], [app('web', first, pulling), app('api', first, pulling)], 'no other workload starts'],
+    [
+      'is one of several that never start',
+      [],
+      [app('web', first, pulling), app('api', first, pulling)],
+      'no other workload starts',
+    ],
   ])('no node starts, not after two days either, if a workload %s', (_, before, after, said) => {
     const pool = judged(before, after);
     expect([pool.after(0), pool.after(48 * 60), pool.report().isComplete]).toEqual([1, 1, false]);
@@ -60,20 +98,56 @@ describe.each(matrix(every))('%s', (kind, it) => {
   });
 
   it.each<[string, readonly Pod[], readonly Pod[]]>([
-    ['crashed before', [app('web', first, crashing), app('web', third)], [app('web', first, crashing)]],
-    ['crashes on old nodes too', [app('web', first), app('web', third)], [app('web', first, crashing), app('web', third, crashing)]],
-    ['is unready, and has as many ready pods', [app('web', first)], [app('web', first, unready), app('web', third)]],
+    [
+      'crashed before',
+      [app('web', first, crashing), app('web', third)],
+      [app('web', first, crashing)],
+    ],
+    [
+      'crashes on old nodes too',
+      [app('web', first), app('web', third)],
+      [app('web', first, crashing), app('web', third, crashing)],
+    ],
+    [
+      'is unready, and has as many ready pods',
+      [app('web', first)],
+      [app('web', first, unready), app('web', third)],
+    ],
     [
       'has failed over to another pool',
       [app('web', first), app('web', 'other', unready)],
       [app('web', first, unready), app('web', 'other')],
     ],
-    ['is a DaemonSet with a wrong new tag', [revised('1', daemon(third))], [revised('2', daemon(first, noImage))]],
-    ['has a wrong image tag', [app('web-old', first)], [app('web-new', first, noImage), app('web-newer', first, noImage)]],
-    ['is a StatefulSet with a wrong new tag', [database('1', first), database('1', third)], [database('2', first, noImage)]],
-    ['is a failing CronJob, beside a wrong tag', [], [job('report-1', crashing), job('backup-1', crashing), app('web', first, noImage)]],
-    ['is a DaemonSet that fails everywhere', [], [first, second, third, fourth].map((node) => daemon(node, noImage))],
-    ['is a DaemonSet that failed on this node before', [daemon(first, crashing), daemon(third)], []],
+    [
+      'is a DaemonSet with a wrong new tag',
+      [revised('1', daemon(third))],
+      [revised('2', daemon(first, noImage))],
+    ],
+    [
+      'has a wrong image tag',
+      [app('web-old', first)],
+      [app('web-new', first, noImage), app('web-newer', first, noImage)],
+    ],
+    [
+      'is a StatefulSet with a wrong new tag',
+      [database('1', first), database('1', third)],
+      [database('2', first, noImage)],
+    ],
+    [
+      'is a failing CronJob, beside a wrong tag',
+      [],
+      [job('report-1', crashing), job('backup-1', crashing), app('web', first, noImage)],
+    ],
+    [
+      'is a DaemonSet that fails everywhere',
+      [],
+      [first, second, third, fourth].map((node) => daemon(node, noImage)),
+    ],
+    [
+      'is a DaemonSet that failed on this node before',
+      [daemon(first, crashing), daemon(third)],
+      [],
+    ],
   ])('the rollout finishes if a workload %s', (_, before, after) => {
     const pool = judged(before, after);
     for (const name of [second, third, fourth]) pool.update(name);
@@ -83,13 +157,18 @@ describe.each(matrix(every))('%s', (kind, it) => {
   it('the report of the ill node itself names the witness', () => {
     const pool = judged([app('web', first)], [app('web', first, crashing)]);
     pool.after(0);
-    expect(pool.said()).toContain(`${first} PODS_NOT_STARTING: on updated node ${first}, pod apps/web-node-01`);
+    expect(pool.said()).toContain(
+      `${first} PODS_NOT_STARTING: on updated node ${first}, pod apps/web-node-01`,
+    );
   });
 
   it('a pod that is ready between two crashes does not end it', () => {
     const pool = judged([app('web', first)], [app('web', first, crashing)]);
     pool.after(0);
-    becomes(pool, app('web', first, { containerStatuses: [exited(1, pool.time(pool.minute - 5))] }));
+    becomes(
+      pool,
+      app('web', first, { containerStatuses: [exited(1, pool.time(pool.minute - 5))] }),
+    );
     expect([pool.after(0), pool.after(4), pool.after(1)]).toEqual([1, 1, 2]);
   });
 
@@ -98,7 +177,10 @@ describe.each(matrix(every))('%s', (kind, it) => {
     pool.update(first);
     pool.change(first, notReady).after(0);
     pool.update(second);
-    expect([pool.update(third), pool.change(first, { status: { conditions: [ready] } }).after(0)]).toEqual([3, 4]);
+    expect([
+      pool.update(third),
+      pool.change(first, { status: { conditions: [ready] } }).after(0),
+    ]).toEqual([3, 4]);
   });
 
   it('only an ill node takes a fix, and the others follow once it is well', () => {
@@ -114,7 +196,12 @@ describe.each(matrix(every))('%s', (kind, it) => {
 
   it('an update that loses DRA devices leaves the node worse, where slices can be read', () => {
     const slice = (generation: number, count: number) => ({
-      spec: { nodeName: first, driver: 'gpu.example.com', pool: { name: first, generation }, devices: Array(count).fill({}) },
+      spec: {
+        nodeName: first,
+        driver: 'gpu.example.com',
+        pool: { name: first, generation },
+        devices: Array(count).fill({}),
+      },
     });
     const pool = kinds[kind]({}, 4);
     pool.facts = { resourceSlices: [slice(1, 8)] };
@@ -136,14 +223,28 @@ describe.each(matrix(automatic))('with a canary, %s', (kind, it) => {
   });
 
   it('a control plane node is no canary for workers', () => {
-    const pool = kinds[kind](policy, 4).change(first, { metadata: { labels: { 'node-role.kubernetes.io/control-plane': '' } } });
-    pool.otherNodes = [{ metadata: { name: 'peer', labels: { 'node-role.kubernetes.io/master': '' } }, status: pool.node(first).status! }];
-    expect([pool.update(first), pool.after(10), pool.update(second), pool.after(9), pool.after(1)]).toEqual([1, 2, 2, 2, 4]);
+    const pool = kinds[kind](policy, 4).change(first, {
+      metadata: { labels: { 'node-role.kubernetes.io/control-plane': '' } },
+    });
+    pool.otherNodes = [
+      {
+        metadata: { name: 'peer', labels: { 'node-role.kubernetes.io/master': '' } },
+        status: pool.node(first).status!,
+      },
+    ];
+    expect([
+      pool.update(first),
+      pool.after(10),
+      pool.update(second),
+      pool.after(9),
+      pool.after(1),
+    ]).toEqual([1, 2, 2, 2, 4]);
   });
 
   it('in a pool of control plane nodes, they try each other', () => {
     const pool = kinds[kind](policy, 2);
-    for (const name of [first, second]) pool.change(name, { metadata: { labels: { 'node-role.kubernetes.io/master': '' } } });
+    for (const name of [first, second])
+      pool.change(name, { metadata: { labels: { 'node-role.kubernetes.io/master': '' } } });
     pool.pods = [app('web', second)];
     pool.update(first);
     pool.after(10);
@@ -152,7 +253,8 @@ describe.each(matrix(automatic))('with a canary, %s', (kind, it) => {
 
   it("the trial of a control plane node does not stand for the workers'", () => {
     const pool = kinds[kind](policy, 6);
-    for (const name of [first, second]) pool.change(name, { metadata: { labels: { 'node-role.kubernetes.io/master': '' } } });
+    for (const name of [first, second])
+      pool.change(name, { metadata: { labels: { 'node-role.kubernetes.io/master': '' } } });
     pool.pods = [app('dns', second), app('web', fourth)];
     pool.update(first);
     pool.after(10);
@@ -174,11 +276,16 @@ describe.each(matrix(automatic))('with a canary, %s', (kind, it) => {
 
 describe.each(matrix(draining))('the node that tries the canary, %s', (kind, it) => {
   const isOrdered = (pool: Rollout): boolean =>
-    pool.node(second).metadata?.labels?.['node.machine.sapcloud.io/selected-for-update'] !== undefined;
+    pool.node(second).metadata?.labels?.['node.machine.sapcloud.io/selected-for-update'] !==
+    undefined;
 
   /** The second node has just been drained, and its pod has this status on the canary. */
   function drained(...landed: readonly Pod[]): Rollout {
-    const pool = afterFirst(kind, [app('web', second), app('api', third)], { canary: 1, soak: '10m', maxUnavailable: 3 });
+    const pool = afterFirst(kind, [app('web', second), app('api', third)], {
+      canary: 1,
+      soak: '10m',
+      maxUnavailable: 3,
+    });
     pool.after(0);
     pool.after(10);
     land(pool, ...landed).after(0);
@@ -187,9 +294,18 @@ describe.each(matrix(draining))('the node that tries the canary, %s', (kind, it)
 
   it('is updated only when its pods are ready there, and the others follow at once', () => {
     const pool = drained(app('web', first, pulling));
-    expect([pool.after(20), isOrdered(pool), pool.said()]).toEqual([2, false, expect.stringContaining('apps/web-node-01 has not started')]);
+    expect([pool.after(20), isOrdered(pool), pool.said()]).toEqual([
+      2,
+      false,
+      expect.stringContaining('apps/web-node-01 has not started'),
+    ]);
     becomes(pool, app('web', first));
-    expect([pool.after(0), pool.after(1), isOrdered(pool), pool.report().warnings]).toEqual([2, 4, true, []]);
+    expect([pool.after(0), pool.after(1), isOrdered(pool), pool.report().warnings]).toEqual([
+      2,
+      4,
+      true,
+      [],
+    ]);
   });
 
   it.each([
@@ -214,7 +330,11 @@ describe.each(matrix(draining))('the node that tries the canary, %s', (kind, it)
   ])('is given back untouched if the canary %s meanwhile', (_, change) => {
     const pool = drained(app('web', first, pulling));
     pool.change(first, change).after(1);
-    expect([pool.after(60), isOrdered(pool), pool.node(second).spec?.unschedulable ?? false]).toEqual([2, false, false]);
+    expect([
+      pool.after(60),
+      isOrdered(pool),
+      pool.node(second).spec?.unschedulable ?? false,
+    ]).toEqual([2, false, false]);
   });
 
   /** The pod has hung on the canary for ten minutes, and is then deleted. */
@@ -225,16 +345,26 @@ describe.each(matrix(draining))('the node that tries the canary, %s', (kind, it)
     return pool;
   }
 
-  it.each([1, 60])('is given back, and the next one tried, %i minutes after they were deleted without a start', (minutes) => {
-    const pool = vanished();
-    pool.after(0);
-    pool.after(minutes);
-    expect([isOrdered(pool), pool.state()]).toEqual([false, 'away 3']);
-  });
+  it.each([1, 60])(
+    'is given back, and the next one tried, %i minutes after they were deleted without a start',
+    (minutes) => {
+      const pool = vanished();
+      pool.after(0);
+      pool.after(minutes);
+      expect([isOrdered(pool), pool.state()]).toEqual([false, 'away 3']);
+    },
+  );
 
   it('is given back if they were deleted without a start while its drain went on', () => {
-    const pool = afterFirst(kind, [app('web', second), app('api', third)], { canary: 1, soak: '10m', maxUnavailable: 3 });
-    const slow = { ...app('slow', second), metadata: { ...app('slow', second).metadata, deletionTimestamp: '2026-12-01T00:00:00Z' } };
+    const pool = afterFirst(kind, [app('web', second), app('api', third)], {
+      canary: 1,
+      soak: '10m',
+      maxUnavailable: 3,
+    });
+    const slow = {
+      ...app('slow', second),
+      metadata: { ...app('slow', second).metadata, deletionTimestamp: '2026-12-01T00:00:00Z' },
+    };
     pool.after(0);
     pool.after(10);
     land(pool, app('web', first, pulling), slow).after(3);
@@ -247,10 +377,15 @@ describe.each(matrix(draining))('the node that tries the canary, %s', (kind, it)
   it('proves nothing by later trials in which no pod lands, until a person accepts the canary', () => {
     const pool = vanished();
     for (let minute = 0; minute < 10; minute += 1) {
-      pool.pods = [second, third].filter((name) => pool.node(name).spec?.unschedulable !== true).map((name) => app('api', name));
+      pool.pods = [second, third]
+        .filter((name) => pool.node(name).spec?.unschedulable !== true)
+        .map((name) => app('api', name));
       pool.after(1);
     }
-    expect([pool.state(), pool.said()]).toEqual(['', expect.stringContaining('has failed each of 3 times')]);
+    expect([pool.state(), pool.said()]).toEqual([
+      '',
+      expect.stringContaining('has failed each of 3 times'),
+    ]);
     pool.setAside(first, { as: 'accepted' });
     pool.after(0);
     expect(pool.state()).toMatch(/^away/);
@@ -273,14 +408,21 @@ describe.each(matrix(draining))('the node that tries the canary, %s', (kind, it)
       pool.after(6);
       pool.change(first, { status: { conditions: [ready] } }).after(0);
     }
-    expect([pool.started.length, pool.said()]).toEqual([4, expect.stringContaining('has failed each of 3 times')]);
+    expect([pool.started.length, pool.said()]).toEqual([
+      4,
+      expect.stringContaining('has failed each of 3 times'),
+    ]);
     pool.setAside(first, { as: 'accepted' });
     expect([pool.after(0), pool.after(60)]).toEqual([5, 5]);
   });
 
   it('keeps the canary from the autoscaler until it has been tried', () => {
     const pool = drained(app('web', first));
-    expect([pool.isProtected(first), pool.after(1), pool.isProtected(first)]).toEqual([true, 4, false]);
+    expect([pool.isProtected(first), pool.after(1), pool.isProtected(first)]).toEqual([
+      true,
+      4,
+      false,
+    ]);
   });
 
   it('does not wait for a workload that was not ready', () => {
@@ -290,7 +432,11 @@ describe.each(matrix(draining))('the node that tries the canary, %s', (kind, it)
 
   it('goes on if none lands there, and says so', () => {
     const pool = drained();
-    expect([pool.after(1), isOrdered(pool), pool.said()]).toEqual([4, true, expect.stringContaining('the canary ran no workload')]);
+    expect([pool.after(1), isOrdered(pool), pool.said()]).toEqual([
+      4,
+      true,
+      expect.stringContaining('the canary ran no workload'),
+    ]);
   });
 });
 
@@ -298,7 +444,10 @@ it('a conductor stores its witnesses where the first conductors leave them alone
   const pool = afterFirst('conductor', [app('web', first)]);
   land(pool, app('web', first, crashing)).minute += 5;
   pool.after(0);
-  const { progress, moreProgress } = JSON.parse(pool.record()) as { progress: string; moreProgress: object };
+  const { progress, moreProgress } = JSON.parse(pool.record()) as {
+    progress: string;
+    moreProgress: object;
+  };
   expect([/wasReady|"ill"|failedWorkloads/.test(progress), moreProgress]).toEqual([
     false,
     expect.objectContaining({ ill: { [first]: '' } }),

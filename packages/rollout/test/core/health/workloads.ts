@@ -10,10 +10,18 @@ export const automatic = every.filter((kind) => !kind.startsWith('manual'));
 export const draining = automatic.filter((kind) => kind !== 'selecting conductor');
 
 export const crashing = backedOff(1);
-export const pulling = { ...unready, phase: 'Pending', containerStatuses: [{ state: { waiting: { reason: 'ContainerCreating' } } }] };
-export const noImage = { ...pulling, containerStatuses: [{ state: { waiting: { reason: 'ImagePullBackOff' } } }] };
+export const pulling = {
+  ...unready,
+  phase: 'Pending',
+  containerStatuses: [{ state: { waiting: { reason: 'ContainerCreating' } } }],
+};
+export const noImage = {
+  ...pulling,
+  containerStatuses: [{ state: { waiting: { reason: 'ImagePullBackOff' } } }],
+};
 
-export const app = (name: string, node: string, status?: object) => podOf('ReplicaSet', name, node, status);
+export const app = (name: string, node: string, status?: object) =>
+  podOf('ReplicaSet', name, node, status);
 export const daemon = (node: string, status?: object) => podOf('DaemonSet', 'logs', node, status);
 export const job = (name: string, status: object) => podOf('Job', name, first, status);
 export const revised = (revision: string, pod: Pod): Pod => ({
@@ -25,13 +33,23 @@ export const database = (revision: string, node: string, status?: object): Pod =
 
 /** The pods are created now. */
 export function land(pool: Rollout, ...pods: readonly Pod[]): Rollout {
-  const created = pods.map((pod) => ({ ...pod, metadata: { ...pod.metadata, creationTimestamp: pool.time() } }));
-  pool.pods = [...pool.pods.filter((pod) => !pods.some(({ metadata }) => metadata?.name === pod.metadata?.name)), ...created];
+  const created = pods.map((pod) => ({
+    ...pod,
+    metadata: { ...pod.metadata, creationTimestamp: pool.time() },
+  }));
+  pool.pods = [
+    ...pool.pods.filter(
+      (pod) => !pods.some(({ metadata }) => metadata?.name === pod.metadata?.name),
+    ),
+    ...created,
+  ];
   return pool;
 }
 
 export const becomes = (pool: Rollout, { metadata, status }: Pod): void =>
-  void (pool.pods = pool.pods.map((pod) => (pod.metadata?.name === metadata?.name ? ({ ...pod, status } as Pod) : pod)));
+  void (pool.pods = pool.pods.map((pod) =>
+    pod.metadata?.name === metadata?.name ? ({ ...pod, status } as Pod) : pod,
+  ));
 
 /** The first node is back, and no other has started. */
 export function afterFirst(kind: Kind, before: readonly Pod[], policy: PoolPolicy = {}): Rollout {

@@ -2,7 +2,16 @@ import { describe, expect, it } from '@jest/globals';
 import { type ConductorSnapshot, planConductor } from '../../../src/index.js';
 import { forecastConductor } from '../../../src/conductor.js';
 import { resolvePolicy } from '../../../src/policy.js';
-import { at, candidate, draining, failed, ManualPool, type NodeFacts, selections, updated } from '../../support/manual-pool.js';
+import {
+  at,
+  candidate,
+  draining,
+  failed,
+  ManualPool,
+  type NodeFacts,
+  selections,
+  updated,
+} from '../../support/manual-pool.js';
 
 const three = { a: candidate, b: candidate, c: candidate };
 
@@ -41,7 +50,10 @@ describe('the limit', () => {
   it('does not count a held node, and names it once it is the last', () => {
     const pool = new ManualPool({ a: { ...candidate, held: true }, b: candidate });
     expect(selections(pool.run())).toEqual(['b']);
-    expect(pool.set('b', updated).run()).toMatchObject({ state: 'held', blocker: { detail: expect.stringMatching(/a \(held.*exam/) } });
+    expect(pool.set('b', updated).run()).toMatchObject({
+      state: 'held',
+      blocker: { detail: expect.stringMatching(/a \(held.*exam/) },
+    });
   });
 });
 
@@ -72,7 +84,11 @@ describe('a slot', () => {
     const pool = new ManualPool(three, { window: { start: '00:00', end: '01:00' } });
     pool.apply(pool.plan().writes.slice(0, 1));
     const plan = pool.after(60).run();
-    expect([selections(plan), plan.blocker?.code, plan.requeueAt]).toEqual([[], 'WINDOW_CLOSED', '2026-01-02T00:00:00Z']);
+    expect([selections(plan), plan.blocker?.code, plan.requeueAt]).toEqual([
+      [],
+      'WINDOW_CLOSED',
+      '2026-01-02T00:00:00Z',
+    ]);
   });
 
   it('stays taken when its node is deleted', () => {
@@ -84,7 +100,10 @@ describe('a slot', () => {
 });
 
 describe('disruption budgets', () => {
-  const workloads = (disruptionsAllowed: number, currentHealthy: number): ManualPool['workloads'] => ({
+  const workloads = (
+    disruptionsAllowed: number,
+    currentHealthy: number,
+  ): ManualPool['workloads'] => ({
     pods: ['a', 'b'].map((nodeName) => ({
       metadata: { namespace: 'shop', name: `db-${nodeName}` },
       spec: { nodeName },
@@ -104,7 +123,13 @@ describe('disruption budgets', () => {
     ['have room for one', workloads(1, 2), {}, ['a', 'c'], 'BUDGET_IN_USE'],
     ['are used up', workloads(0, 1), {}, ['c'], 'BUDGET_IN_USE'],
     ['never allow an eviction', workloads(0, 2), {}, ['c'], 'DRAIN_IMPOSSIBLE'],
-    ['never allow one, and are overruled', workloads(0, 2), { drainDespiteImpossibleBudgets: true }, ['a', 'c'], 'BUDGET_IN_USE'],
+    [
+      'never allow one, and are overruled',
+      workloads(0, 2),
+      { drainDespiteImpossibleBudgets: true },
+      ['a', 'c'],
+      'BUDGET_IN_USE',
+    ],
   ])('that %s', (_, given, policy, names, code) => {
     const pool = new ManualPool(three, { maxUnavailable: 3, ...policy });
     pool.workloads = given;
@@ -116,7 +141,10 @@ describe('disruption budgets', () => {
     const pool = new ManualPool(three);
     const { pods, budgets } = workloads(0, 2);
     const annotations = { 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'false' };
-    pool.workloads = { budgets, pods: pods.map((pod) => ({ ...pod, metadata: { ...pod.metadata, annotations } })) };
+    pool.workloads = {
+      budgets,
+      pods: pods.map((pod) => ({ ...pod, metadata: { ...pod.metadata, annotations } })),
+    };
     expect(pool.run().nodes[0]?.blocker?.code).toBe('DRAIN_IMPOSSIBLE');
   });
 
@@ -124,27 +152,48 @@ describe('disruption budgets', () => {
     'that cannot be computed stop the plan and the forecast alike (overruled: %j)',
     (drainDespiteImpossibleBudgets) => {
       const pool = new ManualPool(three, { maxUnavailable: 3, drainDespiteImpossibleBudgets });
-      const status = { conditions: [{ type: 'DisruptionAllowed', status: 'False', reason: 'SyncFailed' }] } as const;
+      const status = {
+        conditions: [{ type: 'DisruptionAllowed', status: 'False', reason: 'SyncFailed' }],
+      } as const;
       const { pods, budgets } = workloads(0, 2);
       pool.workloads = { pods, budgets: budgets.map((budget) => ({ ...budget, status })) };
       expect(selections(pool.plan())).toEqual(['c']);
-      expect(pool.plan().nodes[0]?.blocker?.detail).toContain('use minAvailable with a whole number');
-      expect(forecastConductor(pool.snapshot(), pool.policy, { now: at(0) }).left).toEqual(['a', 'b']);
+      expect(pool.plan().nodes[0]?.blocker?.detail).toContain(
+        'use minAvailable with a whole number',
+      );
+      expect(forecastConductor(pool.snapshot(), pool.policy, { now: at(0) }).left).toEqual([
+        'a',
+        'b',
+      ]);
     },
   );
 });
 
 it.each(['pool', 'lease', 'nodes', 'pods', 'budgets'])('refuses a snapshot without %s', (field) => {
-  const snapshot: unknown = Object.fromEntries(Object.entries(new ManualPool(three).snapshot()).filter(([key]) => key !== field));
-  expect(() => planConductor(snapshot as ConductorSnapshot, {}, at(0))).toThrow(`"${field}" is required`);
+  const snapshot: unknown = Object.fromEntries(
+    Object.entries(new ManualPool(three).snapshot()).filter(([key]) => key !== field),
+  );
+  expect(() => planConductor(snapshot as ConductorSnapshot, {}, at(0))).toThrow(
+    `"${field}" is required`,
+  );
 });
 
 describe.each([
-  ['planConductor', (policy: object) => planConductor(new ManualPool(three).snapshot(), policy, at(0)).nodes],
-  ['forecastConductor', (policy: object) => forecastConductor(new ManualPool(three).snapshot(), policy, { now: at(0) }).nodes],
+  [
+    'planConductor',
+    (policy: object) => planConductor(new ManualPool(three).snapshot(), policy, at(0)).nodes,
+  ],
+  [
+    'forecastConductor',
+    (policy: object) =>
+      forecastConductor(new ManualPool(three).snapshot(), policy, { now: at(0) }).nodes,
+  ],
 ])('%s', (name, nodesUnder) => {
   it.each([
-    [{ windows: [{ start: '22:00', end: '04:00' }] }, 'policy.windows is not a known key; did you mean window?'],
+    [
+      { windows: [{ start: '22:00', end: '04:00' }] },
+      'policy.windows is not a known key; did you mean window?',
+    ],
     [{ order: 'zone-after-zone' }, 'policy.order must be one of'],
     [{ failureBudget: 'one' }, 'policy.failureBudget must be'],
   ])('refuses the policy %j', (policy, message) => {

@@ -1,7 +1,15 @@
 import { describe, expect, it } from '@jest/globals';
 import { forecastConductor, readConductorRecord } from '../../../src/conductor.js';
 import type { PoolPolicy } from '../../../src/index.js';
-import { at, candidate, draining, failed, ManualPool, selections, updated } from '../../support/manual-pool.js';
+import {
+  at,
+  candidate,
+  draining,
+  failed,
+  ManualPool,
+  selections,
+  updated,
+} from '../../support/manual-pool.js';
 
 /** Four candidates, of which the first have been selected. */
 function begun(policy: PoolPolicy = {}): ManualPool {
@@ -25,7 +33,9 @@ describe('a canary', () => {
       .after(3)
       .set('a', { ...updated, since: at(5) })
       .run();
-    expect(record?.finished).toEqual([{ node: 'a', startedAt: at(0), updatedAt: at(5), endedAt: at(8), isCanary: true }]);
+    expect(record?.finished).toEqual([
+      { node: 'a', startedAt: at(0), updatedAt: at(5), endedAt: at(8), isCanary: true },
+    ]);
     expect(selections(pool.after(59).run())).toEqual([]);
     expect(selections(pool.after(1).run())).toEqual(['b', 'c']);
   });
@@ -36,36 +46,59 @@ describe('a canary', () => {
     pool.after(60).run();
     pool.set('a', candidate).run();
     const plan = pool.after(5).set('b', updated).set('c', updated).run();
-    expect(plan.record).toMatchObject({ startedAt: at(60), finished: [], slots: [{ node: 'a', isCanary: true }] });
+    expect(plan.record).toMatchObject({
+      startedAt: at(60),
+      finished: [],
+      slots: [{ node: 'a', isCanary: true }],
+    });
   });
 
   it('proves nothing if it lost its labels and only shows the success of an earlier rollout', () => {
     const old = { ...updated, since: at(-600) };
-    const pool = new ManualPool({ a: { ...old, candidate: true }, b: candidate, c: candidate }, policy);
+    const pool = new ManualPool(
+      { a: { ...old, candidate: true }, b: candidate, c: candidate },
+      policy,
+    );
     pool.run();
-    expect(pool.set('a', old).run().record).toMatchObject({ finished: [], slots: [{ node: 'b', isCanary: true }] });
+    expect(pool.set('a', old).run().record).toMatchObject({
+      finished: [],
+      slots: [{ node: 'b', isCanary: true }],
+    });
   });
 });
 
 describe('a failure', () => {
   it('stops a pool with one slot until the node succeeds after all', () => {
     const pool = begun();
-    expect(pool.set('a', failed).run()).toMatchObject({ state: 'stopped', blocker: { code: 'NODES_FAILED' } });
+    expect(pool.set('a', failed).run()).toMatchObject({
+      state: 'stopped',
+      blocker: { code: 'NODES_FAILED' },
+    });
     expect(selections(pool.set('a', updated).run())).toEqual(['b']);
   });
 
   it('that was only a timeout ends with a retry, until the next deadline', () => {
-    const pool = begun({ drainTimeout: '20m', updateTimeout: '10m' }).set('a', { ...draining, reason: 'ReadyForUpdate' });
+    const pool = begun({ drainTimeout: '20m', updateTimeout: '10m' }).set('a', {
+      ...draining,
+      reason: 'ReadyForUpdate',
+    });
     expect(pool.after(40).run().state).toBe('stopped');
     pool.set('a', draining);
-    expect([0, 29, 1].map((minutes) => pool.after(minutes).run().state)).toEqual(['rolling', 'rolling', 'stopped']);
+    expect([0, 29, 1].map((minutes) => pool.after(minutes).run().state)).toEqual([
+      'rolling',
+      'rolling',
+      'stopped',
+    ]);
   });
 
   it('that was only a timeout ends when the timeout is raised', () => {
     const pool = begun().set('a', draining);
     expect(pool.after(180).run().state).toBe('stopped');
     pool.policy = { drainTimeout: '6h' };
-    expect(pool.run()).toMatchObject({ state: 'rolling', record: { policy: pool.policy, slots: [{ deadline: '2026-01-01T06:20:00Z' }] } });
+    expect(pool.run()).toMatchObject({
+      state: 'rolling',
+      record: { policy: pool.policy, slots: [{ deadline: '2026-01-01T06:20:00Z' }] },
+    });
     expect(pool.set('a', updated).run().record?.finished[0]?.failedAt).toBeUndefined();
   });
 
@@ -83,12 +116,18 @@ describe('a failure', () => {
 
   it('that is a timeout is not cleared by a conductor whose clock is behind', () => {
     const pool = begun({ drainTimeout: '20m', updateTimeout: '10m' }).set('a', draining);
-    expect([31, -5].map((minutes) => pool.after(minutes).run().state)).toEqual(['stopped', 'stopped']);
+    expect([31, -5].map((minutes) => pool.after(minutes).run().state)).toEqual([
+      'stopped',
+      'stopped',
+    ]);
   });
 
   it('is assumed at the deadline, which a retry restarts', () => {
     const pool = begun({ drainTimeout: '20m', updateTimeout: '10m' });
-    expect(pool.after(29).run()).toMatchObject({ state: 'rolling', requeueAt: '2026-01-01T00:30:00Z' });
+    expect(pool.after(29).run()).toMatchObject({
+      state: 'rolling',
+      requeueAt: '2026-01-01T00:30:00Z',
+    });
     expect(pool.after(1).run().state).toBe('stopped');
     pool.set('a', failed).run();
     pool.after(600).set('a', draining).run();
@@ -131,16 +170,29 @@ describe('selections by someone else', () => {
 
   it('do not stop it if they are one batch', () => {
     const pool = begun();
-    expect(['b', 'c', 'd'].map((name) => pool.set(name, draining).run().state)).toEqual(['rolling', 'rolling', 'rolling']);
+    expect(['b', 'c', 'd'].map((name) => pool.set(name, draining).run().state)).toEqual([
+      'rolling',
+      'rolling',
+      'rolling',
+    ]);
   });
 });
 
 describe('the record', () => {
-  it.each(['{', 'null', '{"version":2}', '{"version":1,"slots":[null]}'])('%s is not overwritten, and nothing starts', (text) => {
-    const pool = new ManualPool({ a: candidate });
-    pool.lease = { metadata: { annotations: { 'inplace.gardener.cloud/conductor-record': text } } };
-    expect(pool.plan()).toMatchObject({ state: 'stopped', writes: [], blocker: { code: 'RECORD_UNREADABLE' } });
-  });
+  it.each(['{', 'null', '{"version":2}', '{"version":1,"slots":[null]}'])(
+    '%s is not overwritten, and nothing starts',
+    (text) => {
+      const pool = new ManualPool({ a: candidate });
+      pool.lease = {
+        metadata: { annotations: { 'inplace.gardener.cloud/conductor-record': text } },
+      };
+      expect(pool.plan()).toMatchObject({
+        state: 'stopped',
+        writes: [],
+        blocker: { code: 'RECORD_UNREADABLE' },
+      });
+    },
+  );
 
   it('is rebuilt from the nodes if the Lease is deleted', () => {
     const pool = begun();
@@ -150,25 +202,42 @@ describe('the record', () => {
 
   it('fits into an annotation with many nodes and the longest names', () => {
     const names = Array.from({ length: 800 }, (_, index) => String(index).padStart(253, 'n'));
-    const pool = new ManualPool(Object.fromEntries(names.map((name) => [name, candidate])), { maxUnavailable: '100%' });
+    const pool = new ManualPool(Object.fromEntries(names.map((name) => [name, candidate])), {
+      maxUnavailable: '100%',
+    });
     for (let plan = pool.run(); plan.state !== 'done'; plan = pool.run()) {
-      expect(Object.values(pool.lease?.metadata.annotations ?? {}).join().length).toBeLessThan(256 * 1024);
+      expect(Object.values(pool.lease?.metadata.annotations ?? {}).join().length).toBeLessThan(
+        256 * 1024,
+      );
       for (const name of selections(plan)) pool.set(name, updated);
     }
-    expect(readConductorRecord(pool.lease)).toMatchObject({ value: { finishedCount: 800, maxUnavailable: 200, endedAt: at(0) } });
+    expect(readConductorRecord(pool.lease)).toMatchObject({
+      value: { finishedCount: 800, maxUnavailable: 200, endedAt: at(0) },
+    });
   });
 
   it('gives the forecast the time that a node took, even if its end was seen a day late', () => {
     const pool = begun();
     pool.after(20).set('a', updated).after(1420).run();
-    expect(forecastConductor(pool.snapshot(), {}, { now: at(pool.minute) }).endsAt).toBe('2026-01-02T01:00:00Z');
+    expect(forecastConductor(pool.snapshot(), {}, { now: at(pool.minute) }).endsAt).toBe(
+      '2026-01-02T01:00:00Z',
+    );
   });
 });
 
 it("respects the autoscaler's mark on a pod for an hour by default", () => {
   const pool = new ManualPool({ a: candidate });
   const annotations = { 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'false' };
-  pool.workloads = { pods: [{ metadata: { name: 'job', annotations }, spec: { nodeName: 'a' } }], budgets: [] };
-  expect(forecastConductor(pool.snapshot(), {}, { now: at(0) }).waves).toEqual([{ afterMinutes: 60, nodes: ['a'] }]);
-  expect([0, 59, 1].map((minutes) => selections(pool.after(minutes).run()))).toEqual([[], [], ['a']]);
+  pool.workloads = {
+    pods: [{ metadata: { name: 'job', annotations }, spec: { nodeName: 'a' } }],
+    budgets: [],
+  };
+  expect(forecastConductor(pool.snapshot(), {}, { now: at(0) }).waves).toEqual([
+    { afterMinutes: 60, nodes: ['a'] },
+  ]);
+  expect([0, 59, 1].map((minutes) => selections(pool.after(minutes).run()))).toEqual([
+    [],
+    [],
+    ['a'],
+  ]);
 });

@@ -1,5 +1,11 @@
 import { describe, expect, it } from '@jest/globals';
-import { explain, requeueAfter, planPool, poolSnapshots, type PoolSnapshot } from '../../../src/index.js';
+import {
+  explain,
+  requeueAfter,
+  planPool,
+  poolSnapshots,
+  type PoolSnapshot,
+} from '../../../src/index.js';
 import { rehearse } from '../../../src/machines.js';
 import { poolBeforeUpdate } from '../../support/pool-builder.js';
 import { drive } from '../../support/pool-driver.js';
@@ -12,7 +18,8 @@ const frozen = <T>(value: T): T => {
   return value;
 };
 
-const sizes = ({ machineSets }: PoolSnapshot): readonly (number | undefined)[] => machineSets.map(({ spec }) => spec.replicas);
+const sizes = ({ machineSets }: PoolSnapshot): readonly (number | undefined)[] =>
+  machineSets.map(({ spec }) => spec.replicas);
 
 describe('crash and consistency', () => {
   it('a second look at a stale snapshot moves nothing twice', () => {
@@ -54,12 +61,19 @@ describe('crash and consistency', () => {
       pool.settle();
       ['node-01', 'node-02'].forEach((name) => pool.report(name, 'successful'));
       pool.writeOnly(100);
-      return { pool, moves: planPool(pool.world.snapshot(), {}, pool.now()).filter(({ kind }) => kind === 'move') };
+      return {
+        pool,
+        moves: planPool(pool.world.snapshot(), {}, pool.now()).filter(
+          ({ kind }) => kind === 'move',
+        ),
+      };
     };
 
     it('moves at once', () => {
       const { pool, moves } = beforeMove();
-      expect(moves.map(({ why }) => why)).toEqual(['machine-02, machine-01 finished updating to the template of this set']);
+      expect(moves.map(({ why }) => why)).toEqual([
+        'machine-02, machine-01 finished updating to the template of this set',
+      ]);
       pool.settle();
       expect(sizes(pool.world.snapshot())).toEqual([0, 0, 2]);
     });
@@ -76,7 +90,10 @@ describe('crash and consistency', () => {
       const before = pool.writes.length;
       pool.settle();
       const verbs = pool.writes.slice(before).map(({ verb }) => verb);
-      expect([new Set(verbs), pool.classes()]).toEqual([new Set(['patch']), ['metal-v3', 'metal-v3']]);
+      expect([new Set(verbs), pool.classes()]).toEqual([
+        new Set(['patch']),
+        ['metal-v3', 'metal-v3'],
+      ]);
       expect(sizes(pool.world.snapshot())).toEqual([0, 0, 2]);
     });
   });
@@ -89,7 +106,12 @@ describe('crash and consistency', () => {
     // Its gate is closed, its machine was not told.
     pool.report('node-02', 'successful');
     pool.patchNode('node-02', {
-      metadata: { annotations: { 'inplace.gardener.cloud/ready-for': null, 'inplace.gardener.cloud/ready-since': null } },
+      metadata: {
+        annotations: {
+          'inplace.gardener.cloud/ready-for': null,
+          'inplace.gardener.cloud/ready-since': null,
+        },
+      },
       status: {
         conditions: [
           { type: 'InPlaceUpdate', status: 'True', reason: 'UpdateSuccessful' },
@@ -97,15 +119,25 @@ describe('crash and consistency', () => {
         ],
       },
     });
-    const decided = planPool(pool.world.snapshot(), {}, pool.now()).map(({ kind, why }) => [kind, why]);
-    expect(decided).toContainEqual(['move', 'machine-01 finished updating to the template of this set']);
+    const decided = planPool(pool.world.snapshot(), {}, pool.now()).map(({ kind, why }) => [
+      kind,
+      why,
+    ]);
+    expect(decided).toContainEqual([
+      'move',
+      'machine-01 finished updating to the template of this set',
+    ]);
     pool.settle();
     expect(sizes(pool.world.snapshot())).toEqual([0, 2]);
   });
 
   it('what was read is never changed', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 2 }));
-    for (const step of [() => undefined, () => pool.report('node-01', 'successful'), () => pool.report('node-02', 'failed')]) {
+    for (const step of [
+      () => undefined,
+      () => pool.report('node-01', 'successful'),
+      () => pool.report('node-02', 'failed'),
+    ]) {
       pool.settle();
       step();
       const read = frozen(structuredClone(pool.world.snapshot()));
@@ -119,16 +151,24 @@ describe('crash and consistency', () => {
   it('a write that is refused is decided again, and recorded as done nowhere', () => {
     const start = poolBeforeUpdate({ nodes: 1 });
     const world = rehearse(start);
-    const [decision] = planPool(world.snapshot(), {}, '2026-11-30T12:00:00Z').filter(({ kind }) => kind === 'start');
+    const [decision] = planPool(world.snapshot(), {}, '2026-11-30T12:00:00Z').filter(
+      ({ kind }) => kind === 'start',
+    );
     world.change('machinesets', 'pool-z1-old', { metadata: { labels: { of: 'someone-else' } } });
-    expect(decision?.writes.every((write) => world.perform(write, '2026-11-30T12:00:00Z'))).toBe(false);
-    expect(planPool(world.snapshot(), {}, '2026-11-30T12:00:00Z').map(({ kind }) => kind)).toContain('start');
+    expect(decision?.writes.every((write) => world.perform(write, '2026-11-30T12:00:00Z'))).toBe(
+      false,
+    );
+    expect(
+      planPool(world.snapshot(), {}, '2026-11-30T12:00:00Z').map(({ kind }) => kind),
+    ).toContain('start');
   });
 
   it('a machine without a node holds nobody up', () => {
     const start = poolBeforeUpdate({ nodes: 3 });
     const pool = drive({ ...start, nodes: start.nodes.slice(1) });
-    pool.world.change('machinedeployments', 'pool-z1', { spec: { strategy: { inPlaceUpdate: { maxUnavailable: 2 } } } });
+    pool.world.change('machinedeployments', 'pool-z1', {
+      spec: { strategy: { inPlaceUpdate: { maxUnavailable: 2 } } },
+    });
     pool.settle();
     expect(pool.selected()).toEqual(['node-02']);
   });
@@ -147,17 +187,30 @@ describe('crash and consistency', () => {
     pool.report('node-01', 'successful');
     const stale = planPool(pool.world.snapshot(), {}, pool.now());
     pool.settle();
-    const move = pool.writes.find(({ resource, verb }) => resource.kind === 'Machine' && verb === 'patch' && !('subresource' in resource));
+    const move = pool.writes.find(
+      ({ resource, verb }) =>
+        resource.kind === 'Machine' && verb === 'patch' && !('subresource' in resource),
+    );
     expect(stale.length).toBeGreaterThan(0);
     expect(move).toBeDefined();
-    const moves = pool.writes.flatMap((write) => ('body' in write && write.resource.kind === 'Machine' ? [write.body] : []));
-    const labels = moves.flatMap((body) => Object.keys((body as { metadata?: { labels?: object } }).metadata?.labels ?? {}));
-    expect([...new Set(labels)].sort()).toEqual(['machine-template-hash', 'name', 'node.machine.sapcloud.io/update-result']);
+    const moves = pool.writes.flatMap((write) =>
+      'body' in write && write.resource.kind === 'Machine' ? [write.body] : [],
+    );
+    const labels = moves.flatMap((body) =>
+      Object.keys((body as { metadata?: { labels?: object } }).metadata?.labels ?? {}),
+    );
+    expect([...new Set(labels)].sort()).toEqual([
+      'machine-template-hash',
+      'name',
+      'node.machine.sapcloud.io/update-result',
+    ]);
   });
 
   it('the time until which a machine is preserved survives its update', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 1 }));
-    pool.world.change('machines', 'machine-01', { status: { currentStatus: { preserveExpiryTime: '2026-12-03T00:00:00Z' } } });
+    pool.world.change('machines', 'machine-01', {
+      status: { currentStatus: { preserveExpiryTime: '2026-12-03T00:00:00Z' } },
+    });
     pool.settle();
     pool.report('node-01', 'successful');
     pool.settle();

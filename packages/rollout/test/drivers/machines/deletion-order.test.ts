@@ -11,10 +11,17 @@ const machine = (
 ): Machine => ({
   metadata: { name, annotations: facts.annotations ?? {} },
   spec: { class: {} },
-  status: { currentStatus: { phase, ...(facts.preservedUntil === undefined ? {} : { preserveExpiryTime: facts.preservedUntil }) } },
+  status: {
+    currentStatus: {
+      phase,
+      ...(facts.preservedUntil === undefined ? {} : { preserveExpiryTime: facts.preservedUntil }),
+    },
+  },
 });
 
-const marked = (time: string) => ({ annotations: { 'machine.sapcloud.io/marked-for-deletion-time': time } });
+const marked = (time: string) => ({
+  annotations: { 'machine.sapcloud.io/marked-for-deletion-time': time },
+});
 const order = (...machines: readonly Machine[]): readonly (string | undefined)[] =>
   deletionOrder(machines, now).map(({ metadata }) => metadata?.name);
 
@@ -22,7 +29,10 @@ describe('which machine goes first when there are too many', () => {
   it.each([
     [
       'one that is not preserved',
-      [machine('kept', 'Failed', { preservedUntil: '2026-12-01T00:00:00Z' }), machine('free', 'Running')],
+      [
+        machine('kept', 'Failed', { preservedUntil: '2026-12-01T00:00:00Z' }),
+        machine('free', 'Running'),
+      ],
       ['free', 'kept'],
     ],
     [
@@ -40,12 +50,18 @@ describe('which machine goes first when there are too many', () => {
     ],
     [
       'the lower priority',
-      [machine('high', 'Failed'), machine('low', 'Running', { annotations: { 'machinepriority.machine.sapcloud.io': '1' } })],
+      [
+        machine('high', 'Failed'),
+        machine('low', 'Running', { annotations: { 'machinepriority.machine.sapcloud.io': '1' } }),
+      ],
       ['low', 'high'],
     ],
     [
       'the earlier mark for deletion',
-      [machine('late', 'Failed', marked('2026-02-01T00:00:00Z')), machine('early', 'Running', marked('2026-01-01T00:00:00Z'))],
+      [
+        machine('late', 'Failed', marked('2026-02-01T00:00:00Z')),
+        machine('early', 'Running', marked('2026-01-01T00:00:00Z')),
+      ],
       ['early', 'late'],
     ],
     [
@@ -58,9 +74,21 @@ describe('which machine goes first when there are too many', () => {
       [machine('runs', 'Running'), machine('fails', 'Failed'), machine('waits', 'Pending')],
       ['fails', 'waits', 'runs'],
     ],
-    ['one of which nothing is known', [machine('fails', 'Failed'), machine('new', '')], ['new', 'fails']],
-    ['one that is updated in place goes last', [machine('updating', 'InPlaceUpdating'), machine('runs', 'Running')], ['runs', 'updating']],
-    ['the name where nothing else tells them apart', [machine('b', 'Running'), machine('a', 'Running')], ['a', 'b']],
+    [
+      'one of which nothing is known',
+      [machine('fails', 'Failed'), machine('new', '')],
+      ['new', 'fails'],
+    ],
+    [
+      'one that is updated in place goes last',
+      [machine('updating', 'InPlaceUpdating'), machine('runs', 'Running')],
+      ['runs', 'updating'],
+    ],
+    [
+      'the name where nothing else tells them apart',
+      [machine('b', 'Running'), machine('a', 'Running')],
+      ['a', 'b'],
+    ],
   ])('%s', (_, machines, expected) => {
     expect(order(...machines)).toEqual(expected);
   });
@@ -69,7 +97,10 @@ describe('which machine goes first when there are too many', () => {
 describe('a mark on a machine', () => {
   const withResult = (value: string): Machine => {
     const { metadata, ...rest } = machine('marked', 'Running');
-    return { ...rest, metadata: { ...metadata, labels: { 'node.machine.sapcloud.io/update-result': value } } };
+    return {
+      ...rest,
+      metadata: { ...metadata, labels: { 'node.machine.sapcloud.io/update-result': value } },
+    };
   };
 
   it.each([
@@ -81,7 +112,9 @@ describe('a mark on a machine', () => {
 });
 
 describe('whether a machine is healthy', () => {
-  const node = (conditions: readonly { readonly type: string; readonly status: 'True' | 'False' | 'Unknown' }[]) => ({
+  const node = (
+    conditions: readonly { readonly type: string; readonly status: 'True' | 'False' | 'Unknown' }[],
+  ) => ({
     status: { conditions },
   });
   const ready = { type: 'Ready', status: 'True' } as const;
@@ -90,9 +123,24 @@ describe('whether a machine is healthy', () => {
     ['ready', [ready], undefined, true],
     ['not ready', [{ type: 'Ready', status: 'Unknown' }], undefined, false],
     ['§6.2 of unknown readiness, since it has no condition', [], undefined, false],
-    ['ready on a read-only file system', [ready, { type: 'ReadonlyFilesystem', status: 'True' }], undefined, false],
-    ['ready with a condition that nobody listed', [ready, { type: 'Hot', status: 'True' }], undefined, true],
-    ['ready with a condition that the machine lists', [ready, { type: 'Hot', status: 'True' }], 'KernelDeadlock, Hot', false],
+    [
+      'ready on a read-only file system',
+      [ready, { type: 'ReadonlyFilesystem', status: 'True' }],
+      undefined,
+      false,
+    ],
+    [
+      'ready with a condition that nobody listed',
+      [ready, { type: 'Hot', status: 'True' }],
+      undefined,
+      true,
+    ],
+    [
+      'ready with a condition that the machine lists',
+      [ready, { type: 'Hot', status: 'True' }],
+      'KernelDeadlock, Hot',
+      false,
+    ],
   ] as const)('%s', (_, conditions, nodeConditions, expected) => {
     const spec = { class: {}, ...(nodeConditions === undefined ? {} : { nodeConditions }) };
     expect(isHealthy({ spec }, node(conditions))).toBe(expected);
@@ -100,6 +148,11 @@ describe('whether a machine is healthy', () => {
 
   it('no node, or one that is being deleted, is not healthy', () => {
     expect(isHealthy({ spec: { class: {} } }, undefined)).toBe(false);
-    expect(isHealthy({ spec: { class: {} } }, { ...node([ready]), metadata: { deletionTimestamp: now } })).toBe(false);
+    expect(
+      isHealthy(
+        { spec: { class: {} } },
+        { ...node([ready]), metadata: { deletionTimestamp: now } },
+      ),
+    ).toBe(false);
   });
 });

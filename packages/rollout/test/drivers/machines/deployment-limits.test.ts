@@ -11,7 +11,8 @@ const notReady = { status: { conditions: [{ type: 'Ready', status: 'False' }] } 
 /** Three zones of four nodes. Gardener has changed only the first, which has node-01, node-04, node-07 and node-10. */
 function firstZoneChanged(options: Partial<PoolOptions> = {}, policy: PoolPolicy = {}): PoolDriver {
   const pool = drive(poolBeforeUpdate({ nodes: 12, zones: 3, ...options }), policy);
-  for (const name of ['pool-z2', 'pool-z3']) pool.patchDeployment({ spec: { template: { spec: { class: { name: 'metal-v1' } } } } }, name);
+  for (const name of ['pool-z2', 'pool-z3'])
+    pool.patchDeployment({ spec: { template: { spec: { class: { name: 'metal-v1' } } } } }, name);
   return pool;
 }
 
@@ -21,7 +22,12 @@ describe('a MachineDeployment of an automatic pool', () => {
     ['resolves a percentage by its own replicas', { maxUnavailable: '50%' }, {}, 2],
     ['takes at least one node', { maxUnavailable: '10%' }, {}, 1],
     ['adds its own surge', { maxSurge: 1 }, {}, 2],
-    ['takes no more than its surge if nothing may be unavailable', { maxSurge: 1, maxUnavailable: 0 }, {}, 1],
+    [
+      'takes no more than its surge if nothing may be unavailable',
+      { maxSurge: 1, maxUnavailable: 0 },
+      {},
+      1,
+    ],
     ['gives way to the limit of a policy', {}, { maxUnavailable: 3 }, 3],
     ['gets all slots with zone-by-zone', {}, { order: 'zone-by-zone' }, 3],
   ])('%s', (_, options, policy, selected) => {
@@ -33,7 +39,9 @@ describe('a MachineDeployment of an automatic pool', () => {
   });
 
   it('leaves its slot to no other zone, whatever the order', () => {
-    const pool = drive(poolBeforeUpdate({ nodes: 6, zones: 2 }), { order: (a, b) => a.zone.localeCompare(b.zone) });
+    const pool = drive(poolBeforeUpdate({ nodes: 6, zones: 2 }), {
+      order: (a, b) => a.zone.localeCompare(b.zone),
+    });
     pool.settle();
     expect(pool.selected()).toEqual(['node-01', 'node-02']);
   });
@@ -52,7 +60,9 @@ describe('a MachineDeployment of an automatic pool', () => {
     expect([selection, nodes[3]?.waitsFor, nodes[3]?.detail]).toEqual([
       'NO_FREE_SLOT',
       'NO_FREE_SLOT',
-      expect.stringContaining('maxUnavailable (1) of MachineDeployment pool-z1 is used up by node-01'),
+      expect.stringContaining(
+        'maxUnavailable (1) of MachineDeployment pool-z1 is used up by node-01',
+      ),
     ]);
   });
 
@@ -63,7 +73,9 @@ describe('a MachineDeployment of an automatic pool', () => {
   ])('is forecast one node at a time under %j', (policy, endsAt) => {
     const pool = firstZoneChanged();
     pool.patchDeployment({ spec: { minReadySeconds: 300 } });
-    expect(planRollout(pool.world.snapshot(), policy, { now: pool.now(), minutesPerNode: 10 })).toMatchObject({ isComplete: true, endsAt });
+    expect(
+      planRollout(pool.world.snapshot(), policy, { now: pool.now(), minutesPerNode: 10 }),
+    ).toMatchObject({ isComplete: true, endsAt });
   });
 });
 
@@ -80,8 +92,12 @@ describe('the free slots of the first deployment', () => {
   ])('%s', (_, away, setAside, free) => {
     const pool = firstZoneChanged({ maxUnavailable: 2 });
     pool.patchNode('node-04', notReady);
-    const entries = Object.fromEntries(setAside.map((name) => [name, { as: 'repair', at: pool.now() }]));
-    pool.patchDeployment({ metadata: { annotations: { 'inplace.gardener.cloud/set-aside': JSON.stringify(entries) } } });
+    const entries = Object.fromEntries(
+      setAside.map((name) => [name, { as: 'repair', at: pool.now() }]),
+    );
+    pool.patchDeployment({
+      metadata: { annotations: { 'inplace.gardener.cloud/set-aside': JSON.stringify(entries) } },
+    });
     expect(freeIn(pool.world.snapshot(), away)).toBe(free);
   });
 });

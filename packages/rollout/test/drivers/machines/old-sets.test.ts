@@ -3,11 +3,18 @@ import { requeueAfter } from '../../../src/index.js';
 import { poolBeforeUpdate } from '../../support/pool-builder.js';
 import { drive, type PoolDriver } from '../../support/pool-driver.js';
 
-const classesOfSets = ({ world }: PoolDriver) => world.snapshot().machineSets.map(({ spec }) => spec.template?.spec.class.name);
+const classesOfSets = ({ world }: PoolDriver) =>
+  world.snapshot().machineSets.map(({ spec }) => spec.template?.spec.class.name);
 
-function changedPool(nodes: number, orchestrationType = 'Auto', revisionHistoryLimit = 0): PoolDriver {
+function changedPool(
+  nodes: number,
+  orchestrationType = 'Auto',
+  revisionHistoryLimit = 0,
+): PoolDriver {
   const pool = drive(poolBeforeUpdate({ nodes }));
-  pool.patchDeployment({ spec: { revisionHistoryLimit, strategy: { inPlaceUpdate: { orchestrationType } } } });
+  pool.patchDeployment({
+    spec: { revisionHistoryLimit, strategy: { inPlaceUpdate: { orchestrationType } } },
+  });
   pool.settle();
   return pool;
 }
@@ -23,16 +30,19 @@ describe("an empty old set, which Gardener's wait needs to see", () => {
     ['a quick update', 1, 'Auto'],
     ['a zone without machines', 0, 'Auto'],
     ['a zone of a manual pool without machines', 0, 'Manual'],
-  ])('stays for ten minutes from the change after %s, and the pool is planned again then', (_, nodes, orchestrationType) => {
-    const pool = changedPool(nodes, orchestrationType);
-    finish(pool, 2);
-    finish(pool, 7);
-    expect(classesOfSets(pool)).toEqual(['metal-v1', 'metal-v2']);
-    expect(requeueAfter(pool.world.snapshot(), pool.now())).toBe(60_000);
-    finish(pool, 1);
-    expect(classesOfSets(pool)).toEqual(['metal-v2']);
-    expect(requeueAfter(pool.world.snapshot(), pool.now())).toBeUndefined();
-  });
+  ])(
+    'stays for ten minutes from the change after %s, and the pool is planned again then',
+    (_, nodes, orchestrationType) => {
+      const pool = changedPool(nodes, orchestrationType);
+      finish(pool, 2);
+      finish(pool, 7);
+      expect(classesOfSets(pool)).toEqual(['metal-v1', 'metal-v2']);
+      expect(requeueAfter(pool.world.snapshot(), pool.now())).toBe(60_000);
+      finish(pool, 1);
+      expect(classesOfSets(pool)).toEqual(['metal-v2']);
+      expect(requeueAfter(pool.world.snapshot(), pool.now())).toBeUndefined();
+    },
+  );
 
   it('goes with its last machine after a slow update', () => {
     const pool = changedPool(1);

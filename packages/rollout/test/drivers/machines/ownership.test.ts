@@ -23,20 +23,37 @@ function counts(pool: PoolDriver): readonly number[] {
   return [deployments.length, machineSets.length, machines.length];
 }
 
-const remove = (pool: PoolDriver, resource: typeof resources.machines | typeof resources.nodes, name: string, uid: string): boolean =>
-  pool.world.perform({ store: 'control', resource, object: { name }, verb: 'delete', uid }, pool.now());
+const remove = (
+  pool: PoolDriver,
+  resource: typeof resources.machines | typeof resources.nodes,
+  name: string,
+  uid: string,
+): boolean =>
+  pool.world.perform(
+    { store: 'control', resource, object: { name }, verb: 'delete', uid },
+    pool.now(),
+  );
 
 describe('a deleted deployment', () => {
   it.each<[string, (pool: PoolDriver) => void]>([
     ['at rest', () => undefined],
     ['that is paused', (pool) => pool.patchDeployment({ spec: { paused: true } })],
     ['in a rollout', (pool) => pool.useClass('metal-v2')],
-    ['with another strategy', (pool) => pool.patchDeployment({ spec: { strategy: { type: 'RollingUpdate' } } })],
+    [
+      'with another strategy',
+      (pool) => pool.patchDeployment({ spec: { strategy: { type: 'RollingUpdate' } } }),
+    ],
     [
       'with a preserved machine',
-      (pool) => pool.patchNode('node-01', { metadata: { annotations: { 'node.machine.sapcloud.io/preserve': 'now' } } }),
+      (pool) =>
+        pool.patchNode('node-01', {
+          metadata: { annotations: { 'node.machine.sapcloud.io/preserve': 'now' } },
+        }),
     ],
-    ['whose set the garbage collector deleted first', (pool) => pool.world.change('machinesets', 'pool-z1-old', deleted())],
+    [
+      'whose set the garbage collector deleted first',
+      (pool) => pool.world.change('machinesets', 'pool-z1-old', deleted()),
+    ],
   ])('%s goes away whole, even if the controller is killed after every write', (_, prepare) => {
     const pool = atRest();
     prepare(pool);
@@ -52,11 +69,18 @@ describe('a deleted deployment', () => {
 
   it('keeps its finalizer and its set until the last Machine is gone, and shows why that takes long', () => {
     const pool = atRest();
-    const status = { lastOperation: { type: 'Delete', state: 'Failed', description: 'not authorized' } };
-    pool.world.change('machines', 'machine-01', { metadata: { deletionTimestamp: pool.now() }, status });
+    const status = {
+      lastOperation: { type: 'Delete', state: 'Failed', description: 'not authorized' },
+    };
+    pool.world.change('machines', 'machine-01', {
+      metadata: { deletionTimestamp: pool.now() },
+      status,
+    });
     pool.patchDeployment(deleted());
     expect(counts(pool)).toEqual([1, 1, 1]);
-    expect(pool.world.snapshot().deployments[0]?.status?.failedMachines).toMatchObject([{ name: 'machine-01' }]);
+    expect(pool.world.snapshot().deployments[0]?.status?.failedMachines).toMatchObject([
+      { name: 'machine-01' },
+    ]);
     remove(pool, resources.machines, 'machine-01', 'uid-machine-1');
     expect(counts(pool)).toEqual([0, 0, 0]);
   });
@@ -65,15 +89,24 @@ describe('a deleted deployment', () => {
     const pool = atRest({ nodes: 1 });
     pool.patchDeployment(deleted());
     const snapshot = pool.world.snapshot();
-    const machines = snapshot.machines.map((machine) => ({ ...machine, spec: 'unreadable' as never }));
-    expect(planPool({ ...snapshot, machines }, {}, pool.now()).filter(({ kind }) => kind === 'delete-set')).toEqual([]);
+    const machines = snapshot.machines.map((machine) => ({
+      ...machine,
+      spec: 'unreadable' as never,
+    }));
+    expect(
+      planPool({ ...snapshot, machines }, {}, pool.now()).filter(
+        ({ kind }) => kind === 'delete-set',
+      ),
+    ).toEqual([]);
   });
 
   it('keeps the finalizers of others', () => {
     const pool = atRest();
     pool.patchDeployment(deleted('example.com/backup'));
     expect(counts(pool)).toEqual([1, 0, 0]);
-    expect(pool.world.snapshot().deployments[0]?.metadata?.finalizers).toEqual(['example.com/backup']);
+    expect(pool.world.snapshot().deployments[0]?.metadata?.finalizers).toEqual([
+      'example.com/backup',
+    ]);
   });
 
   it('keeps its machines under --cascade=orphan, also if the cache of sets is behind', () => {
@@ -96,7 +129,10 @@ describe('a deleted deployment', () => {
     expect(readRecord(pool.world.snapshot().deployments[0]!)?.selected).toHaveProperty('node-02');
     remove(pool, resources.nodes, 'node-01', 'uid-node-01');
     pool.settle();
-    expect(explain(pool.world.snapshot(), {}, pool.now()).nodes[0]).toMatchObject({ node: 'node-01', waitsFor: 'NODE_LOST' });
+    expect(explain(pool.world.snapshot(), {}, pool.now()).nodes[0]).toMatchObject({
+      node: 'node-01',
+      waitsFor: 'NODE_LOST',
+    });
   });
 
   it('does not hold up the rollout of another zone while its machines terminate', () => {
@@ -115,7 +151,11 @@ describe('a deleted set', () => {
     const pool = atRest();
     pool.world.change('machinesets', 'pool-z1-old', deleted());
     expect(counts(pool)).toEqual([1, 1, 2]);
-    expect(pool.world.snapshot().machines.filter(({ metadata }) => metadata?.name?.startsWith('machine-'))).toEqual([]);
+    expect(
+      pool.world
+        .snapshot()
+        .machines.filter(({ metadata }) => metadata?.name?.startsWith('machine-')),
+    ).toEqual([]);
   });
 
   it('does so without a deployment too', () => {
@@ -139,10 +179,17 @@ it('only our controller adds a finalizer, and only to deployments', () => {
 describe('sets and machines without an owner', () => {
   function restored(labels: object = {}): PoolSnapshot {
     const snapshot = atRest().world.snapshot();
-    const machineSets = snapshot.machineSets.map((set) => ({ ...set, metadata: { ...set.metadata, ownerReferences: [] } }));
+    const machineSets = snapshot.machineSets.map((set) => ({
+      ...set,
+      metadata: { ...set.metadata, ownerReferences: [] },
+    }));
     const machines = snapshot.machines.map(({ metadata, ...machine }) => ({
       ...machine,
-      metadata: { ...metadata, ownerReferences: [], labels: { ...metadata?.labels, ...machineSets[0]?.metadata.labels, ...labels } },
+      metadata: {
+        ...metadata,
+        ownerReferences: [],
+        labels: { ...metadata?.labels, ...machineSets[0]?.metadata.labels, ...labels },
+      },
     }));
     return { ...snapshot, machineSets, machines };
   }
@@ -169,8 +216,15 @@ describe('what machine-controller-manager left behind', () => {
 
   it('a freeze ends, so that machines are created again', () => {
     const pool = atRest();
-    pool.world.change('machinesets', 'pool-z1-old', { metadata: label, status: { machineSetCondition: [frozen] } });
-    pool.patchDeployment({ metadata: label, spec: { replicas: 3 }, status: { conditions: [frozen] } });
+    pool.world.change('machinesets', 'pool-z1-old', {
+      metadata: label,
+      status: { machineSetCondition: [frozen] },
+    });
+    pool.patchDeployment({
+      metadata: label,
+      spec: { replicas: 3 },
+      status: { conditions: [frozen] },
+    });
     expect(counts(pool)).toEqual([1, 1, 3]);
     expect(JSON.stringify(pool.world.snapshot())).not.toMatch(/freeze|Frozen/);
   });
@@ -185,7 +239,9 @@ describe('what machine-controller-manager left behind', () => {
   it('the condition ReplicaFailure goes once the machines are there', () => {
     const pool = atRest();
     const { conditions = [] } = pool.world.snapshot().deployments[0]?.status ?? {};
-    pool.patchDeployment({ status: { conditions: [...conditions, { type: 'ReplicaFailure', status: 'True' }] } });
+    pool.patchDeployment({
+      status: { conditions: [...conditions, { type: 'ReplicaFailure', status: 'True' }] },
+    });
     pool.settle();
     expect(pool.world.snapshot().deployments[0]?.status?.conditions).toEqual(conditions);
   });
@@ -194,8 +250,17 @@ describe('what machine-controller-manager left behind', () => {
 it("a new machine gets its template's annotations and finalizers, and its deployment's creation timeout", () => {
   const pool = atRest({ nodes: 1 });
   const timeout = { 'node.machine.sapcloud.io/effective-creation-timeout': '2h' };
-  const metadata = { annotations: { 'node.machine.sapcloud.io/preserve': 'when-failed' }, finalizers: ['example.com/inventory'] };
-  pool.patchDeployment({ metadata: { annotations: timeout }, spec: { replicas: 2, template: { metadata } } });
+  const metadata = {
+    annotations: { 'node.machine.sapcloud.io/preserve': 'when-failed' },
+    finalizers: ['example.com/inventory'],
+  };
+  pool.patchDeployment({
+    metadata: { annotations: timeout },
+    spec: { replicas: 2, template: { metadata } },
+  });
   pool.settle();
-  expect(pool.world.snapshot().machines[1]?.metadata).toMatchObject({ ...metadata, annotations: { ...metadata.annotations, ...timeout } });
+  expect(pool.world.snapshot().machines[1]?.metadata).toMatchObject({
+    ...metadata,
+    annotations: { ...metadata.annotations, ...timeout },
+  });
 });

@@ -8,9 +8,17 @@ import { drive } from '../../support/pool-driver.js';
 
 const ready = { conditions: [{ type: 'Ready', status: 'True' }], containerStatuses: [] } as const;
 const unready = { conditions: [{ type: 'Ready', status: 'False' }] } as const;
-const crashing = { ...unready, containerStatuses: [{ state: { waiting: { reason: 'CrashLoopBackOff' } } }] };
+const crashing = {
+  ...unready,
+  containerStatuses: [{ state: { waiting: { reason: 'CrashLoopBackOff' } } }],
+};
 const owned = (name: string, node: string, kind: string, status: Pod['status'] = ready): Pod =>
-  pod(name, node, { metadata: { ownerReferences: [{ apiVersion: 'apps/v1', kind, name: kind, uid: kind, controller: true }] }, status });
+  pod(name, node, {
+    metadata: {
+      ownerReferences: [{ apiVersion: 'apps/v1', kind, name: kind, uid: kind, controller: true }],
+    },
+    status,
+  });
 
 /** Four nodes, two at a time, from 12:00 on. */
 function rolling(policy: PoolPolicy, more: Partial<PoolSnapshot> = {}) {
@@ -24,7 +32,9 @@ function rolling(policy: PoolPolicy, more: Partial<PoolSnapshot> = {}) {
       pool.settle();
       return pool.cordoned();
     },
-    why: (name = 'node-04') => explain(pool.world.snapshot(), policy, pool.now()).nodes.find(({ node }) => node === name)?.waitsFor,
+    why: (name = 'node-04') =>
+      explain(pool.world.snapshot(), policy, pool.now()).nodes.find(({ node }) => node === name)
+        ?.waitsFor,
   };
 }
 
@@ -34,13 +44,33 @@ describe('a canary', () => {
     expect([pool.after(0), pool.why()]).toEqual([['node-01'], 'CANARY_UPDATING']);
     expect([pool.after(10, 'node-01'), pool.after(59), pool.why()]).toEqual([[], [], 'SOAKING']);
     expect(pool.after(1)).toEqual(['node-02', 'node-03']);
-    expect([pool.after(10, 'node-02', 'node-03'), pool.after(10, 'node-04')]).toEqual([['node-04'], []]);
+    expect([pool.after(10, 'node-02', 'node-03'), pool.after(10, 'node-04')]).toEqual([
+      ['node-04'],
+      [],
+    ]);
     expect(poolRecordOf(pool.world.snapshot().deployments)).not.toHaveProperty('progress');
   });
 
   it.each([
-    ['pods', 'proxy', { ...crashing, conditions: [{ type: 'Ready', status: 'False', lastTransitionTime: '2026-11-30T12:30:00Z' }] }],
-    ['pods', 'proxy', { conditions: [{ type: 'Ready', status: 'False', lastTransitionTime: '2026-11-30T12:30:00Z' }] }],
+    [
+      'pods',
+      'proxy',
+      {
+        ...crashing,
+        conditions: [
+          { type: 'Ready', status: 'False', lastTransitionTime: '2026-11-30T12:30:00Z' },
+        ],
+      },
+    ],
+    [
+      'pods',
+      'proxy',
+      {
+        conditions: [
+          { type: 'Ready', status: 'False', lastTransitionTime: '2026-11-30T12:30:00Z' },
+        ],
+      },
+    ],
     ['nodes', 'node-01', unready],
   ])('soaks again after trouble with %s/%s', (resource, name, status) => {
     const pool = rolling({ soak: '1h' }, { pods: [owned('proxy', 'node-01', 'DaemonSet')] });
@@ -52,22 +82,33 @@ describe('a canary', () => {
     expect([pool.after(0), pool.after(59), pool.after(1)]).toEqual([[], [], ['node-02']]);
   });
 
-  const crashed = (restartCount: number) => [{ restartCount, lastState: { terminated: { finishedAt: '2026-11-30T12:40:00Z' } } }];
+  const crashed = (restartCount: number) => [
+    { restartCount, lastState: { terminated: { finishedAt: '2026-11-30T12:40:00Z' } } },
+  ];
 
   it.each([
-    ['an outage', 'nodes', 'node-01', { conditions: [{ ...ready.conditions[0], lastTransitionTime: '2026-11-30T12:40:00Z' }] }, 100],
+    [
+      'an outage',
+      'nodes',
+      'node-01',
+      { conditions: [{ ...ready.conditions[0], lastTransitionTime: '2026-11-30T12:40:00Z' }] },
+      100,
+    ],
     ['a crash loop', 'pods', 'proxy', { containerStatuses: crashed(5) }, 100],
     ['a crash loop of a sidecar', 'pods', 'proxy', { initContainerStatuses: crashed(2) }, 100],
     ['a single restart', 'pods', 'proxy', { containerStatuses: crashed(1) }, 70],
-  ])('is judged by the traces of %s that no controller saw', (_, resource, name, status, endsAfter) => {
-    const first = rolling({ soak: '1h' }, { pods: [owned('proxy', 'node-01', 'DaemonSet')] });
-    first.after(0);
-    first.after(10, 'node-01');
-    first.world.change(resource, name, { status });
-    const left = first.world.snapshot();
-    const next = rolling({ soak: '1h' }, { ...left, pods: (left.pods ?? []).map(trimPod) });
-    expect([next.after(endsAfter - 1), next.after(1)]).toEqual([[], ['node-02', 'node-03']]);
-  });
+  ])(
+    'is judged by the traces of %s that no controller saw',
+    (_, resource, name, status, endsAfter) => {
+      const first = rolling({ soak: '1h' }, { pods: [owned('proxy', 'node-01', 'DaemonSet')] });
+      first.after(0);
+      first.after(10, 'node-01');
+      first.world.change(resource, name, { status });
+      const left = first.world.snapshot();
+      const next = rolling({ soak: '1h' }, { ...left, pods: (left.pods ?? []).map(trimPod) });
+      expect([next.after(endsAfter - 1), next.after(1)]).toEqual([[], ['node-02', 'node-03']]);
+    },
+  );
 
   it('is needed again for a newer template', () => {
     const pool = rolling({ canary: 1 });
@@ -126,19 +167,27 @@ describe('a window', () => {
     const pool = rolling(policy);
     pool.after(0);
     expect([pool.after(40, 'node-01', 'node-02'), pool.why()]).toEqual([[], 'WINDOW_TOO_SHORT']);
-    expect(rolling({ ...policy, expectedNodeDuration: '15m' }, pool.world.snapshot()).after(24 * 60)).toEqual(['node-03', 'node-04']);
+    expect(
+      rolling({ ...policy, expectedNodeDuration: '15m' }, pool.world.snapshot()).after(24 * 60),
+    ).toEqual(['node-03', 'node-04']);
   });
 
-  it.each([{}, { shootInfo: { maintenanceBegin: '990000+0000', maintenanceEnd: '130000+0000' } }])('is closed if unknown: %j', (more) => {
-    const pool = rolling({ window: 'shoot' }, more);
-    expect([pool.after(0), pool.why()]).toEqual([[], 'WINDOW_UNKNOWN']);
-  });
+  it.each([{}, { shootInfo: { maintenanceBegin: '990000+0000', maintenanceEnd: '130000+0000' } }])(
+    'is closed if unknown: %j',
+    (more) => {
+      const pool = rolling({ window: 'shoot' }, more);
+      expect([pool.after(0), pool.why()]).toEqual([[], 'WINDOW_UNKNOWN']);
+    },
+  );
 });
 
 describe('a slot that was stored just before the controller died', () => {
   function interrupted(policy: PoolPolicy) {
     const pool = rolling(policy);
-    while (Object.keys(poolRecordOf(pool.world.snapshot().deployments)?.selected ?? {}).length === 0) pool.writeOnly(1);
+    while (
+      Object.keys(poolRecordOf(pool.world.snapshot().deployments)?.selected ?? {}).length === 0
+    )
+      pool.writeOnly(1);
     expect(pool.cordoned()).toEqual([]);
     return pool;
   }
@@ -168,18 +217,36 @@ describe('a slot that was stored just before the controller died', () => {
 describe('waitForPods', () => {
   it.each([
     ['a pending replacement', [owned('new', '', 'ReplicaSet', unready)], false],
-    ['a crash-looping replica', [owned('new', 'other', 'ReplicaSet'), owned('more', 'other', 'ReplicaSet', crashing)], false],
-    ['a ready replacement beside a pending extra', [owned('new', 'other', 'ReplicaSet'), owned('more', '', 'ReplicaSet', unready)], true],
-    ['a scale-down, and trouble in another workload', [owned('db', 'other', 'StatefulSet', crashing)], true],
+    [
+      'a crash-looping replica',
+      [owned('new', 'other', 'ReplicaSet'), owned('more', 'other', 'ReplicaSet', crashing)],
+      false,
+    ],
+    [
+      'a ready replacement beside a pending extra',
+      [owned('new', 'other', 'ReplicaSet'), owned('more', '', 'ReplicaSet', unready)],
+      true,
+    ],
+    [
+      'a scale-down, and trouble in another workload',
+      [owned('db', 'other', 'StatefulSet', crashing)],
+      true,
+    ],
   ])('with %s', (title, otherPods, goesOn) => {
     const first = rolling({ waitForPods: true }, { pods: [owned('web', 'node-01', 'ReplicaSet')] });
     first.after(0);
     const pool = rolling(
       { waitForPods: true },
-      { ...first.world.snapshot(), otherPods, replicas: { ReplicaSet: title.startsWith('a scale-down') ? 0 : 1 } },
+      {
+        ...first.world.snapshot(),
+        otherPods,
+        replicas: { ReplicaSet: title.startsWith('a scale-down') ? 0 : 1 },
+      },
     );
     expect([pool.after(10, 'node-01'), pool.why()]).toEqual([['node-02'], 'WAVE_UPDATING']);
-    expect([pool.after(1, 'node-02'), pool.why()]).toEqual(goesOn ? [['node-03', 'node-04'], 'AGENT'] : [[], 'PODS_NOT_READY']);
+    expect([pool.after(1, 'node-02'), pool.why()]).toEqual(
+      goesOn ? [['node-03', 'node-04'], 'AGENT'] : [[], 'PODS_NOT_READY'],
+    );
   });
 });
 
@@ -188,7 +255,10 @@ describe('a held node', () => {
     const pool = rolling({});
     pool.patchNode('node-01', holdPatch({ until: '2026-11-30T12:15:00Z' }));
     expect([pool.after(0), pool.why('node-01')]).toEqual([['node-02', 'node-03'], 'HELD']);
-    expect([pool.after(10, 'node-02', 'node-03'), pool.after(5)]).toEqual([['node-04'], ['node-01', 'node-04']]);
+    expect([pool.after(10, 'node-02', 'node-03'), pool.after(5)]).toEqual([
+      ['node-04'],
+      ['node-01', 'node-04'],
+    ]);
   });
 
   it('is not deleted as the surplus of a surge', () => {
@@ -207,26 +277,35 @@ describe('a held node', () => {
 
 it('a marked pod holds its node back until it has finished', () => {
   const metadata = { annotations: { 'inplace.gardener.cloud/do-not-disturb': 'true' } };
-  const pool = rolling({}, { ...poolBeforeUpdate({ nodes: 1 }), pods: [pod('training', 'node-01', { metadata })] });
+  const pool = rolling(
+    {},
+    { ...poolBeforeUpdate({ nodes: 1 }), pods: [pod('training', 'node-01', { metadata })] },
+  );
   expect([pool.after(0), pool.after(30), pool.why('node-01')]).toEqual([[], [], 'HELD_BY_POD']);
   pool.world.change('pods', 'training', { status: { phase: 'Succeeded' } });
   expect(pool.after(0)).toEqual(['node-01']);
 });
 
 it("Karpenter's mark with a duration holds its node back until that long after the pod's start", () => {
-  const fields = { metadata: { annotations: { 'karpenter.sh/do-not-disrupt': '2h' } }, status: { startTime: '2026-11-30T11:00:00Z' } };
+  const fields = {
+    metadata: { annotations: { 'karpenter.sh/do-not-disrupt': '2h' } },
+    status: { startTime: '2026-11-30T11:00:00Z' },
+  };
   const pool = rolling(
     { podHoldTimeout: '24h' },
     { ...poolBeforeUpdate({ nodes: 1 }), pods: [trimPod(pod('training', 'node-01', fields))] },
   );
   expect([pool.now(), pool.after(0), pool.after(59)]).toEqual(['2026-11-30T12:00:00.000Z', [], []]);
-  expect(explain(pool.world.snapshot(), { podHoldTimeout: '24h' }, pool.now()).nodes[0]?.blocker.until).toBe('2026-11-30T13:00:00Z');
+  expect(
+    explain(pool.world.snapshot(), { podHoldTimeout: '24h' }, pool.now()).nodes[0]?.blocker.until,
+  ).toBe('2026-11-30T13:00:00Z');
   expect(pool.after(1)).toEqual(['node-01']);
 });
 
 it('explain warns if it is not given the policy that the controller follows', () => {
   const pool = rolling({ canary: 1 });
   pool.after(0);
-  const warnings = (policy: PoolPolicy) => explain(pool.world.snapshot(), policy, pool.now()).warnings.map(({ code }) => code);
+  const warnings = (policy: PoolPolicy) =>
+    explain(pool.world.snapshot(), policy, pool.now()).warnings.map(({ code }) => code);
   expect([warnings({}), warnings({ canary: 1 })]).toEqual([['POLICY_UNKNOWN'], []]);
 });

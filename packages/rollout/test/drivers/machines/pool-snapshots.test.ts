@@ -13,13 +13,17 @@ const together = (...pools: readonly PoolSnapshot[]): PoolObjects => ({
   pods: pools.flatMap(({ pods = [] }) => pods),
 });
 
-const namesOf = (objects: readonly { readonly metadata?: { readonly name?: string } }[] | undefined): readonly (string | undefined)[] =>
-  (objects ?? []).map(({ metadata }) => metadata?.name);
+const namesOf = (
+  objects: readonly { readonly metadata?: { readonly name?: string } }[] | undefined,
+): readonly (string | undefined)[] => (objects ?? []).map(({ metadata }) => metadata?.name);
 
 describe('objects sorted into pools', () => {
   it('follow owners from the deployment to machines, and labels on to nodes and pods', () => {
     const objects = together(poolBeforeUpdate({ nodes: 2, zones: 2 }));
-    const pools = poolSnapshots({ ...objects, pods: [pod('here', 'node-02'), pod('elsewhere', 'node-99')] });
+    const pools = poolSnapshots({
+      ...objects,
+      pods: [pod('here', 'node-02'), pod('elsewhere', 'node-99')],
+    });
     expect(pools.map(({ namespace, name }) => [namespace, name])).toEqual([
       ['shoot', 'pool-z1'],
       ['shoot', 'pool-z2'],
@@ -57,32 +61,52 @@ describe('objects sorted into pools', () => {
 
   it.each<[string, object, MachinePhase, readonly string[] | undefined]>([
     ['is updated', {}, 'InPlaceUpdating', ['node-01']],
-    ['failed', { 'node.machine.sapcloud.io/update-result': 'failed' }, 'InPlaceUpdating', undefined],
+    [
+      'failed',
+      { 'node.machine.sapcloud.io/update-result': 'failed' },
+      'InPlaceUpdating',
+      undefined,
+    ],
     ['was not done in time', {}, 'InPlaceUpdateFailed', undefined],
-  ])('name the node of another pool that %s, if it will be back by itself', (_, result, phase, expected) => {
-    const objects = together(poolBeforeUpdate({ nodes: 2, zones: 2 }));
-    const labels = {
-      'node.machine.sapcloud.io/candidate-for-update': '',
-      'node.machine.sapcloud.io/selected-for-update': 'true',
-      ...result,
-    };
-    const since = '2026-11-30T12:00:00Z';
-    const annotations = {
-      'inplace.gardener.cloud/target': 't',
-      'inplace.gardener.cloud/selected-since': since,
-      'inplace.gardener.cloud/ready-for': `t@${since}`,
-      'inplace.gardener.cloud/ready-since': since,
-    };
-    const ready = { type: 'InPlaceUpdate', status: 'True' as const, reason: 'ReadyForUpdate', lastTransitionTime: since };
-    const [first, ...nodes] = objects.nodes as [Node, ...Node[]];
-    const [machine, ...machines] = objects.machines as [Machine, ...Machine[]];
-    const pools = poolSnapshots({
-      ...objects,
-      nodes: [{ ...first, metadata: { ...first.metadata, labels, annotations }, status: { conditions: [ready] } }, ...nodes],
-      machines: [{ ...machine, status: { currentStatus: { phase } } }, ...machines],
-    });
-    expect(pools.map(({ snapshot }) => snapshot.awayElsewhere)).toEqual([undefined, expected]);
-  });
+  ])(
+    'name the node of another pool that %s, if it will be back by itself',
+    (_, result, phase, expected) => {
+      const objects = together(poolBeforeUpdate({ nodes: 2, zones: 2 }));
+      const labels = {
+        'node.machine.sapcloud.io/candidate-for-update': '',
+        'node.machine.sapcloud.io/selected-for-update': 'true',
+        ...result,
+      };
+      const since = '2026-11-30T12:00:00Z';
+      const annotations = {
+        'inplace.gardener.cloud/target': 't',
+        'inplace.gardener.cloud/selected-since': since,
+        'inplace.gardener.cloud/ready-for': `t@${since}`,
+        'inplace.gardener.cloud/ready-since': since,
+      };
+      const ready = {
+        type: 'InPlaceUpdate',
+        status: 'True' as const,
+        reason: 'ReadyForUpdate',
+        lastTransitionTime: since,
+      };
+      const [first, ...nodes] = objects.nodes as [Node, ...Node[]];
+      const [machine, ...machines] = objects.machines as [Machine, ...Machine[]];
+      const pools = poolSnapshots({
+        ...objects,
+        nodes: [
+          {
+            ...first,
+            metadata: { ...first.metadata, labels, annotations },
+            status: { conditions: [ready] },
+          },
+          ...nodes,
+        ],
+        machines: [{ ...machine, status: { currentStatus: { phase } } }, ...machines],
+      });
+      expect(pools.map(({ snapshot }) => snapshot.awayElsewhere)).toEqual([undefined, expected]);
+    },
+  );
 
   it('have the nodes that no machine names and that the label or the record gives to the pool', () => {
     const start = poolBeforeUpdate({ nodes: 4 });
@@ -96,11 +120,18 @@ describe('objects sorted into pools', () => {
       ...deployment,
       metadata: {
         ...deployment.metadata,
-        annotations: { 'inplace.gardener.cloud/pool-record': formatRecord({ templateHash: 't', selected }) },
+        annotations: {
+          'inplace.gardener.cloud/pool-record': formatRecord({ templateHash: 't', selected }),
+        },
       },
     }));
     const nodes = [first, label(second, 'pool-z1'), label(third, 'another'), fourth];
-    const [pool] = poolSnapshots({ ...together(start), deployments, nodes, machines: start.machines.slice(0, 1) });
+    const [pool] = poolSnapshots({
+      ...together(start),
+      deployments,
+      nodes,
+      machines: start.machines.slice(0, 1),
+    });
     expect(namesOf(pool?.snapshot.nodes)).toEqual(['node-01', 'node-04', 'node-02']);
   });
 
@@ -119,10 +150,20 @@ describe('the name of a pool', () => {
   const label = { 'worker.gardener.cloud/pool': 'labelled' };
 
   it.each([
-    ['the label of the deployment', { ...deployment!, metadata: { name: 'own', labels: label } }, 'labelled'],
+    [
+      'the label of the deployment',
+      { ...deployment!, metadata: { name: 'own', labels: label } },
+      'labelled',
+    ],
     [
       'the label of its template',
-      { ...deployment!, spec: { ...deployment!.spec, template: { metadata: { labels: label }, spec: deployment!.spec.template.spec } } },
+      {
+        ...deployment!,
+        spec: {
+          ...deployment!.spec,
+          template: { metadata: { labels: label }, spec: deployment!.spec.template.spec },
+        },
+      },
       'labelled',
     ],
     ['its own name where no label tells', deployment!, 'pool-z1'],

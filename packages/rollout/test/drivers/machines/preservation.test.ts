@@ -15,12 +15,16 @@ function atRest(options: PoolOptions = { nodes: 3 }): PoolDriver {
   return pool;
 }
 
-const patchMachine = (pool: PoolDriver, number: number, patch: object): void => pool.world.change('machines', `machine-0${number}`, patch);
+const patchMachine = (pool: PoolDriver, number: number, patch: object): void =>
+  pool.world.change('machines', `machine-0${number}`, patch);
 
 function fail(pool: PoolDriver, number: number, preserveExpiryTime?: string): void {
   const lastOperation = { type: 'HealthCheck', state: 'Failed' };
   patchMachine(pool, number, {
-    status: { currentStatus: { phase: 'Failed', ...(preserveExpiryTime && { preserveExpiryTime }) }, lastOperation },
+    status: {
+      currentStatus: { phase: 'Failed', ...(preserveExpiryTime && { preserveExpiryTime }) },
+      lastOperation,
+    },
   });
 }
 
@@ -36,10 +40,18 @@ function left(pool: PoolDriver): readonly number[] {
 const annotated = (pool: PoolDriver): readonly (string | undefined)[] =>
   pool.world
     .snapshot()
-    .machines.flatMap(({ metadata }) => (metadata?.annotations?.[marks.preserve] === 'auto-preserved' ? [metadata.name] : []));
+    .machines.flatMap(({ metadata }) =>
+      metadata?.annotations?.[marks.preserve] === 'auto-preserved' ? [metadata.name] : [],
+    );
 
 describe('a failed machine', () => {
-  it.each<[string, { machine?: string; node?: string; nodeBefore?: string; expiry?: string; maximum?: number }, boolean]>([
+  it.each<
+    [
+      string,
+      { machine?: string; node?: string; nodeBefore?: string; expiry?: string; maximum?: number },
+      boolean,
+    ]
+  >([
     ['with no request', {}, false],
     ['with when-failed', { machine: 'when-failed' }, true],
     ['with now', { machine: 'now' }, true],
@@ -72,7 +84,9 @@ describe('a failed machine', () => {
 
   it('is kept by its own annotation if its node never joined', () => {
     const pool = atRest();
-    patchMachine(pool, 3, { metadata: { ...asks('when-failed').metadata, labels: { node: 'absent' } } });
+    patchMachine(pool, 3, {
+      metadata: { ...asks('when-failed').metadata, labels: { node: 'absent' } },
+    });
     fail(pool, 3);
     expect(left(pool)).toEqual([1, 2, 3]);
   });
@@ -89,8 +103,16 @@ describe('a failed machine', () => {
   it('is deleted only after a live read of its node, whose annotation also triggers a reconcile', () => {
     const pool = atRest();
     fail(pool, 3);
-    expect(planPool(pool.world.snapshot(), {}, pool.now()).find(({ kind }) => kind === 'replace')?.reliesOn).toEqual(['node-03']);
-    expect(hasRelevantChange({ metadata: {} }, { metadata: { annotations: { [marks.preserve]: 'now' } } })).toBe(true);
+    expect(
+      planPool(pool.world.snapshot(), {}, pool.now()).find(({ kind }) => kind === 'replace')
+        ?.reliesOn,
+    ).toEqual(['node-03']);
+    expect(
+      hasRelevantChange(
+        { metadata: {} },
+        { metadata: { annotations: { [marks.preserve]: 'now' } } },
+      ),
+    ).toBe(true);
   });
 });
 
@@ -144,24 +166,46 @@ describe('hibernation takes every machine, and waking brings them back', () => {
   };
 
   it.each<[string, (pool: PoolDriver) => void]>([
-    ['a preserved one whose update failed', (pool) => (update(pool, 'failed'), pool.patchNode('node-01', asks('now')))],
+    [
+      'a preserved one whose update failed',
+      (pool) => (update(pool, 'failed'), pool.patchNode('node-01', asks('now'))),
+    ],
     [
       'one that stays down after its update',
-      (pool) => (update(pool, 'successful'), pool.patchNode('node-01', { status: { conditions: [{ type: 'Ready', status: 'Unknown' }] } })),
+      (pool) => (
+        update(pool, 'successful'),
+        pool.patchNode('node-01', {
+          status: { conditions: [{ type: 'Ready', status: 'Unknown' }] },
+        })
+      ),
     ],
     [
       'a preserved one that the autoscaler chose',
-      (pool) => (fail(pool, 1, tomorrow), pool.patchDeployment({ metadata: { annotations: { [marks.triggerDeletion]: 'machine-01' } } })),
+      (pool) => (
+        fail(pool, 1, tomorrow),
+        pool.patchDeployment({
+          metadata: { annotations: { [marks.triggerDeletion]: 'machine-01' } },
+        })
+      ),
     ],
     ['those of a paused pool with a new template', pauseAndChange],
     [
       'those of a pool that was paused in a rollout',
-      (pool) => (update(pool, 'successful'), pool.patchDeployment({ spec: { paused: true } }), pool.settle(), pauseAndChange(pool)),
+      (pool) => (
+        update(pool, 'successful'),
+        pool.patchDeployment({ spec: { paused: true } }),
+        pool.settle(),
+        pauseAndChange(pool)
+      ),
     ],
   ])('%s', (_, prepare) => {
     const pool = atRest();
     prepare(pool);
-    const scaledTo = (replicas: number): number => (pool.patchDeployment({ spec: { replicas } }), pool.settle(), pool.classes().length);
+    const scaledTo = (replicas: number): number => (
+      pool.patchDeployment({ spec: { replicas } }),
+      pool.settle(),
+      pool.classes().length
+    );
     expect([scaledTo(0), scaledTo(2)]).toEqual([0, 2]);
   });
 });
@@ -172,13 +216,22 @@ describe('a preserved machine', () => {
     fail(pool, 3, tomorrow);
     pool.settle();
     const { status } = pool.world.snapshot().deployments[0]!;
-    expect(status).toMatchObject({ availableReplicas: 2, unavailableReplicas: 1, preservedFailedReplicas: 1 });
+    expect(status).toMatchObject({
+      availableReplicas: 2,
+      unavailableReplicas: 1,
+      preservedFailedReplicas: 1,
+    });
     expect(status?.failedMachines).toBeUndefined();
     expect(explain(pool.world.snapshot(), {}, pool.now()).nodes[2]).toMatchObject({
       waitsFor: 'PRESERVED',
       detail: expect.stringMatching(/until 2026-12-01T12:00:00Z; .*preserve=false/),
     });
-    patchMachine(pool, 3, { status: { currentStatus: { phase: 'Running', preserveExpiryTime: null }, lastOperation: null } });
+    patchMachine(pool, 3, {
+      status: {
+        currentStatus: { phase: 'Running', preserveExpiryTime: null },
+        lastOperation: null,
+      },
+    });
     pool.settle();
     expect(pool.world.snapshot().deployments[0]?.status?.preservedFailedReplicas).toBe(0);
   });
@@ -191,19 +244,31 @@ describe('a preserved machine', () => {
     expect(pool.selected()).toEqual(['node-02']);
   });
 
-  it.each([0, 1])('goes last in a scale-down with maxSurge %i, and one preserved by hand very last', (maxSurge) => {
-    const pool = atRest({ nodes: 3, maxSurge, maxUnavailable: 1 - maxSurge });
-    pool.patchDeployment({ spec: { autoPreserveFailedMachineMax: 1 } });
-    patchMachine(pool, 2, asks('auto-preserved'));
-    fail(pool, 1, tomorrow);
-    fail(pool, 2, '2026-12-03T00:00:00Z');
-    const scaledTo = (replicas: number): readonly number[] => (pool.patchDeployment({ spec: { replicas } }), left(pool));
-    expect([scaledTo(2), scaledTo(1), scaledTo(0)]).toEqual([[1, 2], [1], []]);
-  });
+  it.each([0, 1])(
+    'goes last in a scale-down with maxSurge %i, and one preserved by hand very last',
+    (maxSurge) => {
+      const pool = atRest({ nodes: 3, maxSurge, maxUnavailable: 1 - maxSurge });
+      pool.patchDeployment({ spec: { autoPreserveFailedMachineMax: 1 } });
+      patchMachine(pool, 2, asks('auto-preserved'));
+      fail(pool, 1, tomorrow);
+      fail(pool, 2, '2026-12-03T00:00:00Z');
+      const scaledTo = (replicas: number): readonly number[] => (
+        pool.patchDeployment({ spec: { replicas } }),
+        left(pool)
+      );
+      expect([scaledTo(2), scaledTo(1), scaledTo(0)]).toEqual([[1, 2], [1], []]);
+    },
+  );
 
   it.each<[string, (pool: PoolDriver) => void]>([
     ['cordoned', (pool) => pool.patchNode('node-01', { spec: { unschedulable: true } })],
-    ['not ready', (pool) => pool.patchNode('node-01', { status: { conditions: [{ type: 'Ready', status: 'Unknown' }] } })],
+    [
+      'not ready',
+      (pool) =>
+        pool.patchNode('node-01', {
+          status: { conditions: [{ type: 'Ready', status: 'Unknown' }] },
+        }),
+    ],
   ])('that is %s stays in a scale-down, although no machine may be unavailable', (_, damage) => {
     const pool = atRest({ nodes: 3, maxSurge: 1, maxUnavailable: 0 });
     pool.patchNode('node-01', asks('now'));

@@ -28,7 +28,10 @@ describe('when a pool is looked at again although nothing changes', () => {
       'a node is not ready',
       (snapshot) => ({
         ...snapshot,
-        nodes: snapshot.nodes.map((node) => ({ ...node, status: { conditions: [{ type: 'Ready', status: 'False' as const }] } })),
+        nodes: snapshot.nodes.map((node) => ({
+          ...node,
+          status: { conditions: [{ type: 'Ready', status: 'False' as const }] },
+        })),
       }),
     ],
     [
@@ -50,7 +53,9 @@ describe('when a pool is looked at again although nothing changes', () => {
     const waiting = (retryAt: string): PoolSnapshot => ({
       ...updated(),
       pods: [pod('web', 'node-01')],
-      evictions: { 'uid-web': { outcome: 'blocked', retryAt, detail: 'disruption budget', attempts: 1 } },
+      evictions: {
+        'uid-web': { outcome: 'blocked', retryAt, detail: 'disruption budget', attempts: 1 },
+      },
     });
     expect(requeueAfter(waiting('2026-11-30T12:00:07.000Z'), now)).toBe(7000);
     expect(requeueAfter(waiting('2026-11-30T11:59:00.000Z'), now)).toBeUndefined();

@@ -24,7 +24,9 @@ describe('failures', () => {
     pool.report('node-02', 'successful');
     pool.settle();
     expect(pool.selected()).toEqual(['node-01']);
-    expect(explain(pool.world.snapshot(), { failureBudget: 0 }, pool.now()).selection).toBe('FAILURE_BUDGET_SPENT');
+    expect(explain(pool.world.snapshot(), { failureBudget: 0 }, pool.now()).selection).toBe(
+      'FAILURE_BUDGET_SPENT',
+    );
   });
 
   it('a late success still counts', () => {
@@ -47,28 +49,38 @@ describe('failures', () => {
     expect(order).toEqual(['Node', 'Node', 'Machine', 'Node', 'Machine']);
     pool.pass(21);
     pool.settle();
-    expect(pool.world.snapshot().machines[0]?.status?.currentStatus?.phase).toBe('InPlaceUpdateFailed');
+    expect(pool.world.snapshot().machines[0]?.status?.currentStatus?.phase).toBe(
+      'InPlaceUpdateFailed',
+    );
     expect(explain(pool.world.snapshot(), {}, pool.now()).nodes[0]?.phase).toBe('Failed');
   });
 
   it.each([
     ['failed', 'InPlaceUpdateFailed'],
     ['successful', 'Running'],
-  ] as const)('an agent that %s before its machine was told so leaves the machine %s', (result, phase) => {
-    const pool = drive(poolBeforeUpdate({ nodes: 1 }));
-    for (let round = 0; pool.phases()['node-01'] !== 'Ready'; round += 1) pool.writeOnly(100);
-    expect(pool.world.snapshot().machines[0]?.status?.currentStatus?.phase).toBe('Running');
-    pool.report('node-01', result);
-    pool.settle();
-    const { currentStatus, lastOperation } = pool.world.snapshot().machines[0]!.status!;
-    expect([currentStatus?.phase, lastOperation?.state]).toEqual([phase, result === 'failed' ? 'Failed' : 'Successful']);
-  });
+  ] as const)(
+    'an agent that %s before its machine was told so leaves the machine %s',
+    (result, phase) => {
+      const pool = drive(poolBeforeUpdate({ nodes: 1 }));
+      for (let round = 0; pool.phases()['node-01'] !== 'Ready'; round += 1) pool.writeOnly(100);
+      expect(pool.world.snapshot().machines[0]?.status?.currentStatus?.phase).toBe('Running');
+      pool.report('node-01', result);
+      pool.settle();
+      const { currentStatus, lastOperation } = pool.world.snapshot().machines[0]!.status!;
+      expect([currentStatus?.phase, lastOperation?.state]).toEqual([
+        phase,
+        result === 'failed' ? 'Failed' : 'Successful',
+      ]);
+    },
+  );
 
   it('a node whose machine could not be told is not told either', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 1 }));
     for (let round = 0; round < 10; round += 1) {
       for (const { writes } of planPool(pool.world.snapshot(), {}, pool.now()))
-        writes.every((write) => !(write.resource.kind === 'Machine') && pool.world.perform(write, pool.now()));
+        writes.every(
+          (write) => !(write.resource.kind === 'Machine') && pool.world.perform(write, pool.now()),
+        );
     }
     expect(pool.phases()).toEqual({ 'node-01': 'Draining' });
     pool.settle();
@@ -80,7 +92,9 @@ describe('failures', () => {
     pool.settle();
     pool.report('node-01', 'failed');
     pool.settle();
-    pool.patchNode('node-01', { metadata: { labels: { 'node.machine.sapcloud.io/update-result': null } } });
+    pool.patchNode('node-01', {
+      metadata: { labels: { 'node.machine.sapcloud.io/update-result': null } },
+    });
     pool.settle();
     expect(pool.phases()).toEqual({ 'node-01': 'Ready' });
   });
@@ -107,19 +121,29 @@ describe('success is tied to its target', () => {
     expect(pool.phases()).toEqual({ 'node-01': 'Ready' });
   });
 
-  it.each(['update-result', 'update-successful'])('the result %s of an earlier update is none of the next', (label) => {
-    const start = poolBeforeUpdate({ nodes: 1 });
-    const mark = { [`node.machine.sapcloud.io/${label}`]: 'successful' };
-    const nodes = start.nodes.map((node) => ({ ...node, metadata: { ...node.metadata, labels: { ...node.metadata?.labels, ...mark } } }));
-    const pool = drive({ ...start, nodes, expected: { kubeletVersion: '1.36.2' } });
-    pool.patchNode('node-01', { status: { nodeInfo: { kubeletVersion: 'v1.36.2' } } });
-    pool.settle();
-    expect([pool.phases(), pool.classes()]).toEqual([{ 'node-01': 'Ready' }, ['metal-v1']]);
-    expect(pool.world.snapshot().nodes[0]?.metadata?.labels).not.toHaveProperty([Object.keys(mark)[0]!]);
-  });
+  it.each(['update-result', 'update-successful'])(
+    'the result %s of an earlier update is none of the next',
+    (label) => {
+      const start = poolBeforeUpdate({ nodes: 1 });
+      const mark = { [`node.machine.sapcloud.io/${label}`]: 'successful' };
+      const nodes = start.nodes.map((node) => ({
+        ...node,
+        metadata: { ...node.metadata, labels: { ...node.metadata?.labels, ...mark } },
+      }));
+      const pool = drive({ ...start, nodes, expected: { kubeletVersion: '1.36.2' } });
+      pool.patchNode('node-01', { status: { nodeInfo: { kubeletVersion: 'v1.36.2' } } });
+      pool.settle();
+      expect([pool.phases(), pool.classes()]).toEqual([{ 'node-01': 'Ready' }, ['metal-v1']]);
+      expect(pool.world.snapshot().nodes[0]?.metadata?.labels).not.toHaveProperty([
+        Object.keys(mark)[0]!,
+      ]);
+    },
+  );
 
   it('an agent that records no attempt is believed only if the node looks updated', () => {
-    const told = { metadata: { labels: { 'node.machine.sapcloud.io/update-result': 'successful' } } };
+    const told = {
+      metadata: { labels: { 'node.machine.sapcloud.io/update-result': 'successful' } },
+    };
     const snapshot = { ...poolBeforeUpdate({ nodes: 1 }), expected: { kubeletVersion: '1.36.2' } };
     const pool = drive(snapshot);
     pool.settle();

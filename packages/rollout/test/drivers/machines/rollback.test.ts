@@ -40,15 +40,22 @@ describe('rollbackTo', () => {
     pool.patchDeployment({ spec: { rollbackTo: {} } });
     pool.settle();
     expect(className()).toBe('metal-v1');
-    expect(pool.world.snapshot().machineSets.map(({ metadata }) => metadata?.annotations?.['deployment.kubernetes.io/revision'])).toEqual([
-      '5',
-      '4',
-    ]);
+    expect(
+      pool.world
+        .snapshot()
+        .machineSets.map(
+          ({ metadata }) => metadata?.annotations?.['deployment.kubernetes.io/revision'],
+        ),
+    ).toEqual(['5', '4']);
   });
 
   it('leaves exactly the earlier template, down to what it did not have', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 1 }));
-    pool.patchDeployment({ spec: { template: { metadata: { labels: { added: 'later' } }, spec: { drainTimeout: '5m' } } } });
+    pool.patchDeployment({
+      spec: {
+        template: { metadata: { labels: { added: 'later' } }, spec: { drainTimeout: '5m' } },
+      },
+    });
     pool.settle();
     revisions(pool);
     pool.patchDeployment({ spec: { rollbackTo: {} } });
@@ -62,7 +69,9 @@ describe('rollbackTo', () => {
 
 describe('progressDeadlineSeconds', () => {
   const progressing = (pool: ReturnType<typeof drive>): string | undefined =>
-    pool.world.snapshot().deployments[0]?.status?.conditions?.find(({ type }) => type === 'Progressing')?.reason;
+    pool.world
+      .snapshot()
+      .deployments[0]?.status?.conditions?.find(({ type }) => type === 'Progressing')?.reason;
 
   it('tells when no machine was updated in time, and takes it back with the next one', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 3 }));

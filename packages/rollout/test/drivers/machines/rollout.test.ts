@@ -17,8 +17,16 @@ describe('a rollout that nothing disturbs', () => {
         ['node-10', 'node-11', 'node-12'],
       ],
     ],
-    ['a percentage that rounds down to nothing still moves one', { nodes: 2, maxUnavailable: '10%' }, [['node-01'], ['node-02']]],
-    ['a budget beyond the pool takes all at once', { nodes: 3, maxUnavailable: 9 }, [['node-01', 'node-02', 'node-03']]],
+    [
+      'a percentage that rounds down to nothing still moves one',
+      { nodes: 2, maxUnavailable: '10%' },
+      [['node-01'], ['node-02']],
+    ],
+    [
+      'a budget beyond the pool takes all at once',
+      { nodes: 3, maxUnavailable: 9 },
+      [['node-01', 'node-02', 'node-03']],
+    ],
   ])('%s', (_, options, waves) => {
     const rollout = planRollout(poolBeforeUpdate(options), {}, { now });
     expect(rollout.waves.map(({ nodes }) => [...nodes].sort())).toEqual(waves);
@@ -26,7 +34,11 @@ describe('a rollout that nothing disturbs', () => {
   });
 
   it('waits for a person in a manual pool', () => {
-    const rollout = planRollout(poolBeforeUpdate({ nodes: 2, orchestrationType: 'Manual' }), {}, { now });
+    const rollout = planRollout(
+      poolBeforeUpdate({ nodes: 2, orchestrationType: 'Manual' }),
+      {},
+      { now },
+    );
     expect(rollout).toMatchObject({ waves: [], isComplete: false, left: ['node-01', 'node-02'] });
   });
 

@@ -7,10 +7,21 @@ import { drive, type PoolDriver } from '../../support/pool-driver.js';
 const annotation = 'node.machine.sapcloud.io/trigger-deletion-by-mcm';
 
 /** A pool that comes to rest on its old template, or a rollout whose first node is updated. */
-const start = (state: 'at rest' | 'in a rollout', options: Partial<PoolOptions> = {}): PoolDriver => {
-  const blocked = { outcome: 'blocked', retryAt: '2026-12-01T00:00:00Z', detail: 'budget shop' } as const;
+const start = (
+  state: 'at rest' | 'in a rollout',
+  options: Partial<PoolOptions> = {},
+): PoolDriver => {
+  const blocked = {
+    outcome: 'blocked',
+    retryAt: '2026-12-01T00:00:00Z',
+    detail: 'budget shop',
+  } as const;
   // The drain of node-02 lasts.
-  const pool = drive({ ...poolBeforeUpdate({ nodes: 4, ...options }), pods: [pod('shop', 'node-02')], evictions: { 'uid-shop': blocked } });
+  const pool = drive({
+    ...poolBeforeUpdate({ nodes: 4, ...options }),
+    pods: [pod('shop', 'node-02')],
+    evictions: { 'uid-shop': blocked },
+  });
   if (state === 'at rest') pool.useClass('metal-v1');
   pool.settle();
   if (state === 'at rest') return pool;
@@ -24,7 +35,8 @@ const machines = (pool: PoolDriver): readonly string[] =>
     .snapshot()
     .machines.map(({ metadata }) => metadata?.name ?? '')
     .sort();
-const listed = (pool: PoolDriver): string | undefined => pool.world.snapshot().deployments[0]?.metadata?.annotations?.[annotation];
+const listed = (pool: PoolDriver): string | undefined =>
+  pool.world.snapshot().deployments[0]?.metadata?.annotations?.[annotation];
 
 /** One update, as the cluster autoscaler makes it. */
 const scaleDown = (pool: PoolDriver, chosen: string, replicas: number): void =>
@@ -34,13 +46,55 @@ const time = '2026-11-30T11:59:00Z';
 
 describe('a machine that the cluster autoscaler chose', () => {
   it.each([
-    ['at rest', 'the youngest', `machine-04~${time}`, 3, ['machine-01', 'machine-02', 'machine-03']],
-    ['at rest', 'two of them', `machine-02~${time},machine-04~${time}`, 2, ['machine-01', 'machine-03']],
-    ['at rest', 'named without a time, as older autoscalers do', 'machine-03', 3, ['machine-01', 'machine-02', 'machine-04']],
-    ['at rest', 'beside one that is long gone', `machine-99~${time},machine-03~${time}`, 3, ['machine-01', 'machine-02', 'machine-04']],
-    ['in a rollout', 'one that is updated', `machine-01~${time}`, 3, ['machine-02', 'machine-03', 'machine-04']],
-    ['in a rollout', 'one that is being drained', `machine-02~${time}`, 3, ['machine-01', 'machine-03', 'machine-04']],
-    ['in a rollout', 'one that waits for its update', `machine-04~${time}`, 3, ['machine-01', 'machine-02', 'machine-03']],
+    [
+      'at rest',
+      'the youngest',
+      `machine-04~${time}`,
+      3,
+      ['machine-01', 'machine-02', 'machine-03'],
+    ],
+    [
+      'at rest',
+      'two of them',
+      `machine-02~${time},machine-04~${time}`,
+      2,
+      ['machine-01', 'machine-03'],
+    ],
+    [
+      'at rest',
+      'named without a time, as older autoscalers do',
+      'machine-03',
+      3,
+      ['machine-01', 'machine-02', 'machine-04'],
+    ],
+    [
+      'at rest',
+      'beside one that is long gone',
+      `machine-99~${time},machine-03~${time}`,
+      3,
+      ['machine-01', 'machine-02', 'machine-04'],
+    ],
+    [
+      'in a rollout',
+      'one that is updated',
+      `machine-01~${time}`,
+      3,
+      ['machine-02', 'machine-03', 'machine-04'],
+    ],
+    [
+      'in a rollout',
+      'one that is being drained',
+      `machine-02~${time}`,
+      3,
+      ['machine-01', 'machine-03', 'machine-04'],
+    ],
+    [
+      'in a rollout',
+      'one that waits for its update',
+      `machine-04~${time}`,
+      3,
+      ['machine-01', 'machine-02', 'machine-03'],
+    ],
   ] as const)('goes, and no other: %s, %s', (state, _, chosen, replicas, left) => {
     const pool = start(state);
     expect(pool.phases()['node-02']).toBe(state === 'at rest' ? 'Idle' : 'Draining');
@@ -73,20 +127,28 @@ describe('a machine that the cluster autoscaler chose', () => {
 
   it('is not selected for an update while a person keeps it', () => {
     const pool = start('at rest');
-    pool.world.change('machines', 'machine-01', { status: { currentStatus: { preserveExpiryTime: '2026-12-09T00:00:00Z' } } });
+    pool.world.change('machines', 'machine-01', {
+      status: { currentStatus: { preserveExpiryTime: '2026-12-09T00:00:00Z' } },
+    });
     scaleDown(pool, `machine-01~${time}`, 3);
     pool.useClass('metal-v2');
     pool.settle();
     expect(machines(pool)).toHaveLength(4);
     expect(pool.selected()).toEqual(['node-02']);
-    expect(explain(pool.world.snapshot(), {}, pool.now()).nodes[0]).toMatchObject({ node: 'node-01', waitsFor: 'SCALED_DOWN' });
+    expect(explain(pool.world.snapshot(), {}, pool.now()).nodes[0]).toMatchObject({
+      node: 'node-01',
+      waitsFor: 'SCALED_DOWN',
+    });
   });
 
   it('comes before all others in the order that is told', () => {
     const { machines: all, deployments } = start('at rest').world.snapshot();
     const deployment = {
       ...deployments[0]!,
-      metadata: { ...deployments[0]!.metadata, annotations: { [annotation]: `machine-03~${time}` } },
+      metadata: {
+        ...deployments[0]!.metadata,
+        annotations: { [annotation]: `machine-03~${time}` },
+      },
     };
     expect(deletionOrder(all, time, deployment)[0]?.metadata?.name).toBe('machine-03');
   });
@@ -94,7 +156,9 @@ describe('a machine that the cluster autoscaler chose', () => {
 
 describe('a machine of the lowest priority', () => {
   const mark = (pool: PoolDriver, name: string): void =>
-    pool.world.change('machines', name, { metadata: { annotations: { 'machinepriority.machine.sapcloud.io': '1' } } });
+    pool.world.change('machines', name, {
+      metadata: { annotations: { 'machinepriority.machine.sapcloud.io': '1' } },
+    });
 
   it.each([
     ['at rest', 'machine-03', ['machine-01', 'machine-02', 'machine-04']],

@@ -29,13 +29,18 @@ describe('the algorithm', () => {
     const pool = drive(poolBeforeUpdate({ nodes, maxUnavailable }));
     pool.settle();
     pool.report('node-01', 'failed');
-    ['node-02', 'node-03'].slice(0, maxUnavailable - 1).forEach((name) => pool.report(name, 'successful'));
+    ['node-02', 'node-03']
+      .slice(0, maxUnavailable - 1)
+      .forEach((name) => pool.report(name, 'successful'));
     pool.settle();
     expect(pool.selected().filter((name) => name !== 'node-01')).toHaveLength(left);
   });
 
   it('the number that a set was sized for is kept true where machine-controller-manager noted it, and noted nowhere else', () => {
-    const notes = { 'deployment.kubernetes.io/desired-replicas': '2', 'deployment.kubernetes.io/max-replicas': '2' };
+    const notes = {
+      'deployment.kubernetes.io/desired-replicas': '2',
+      'deployment.kubernetes.io/max-replicas': '2',
+    };
     const pool = drive(poolBeforeUpdate({ nodes: 2 }));
     pool.settle();
     pool.world.change('machinesets', 'pool-z1-old', { metadata: { annotations: notes } });
@@ -44,7 +49,9 @@ describe('the algorithm', () => {
     pool.settle();
     const noted = pool.world
       .snapshot()
-      .machineSets.map(({ metadata }) => Object.entries(metadata?.annotations ?? {}).filter(([key]) => key.endsWith('-replicas')));
+      .machineSets.map(({ metadata }) =>
+        Object.entries(metadata?.annotations ?? {}).filter(([key]) => key.endsWith('-replicas')),
+      );
     expect(noted).toEqual([
       [
         ['deployment.kubernetes.io/desired-replicas', '3'],
@@ -58,48 +65,71 @@ describe('the algorithm', () => {
     ['a set that keeps its size', 4, '4'],
     ['a set that shrinks', 2, '2'],
     ['no set where the number stays', 3, '3'],
-  ])('of two sets with machines, none is left with a number that was wanted before: %s', (_, replicas, noted) => {
-    const notes = { 'deployment.kubernetes.io/desired-replicas': '3', 'deployment.kubernetes.io/max-replicas': '3' };
-    const pool = drive(poolBeforeUpdate({ nodes: 3 }));
-    pool.settle();
-    pool.report('node-01', 'successful');
-    pool.settle();
-    const sets = pool.world.snapshot().machineSets.map(({ metadata }) => metadata?.name ?? '');
-    for (const name of sets) pool.world.change('machinesets', name, { metadata: { annotations: notes } });
-    pool.patchDeployment({ spec: { replicas } });
-    pool.settle();
-    const annotations = pool.world.snapshot().machineSets.map(({ metadata }) => metadata?.annotations);
-    const expected = { 'deployment.kubernetes.io/desired-replicas': noted, 'deployment.kubernetes.io/max-replicas': noted };
-    expect(annotations).toMatchObject([expected, expected]);
-  });
+  ])(
+    'of two sets with machines, none is left with a number that was wanted before: %s',
+    (_, replicas, noted) => {
+      const notes = {
+        'deployment.kubernetes.io/desired-replicas': '3',
+        'deployment.kubernetes.io/max-replicas': '3',
+      };
+      const pool = drive(poolBeforeUpdate({ nodes: 3 }));
+      pool.settle();
+      pool.report('node-01', 'successful');
+      pool.settle();
+      const sets = pool.world.snapshot().machineSets.map(({ metadata }) => metadata?.name ?? '');
+      for (const name of sets)
+        pool.world.change('machinesets', name, { metadata: { annotations: notes } });
+      pool.patchDeployment({ spec: { replicas } });
+      pool.settle();
+      const annotations = pool.world
+        .snapshot()
+        .machineSets.map(({ metadata }) => metadata?.annotations);
+      const expected = {
+        'deployment.kubernetes.io/desired-replicas': noted,
+        'deployment.kubernetes.io/max-replicas': noted,
+      };
+      expect(annotations).toMatchObject([expected, expected]);
+    },
+  );
 
   it('a set without machines keeps what was noted: it is no scaling event', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 1 }));
     pool.settle();
     pool.report('node-01', 'successful');
     pool.settle();
-    pool.world.change('machinesets', 'pool-z1-old', { metadata: { annotations: { 'deployment.kubernetes.io/desired-replicas': '7' } } });
+    pool.world.change('machinesets', 'pool-z1-old', {
+      metadata: { annotations: { 'deployment.kubernetes.io/desired-replicas': '7' } },
+    });
     expect(planPool(pool.world.snapshot(), {}, pool.now())).toEqual([]);
   });
 
   it('a node that is cordoned or drained is not available', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 3 }));
     pool.settle();
-    expect(pool.world.snapshot().deployments[0]?.status).toMatchObject({ replicas: 3, availableReplicas: 2, unavailableReplicas: 1 });
+    expect(pool.world.snapshot().deployments[0]?.status).toMatchObject({
+      replicas: 3,
+      availableReplicas: 2,
+      unavailableReplicas: 1,
+    });
   });
 
   it('an old set stops growing even if none of its machines is available', () => {
     const start = poolBeforeUpdate({ nodes: 2 });
     const pool = drive({
       ...start,
-      nodes: start.nodes.map((node) => ({ ...node, status: { conditions: [{ type: 'Ready', status: 'False' as const }] } })),
+      nodes: start.nodes.map((node) => ({
+        ...node,
+        status: { conditions: [{ type: 'Ready', status: 'False' as const }] },
+      })),
     });
     pool.settle();
     expect(pool.world.snapshot().machineSets[0]?.metadata?.labels?.[growth]).toBe('true');
   });
 
   describe('surge holds whenever the pool is short of it, not only where a set is made', () => {
-    const limits = (maxSurge: number, maxUnavailable: number) => ({ spec: { strategy: { inPlaceUpdate: { maxSurge, maxUnavailable } } } });
+    const limits = (maxSurge: number, maxUnavailable: number) => ({
+      spec: { strategy: { inPlaceUpdate: { maxSurge, maxUnavailable } } },
+    });
     const surging = (): PoolDriver => {
       const pool = drive(poolBeforeUpdate({ nodes: 2, maxSurge: 1, maxUnavailable: 0 }));
       pool.settle();
@@ -117,14 +147,20 @@ describe('the algorithm', () => {
       pool.provideNodes();
       pool.patchDeployment(limits(0, 1));
       pool.settle();
-      expect([pool.classes(), pool.selected()]).toEqual([['metal-v1', 'metal-v1', 'metal-v2'], ['node-01']]);
+      expect([pool.classes(), pool.selected()]).toEqual([
+        ['metal-v1', 'metal-v1', 'metal-v2'],
+        ['node-01'],
+      ]);
     });
 
     it('a surge machine that is gone is made again, before anything is selected', () => {
       const pool = surging();
       const made = pool.world.snapshot().machines.at(-1)!;
       const { name = '', uid = '' } = made.metadata ?? {};
-      pool.world.perform({ store: 'control', resource: resources.machines, object: { name }, verb: 'delete', uid }, pool.now());
+      pool.world.perform(
+        { store: 'control', resource: resources.machines, object: { name }, verb: 'delete', uid },
+        pool.now(),
+      );
       pool.settle();
       expect([pool.classes(), pool.selected()]).toEqual([['metal-v1', 'metal-v1', 'metal-v2'], []]);
     });
@@ -133,7 +169,10 @@ describe('the algorithm', () => {
       const pool = surging();
       pool.useClass('metal-v3');
       pool.settle();
-      expect([pool.classes(), pool.selected()]).toEqual([['metal-v1', 'metal-v1', 'metal-v2'], ['node-01']]);
+      expect([pool.classes(), pool.selected()]).toEqual([
+        ['metal-v1', 'metal-v1', 'metal-v2'],
+        ['node-01'],
+      ]);
       pool.report('node-01', 'successful');
       pool.settle();
       pool.selected().forEach((name) => pool.report(name, 'successful'));
@@ -156,7 +195,11 @@ describe('the algorithm', () => {
   it('the same pool gives the same nodes their turn, however it is listed', () => {
     const start = poolBeforeUpdate({ nodes: 5, maxUnavailable: 2 });
     const first = drive(start);
-    const second = drive({ ...start, nodes: start.nodes.toReversed(), machines: start.machines.toReversed() });
+    const second = drive({
+      ...start,
+      nodes: start.nodes.toReversed(),
+      machines: start.machines.toReversed(),
+    });
     first.settle();
     second.settle();
     expect(first.selected()).toEqual(['node-01', 'node-02']);
@@ -169,7 +212,9 @@ describe('the algorithm', () => {
     pool.patchDeployment({ spec: { minReadySeconds: 120 } });
     pool.settle();
     pool.report('node-01', 'successful');
-    pool.patchNode('node-01', { status: { conditions: [{ type: 'Ready', status: 'True', lastTransitionTime: pool.now() }] } });
+    pool.patchNode('node-01', {
+      status: { conditions: [{ type: 'Ready', status: 'True', lastTransitionTime: pool.now() }] },
+    });
     pool.settle();
     expect(pool.cordoned()).toEqual([]);
     expect(explain(pool.world.snapshot(), policy, pool.now()).nodes[0]?.waitsFor).toBe('MIN_READY');
@@ -179,10 +224,15 @@ describe('the algorithm', () => {
   });
 
   it('a limit that makes no sense never stops a pool and never lets all of it go', () => {
-    expect(resolveFenceposts({ replicas: 5, maxSurge: 0, maxUnavailable: -3 })).toEqual({ ok: true, value: { surge: 0, unavailable: 1 } });
+    expect(resolveFenceposts({ replicas: 5, maxSurge: 0, maxUnavailable: -3 })).toEqual({
+      ok: true,
+      value: { surge: 0, unavailable: 1 },
+    });
     for (const limit of [0, -3, null, 'all']) {
       const pool = drive(poolBeforeUpdate({ nodes: 5, maxUnavailable: 0 }));
-      pool.patchDeployment({ spec: { strategy: { inPlaceUpdate: { maxUnavailable: limit, maxSurge: limit } } } });
+      pool.patchDeployment({
+        spec: { strategy: { inPlaceUpdate: { maxUnavailable: limit, maxSurge: limit } } },
+      });
       pool.settle();
       expect(pool.selected()).toEqual(['node-01']);
     }
@@ -193,7 +243,10 @@ describe('the algorithm', () => {
       ok: true,
       value: { surge: 1, unavailable: 0 },
     });
-    expect(resolveFenceposts({ replicas: 3, maxUnavailable: '25%' })).toEqual({ ok: true, value: { surge: 0, unavailable: 1 } });
+    expect(resolveFenceposts({ replicas: 3, maxUnavailable: '25%' })).toEqual({
+      ok: true,
+      value: { surge: 0, unavailable: 1 },
+    });
     expect(resolveFenceposts({ replicas: 3, maxUnavailable: 'a quarter' })).toMatchObject({
       ok: false,
       error: { code: 'INT_OR_PERCENT_UNPARSABLE' },

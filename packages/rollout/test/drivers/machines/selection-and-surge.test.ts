@@ -40,7 +40,8 @@ describe('budgets and selection', () => {
 
   it('nothing is selected while nodes go down', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 6, maxUnavailable: 2 }));
-    for (const name of ['node-01', 'node-02', 'node-03', 'node-04', 'node-05', 'node-06']) pool.patchNode(name, notReady);
+    for (const name of ['node-01', 'node-02', 'node-03', 'node-04', 'node-05', 'node-06'])
+      pool.patchNode(name, notReady);
     pool.settle();
     expect(pool.selected()).toEqual([]);
   });
@@ -53,7 +54,13 @@ describe('budgets and selection', () => {
     pool.provideNodes();
     pool.report('node-01', 'successful');
     pool.settle();
-    expect(pool.classes().toSorted()).toEqual(['metal-v1', 'metal-v1', 'metal-v2', 'metal-v2', 'metal-v2']);
+    expect(pool.classes().toSorted()).toEqual([
+      'metal-v1',
+      'metal-v1',
+      'metal-v2',
+      'metal-v2',
+      'metal-v2',
+    ]);
     expect(pool.selected()).toEqual(['node-02']);
   });
 
@@ -72,7 +79,12 @@ describe('budgets and selection', () => {
     pool.settle();
     expect(pool.selected()).toEqual(['node-01', 'node-02']);
     pool.patchDeployment({ spec: { replicas: 5 } });
-    expect(explain(pool.world.snapshot(), {}, pool.now()).budget).toMatchObject({ maxUnavailable: 2, surge: 0, selected: 2, free: 0 });
+    expect(explain(pool.world.snapshot(), {}, pool.now()).budget).toMatchObject({
+      maxUnavailable: 2,
+      surge: 0,
+      selected: 2,
+      free: 0,
+    });
     pool.settle();
     expect(pool.selected()).toEqual(['node-01', 'node-02']);
     expect(pool.classes()).toHaveLength(5);

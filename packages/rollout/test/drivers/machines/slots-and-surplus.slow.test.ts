@@ -13,14 +13,17 @@ const result = 'node.machine.sapcloud.io/update-result';
 /** Decides and writes until the writes of a selection would come, and returns them. */
 const untilSelection = (pool: PoolDriver) => {
   for (let round = 0; round < 20; round += 1) {
-    const selection = planPool(pool.world.snapshot(), {}, pool.now()).find(({ kind }) => kind === 'select');
+    const selection = planPool(pool.world.snapshot(), {}, pool.now()).find(
+      ({ kind }) => kind === 'select',
+    );
     if (selection !== undefined) return selection.writes;
     pool.writeOnly(100);
   }
   throw new Error('nothing was selected');
 };
 
-const available = (pool: PoolDriver): number => viewPool(pool.world.snapshot()).members.filter(({ isAvailable }) => isAvailable).length;
+const available = (pool: PoolDriver): number =>
+  viewPool(pool.world.snapshot()).members.filter(({ isAvailable }) => isAvailable).length;
 
 /** Neither a provider nor an agent has anything left to do. */
 const hasEnded = (pool: PoolDriver, nodes: number): boolean =>
@@ -29,25 +32,30 @@ const hasEnded = (pool: PoolDriver, nodes: number): boolean =>
   Object.values(pool.phases()).every((phase) => phase === 'Idle');
 
 describe('slots of a pool of several deployments', () => {
-  it.each([4, 6, 8])('of %i nodes none is away where only surge may cover for one: a surplus machine is spent once', (nodes) => {
-    for (let seed = 0; seed < (isFullMatrix ? 40 : 10); seed += 1) {
-      const pool = drive(poolBeforeUpdate({ nodes, zones: 2, maxUnavailable: 0, maxSurge: 1 }));
-      let state = seed;
-      const isLucky = (): boolean => (state = (state * 1_103_515_245 + 12_345) % 2_147_483_648) % 3 === 0;
-      let planned = '';
-      for (let round = 0; round < 100; round += 1) {
-        const [written, objects] = [pool.writes.length, JSON.stringify(pool.world.snapshot())];
-        // The same objects would give the same plan.
-        if (objects !== planned) pool.writeOnly(1_000);
-        planned = objects;
-        expect(available(pool)).toBeGreaterThanOrEqual(nodes);
-        if (pool.writes.length === written && hasEnded(pool, nodes)) break;
-        if (isLucky()) pool.provideNodes();
-        for (const [node, phase] of Object.entries(pool.phases())) if (phase === 'Ready' && isLucky()) pool.report(node, 'successful');
+  it.each([4, 6, 8])(
+    'of %i nodes none is away where only surge may cover for one: a surplus machine is spent once',
+    (nodes) => {
+      for (let seed = 0; seed < (isFullMatrix ? 40 : 10); seed += 1) {
+        const pool = drive(poolBeforeUpdate({ nodes, zones: 2, maxUnavailable: 0, maxSurge: 1 }));
+        let state = seed;
+        const isLucky = (): boolean =>
+          (state = (state * 1_103_515_245 + 12_345) % 2_147_483_648) % 3 === 0;
+        let planned = '';
+        for (let round = 0; round < 100; round += 1) {
+          const [written, objects] = [pool.writes.length, JSON.stringify(pool.world.snapshot())];
+          // The same objects would give the same plan.
+          if (objects !== planned) pool.writeOnly(1_000);
+          planned = objects;
+          expect(available(pool)).toBeGreaterThanOrEqual(nodes);
+          if (pool.writes.length === written && hasEnded(pool, nodes)) break;
+          if (isLucky()) pool.provideNodes();
+          for (const [node, phase] of Object.entries(pool.phases()))
+            if (phase === 'Ready' && isLucky()) pool.report(node, 'successful');
+        }
+        expect(new Set(pool.classes())).toEqual(new Set(['metal-v2']));
       }
-      expect(new Set(pool.classes())).toEqual(new Set(['metal-v2']));
-    }
-  });
+    },
+  );
 });
 
 describe('slots', () => {
@@ -59,7 +67,9 @@ describe('slots', () => {
     pool.settle();
     pool.report('node-01', 'successful');
     pool.settle();
-    expect(Object.keys(readRecord(pool.world.snapshot().deployments[0]!)?.selected ?? {})).toEqual(['node-02']);
+    expect(Object.keys(readRecord(pool.world.snapshot().deployments[0]!)?.selected ?? {})).toEqual([
+      'node-02',
+    ]);
   });
 
   it('of a node that left the pool before its claim came are given back', () => {
@@ -68,12 +78,20 @@ describe('slots', () => {
     const { machines } = pool.world.snapshot();
     const leaving = machines.find(({ metadata }) => metadata?.labels?.['node'] === 'node-01')!;
     pool.world.perform(
-      { store: 'control', resource: resources.machines, object: { name: 'machine-01' }, verb: 'delete', uid: leaving.metadata?.uid ?? '' },
+      {
+        store: 'control',
+        resource: resources.machines,
+        object: { name: 'machine-01' },
+        verb: 'delete',
+        uid: leaving.metadata?.uid ?? '',
+      },
       pool.now(),
     );
     pool.patchDeployment({ spec: { replicas: 1 } });
     pool.settle();
-    expect(Object.keys(readRecord(pool.world.snapshot().deployments[0]!)?.selected ?? {})).toEqual(['node-02']);
+    expect(Object.keys(readRecord(pool.world.snapshot().deployments[0]!)?.selected ?? {})).toEqual([
+      'node-02',
+    ]);
   });
 });
 
@@ -83,7 +101,11 @@ describe('a slot that is only recorded yet', () => {
     pool.patchNode('node-02', { status: { conditions: [{ type: 'Ready', status: 'False' }] } });
     pool.world.perform(untilSelection(pool)[0]!, pool.now());
     expect([pool.phases()['node-01'], available(pool)]).toEqual(['Candidate', 2]);
-    expect(explain(pool.world.snapshot(), {}, pool.now()).budget).toMatchObject({ selected: 1, down: 1, free: 0 });
+    expect(explain(pool.world.snapshot(), {}, pool.now()).budget).toMatchObject({
+      selected: 1,
+      down: 1,
+      free: 0,
+    });
   });
 });
 
@@ -98,7 +120,9 @@ describe('what has failed', () => {
     pool.settle();
     pool.patchDeployment({ spec: { replicas } });
     pool.settle();
-    expect(pool.world.snapshot().machines.map(({ metadata }) => metadata?.labels?.['node'])).toEqual(left);
+    expect(
+      pool.world.snapshot().machines.map(({ metadata }) => metadata?.labels?.['node']),
+    ).toEqual(left);
   });
 
   it('is drained anew on a retry hours later, with a deadline of its own: no pod is deleted at once', () => {
@@ -111,7 +135,13 @@ describe('what has failed', () => {
     pool.pass(180);
     const web = pod('web', 'node-01');
     pool.world.perform(
-      { store: 'target', resource: resources.pods, object: { namespace: 'default', name: 'web' }, verb: 'create', body: web },
+      {
+        store: 'target',
+        resource: resources.pods,
+        object: { namespace: 'default', name: 'web' },
+        verb: 'create',
+        body: web,
+      },
       pool.now(),
     );
     pool.patchNode('node-01', { metadata: { labels: { [result]: null } } });
@@ -122,35 +152,61 @@ describe('what has failed', () => {
 });
 
 describe('times that nobody can read', () => {
-  it.each([null, 'yesterday'])('a machine that is Unknown since %j is not given up', (lastUpdateTime) => {
-    const [machine] = poolBeforeUpdate({ nodes: 1 }).machines;
-    const unknown = { ...machine!, status: { currentStatus: { phase: 'Unknown' as const, lastUpdateTime: lastUpdateTime as string } } };
-    const facts = { node: undefined, healthTimeoutMilliseconds: 600_000, machines: [unknown], missing: 0, isMeltdown: false };
-    expect(judgeHealth({ machine: unknown, now: '2026-11-30T12:00:00Z', ...facts })).toBeUndefined();
-  });
+  it.each([null, 'yesterday'])(
+    'a machine that is Unknown since %j is not given up',
+    (lastUpdateTime) => {
+      const [machine] = poolBeforeUpdate({ nodes: 1 }).machines;
+      const unknown = {
+        ...machine!,
+        status: {
+          currentStatus: { phase: 'Unknown' as const, lastUpdateTime: lastUpdateTime as string },
+        },
+      };
+      const facts = {
+        node: undefined,
+        healthTimeoutMilliseconds: 600_000,
+        machines: [unknown],
+        missing: 0,
+        isMeltdown: false,
+      };
+      expect(
+        judgeHealth({ machine: unknown, now: '2026-11-30T12:00:00Z', ...facts }),
+      ).toBeUndefined();
+    },
+  );
 
-  it.each([null, 'yesterday'])('since when an agent is waited for, if it is %j, is told anew, so that the wait ends', (since) => {
-    const pool = drive(poolBeforeUpdate({ nodes: 1 }));
-    pool.settle();
-    pool.patchNode('node-01', { metadata: { annotations: { [marks.readySince]: since } } });
-    pool.settle();
-    expect(pool.world.snapshot().nodes[0]?.metadata?.annotations?.[marks.readySince]).toBe('2026-11-30T12:00:00.000Z');
-    pool.pass(24 * 60);
-    pool.settle();
-    expect(pool.world.snapshot().machines[0]?.status?.currentStatus?.phase).toBe('InPlaceUpdateFailed');
-  });
+  it.each([null, 'yesterday'])(
+    'since when an agent is waited for, if it is %j, is told anew, so that the wait ends',
+    (since) => {
+      const pool = drive(poolBeforeUpdate({ nodes: 1 }));
+      pool.settle();
+      pool.patchNode('node-01', { metadata: { annotations: { [marks.readySince]: since } } });
+      pool.settle();
+      expect(pool.world.snapshot().nodes[0]?.metadata?.annotations?.[marks.readySince]).toBe(
+        '2026-11-30T12:00:00.000Z',
+      );
+      pool.pass(24 * 60);
+      pool.settle();
+      expect(pool.world.snapshot().machines[0]?.status?.currentStatus?.phase).toBe(
+        'InPlaceUpdateFailed',
+      );
+    },
+  );
 });
 
 describe('a machine whose update never ended', () => {
-  it.each(['gep', 'shipped'] as const)('goes when none is wanted any more, in the vocabulary %s', (vocabulary) => {
-    const pool = drive(poolBeforeUpdate({ nodes: 1 }), { vocabulary });
-    pool.settle();
-    pool.pass(24 * 60);
-    pool.settle();
-    pool.patchDeployment({ spec: { replicas: 0 } });
-    pool.settle();
-    expect(pool.world.snapshot().machines).toEqual([]);
-  });
+  it.each(['gep', 'shipped'] as const)(
+    'goes when none is wanted any more, in the vocabulary %s',
+    (vocabulary) => {
+      const pool = drive(poolBeforeUpdate({ nodes: 1 }), { vocabulary });
+      pool.settle();
+      pool.pass(24 * 60);
+      pool.settle();
+      pool.patchDeployment({ spec: { replicas: 0 } });
+      pool.settle();
+      expect(pool.world.snapshot().machines).toEqual([]);
+    },
+  );
 });
 
 describe('a machine whose drain does not end', () => {
@@ -158,7 +214,9 @@ describe('a machine whose drain does not end', () => {
     [0, []],
     [1, ['machine-01']],
   ])('after a scale-down to %i leaves the machines %j', (replicas, left) => {
-    const pods = ['node-01', 'node-02'].map((node) => pod(`on-${node}`, node, { metadata: { deletionTimestamp: '2026-11-30T12:00:00Z' } }));
+    const pods = ['node-01', 'node-02'].map((node) =>
+      pod(`on-${node}`, node, { metadata: { deletionTimestamp: '2026-11-30T12:00:00Z' } }),
+    );
     const pool = drive({ ...poolBeforeUpdate({ nodes: 2 }), pods });
     pool.settle();
     expect(pool.phases()['node-01']).toBe('Draining');
@@ -200,7 +258,9 @@ describe('a machine that is being deleted', () => {
     while (readiness(pool.world.snapshot().nodes[0]!).ready) pool.writeOnly(1);
     pool.world.change('machines', 'machine-01', going);
     for (let round = 0; round < 10; round += 1) pool.writeOnly(100);
-    const [set] = pool.world.snapshot().machines.map(({ metadata }) => metadata?.ownerReferences?.[0]?.name);
+    const [set] = pool.world
+      .snapshot()
+      .machines.map(({ metadata }) => metadata?.ownerReferences?.[0]?.name);
     expect(set).toBe('pool-z1-old');
     expect(pool.world.snapshot().machines).toHaveLength(2);
   });
@@ -213,8 +273,17 @@ describe('objects without a spec', () => {
     const { spec: _machine, ...machine } = start.machines[0]!;
     const broken = {
       ...start,
-      machineSets: [...start.machineSets, { ...set, metadata: { ...set.metadata, name: 'broken' } } as MachineSet],
-      machines: [...start.machines, { ...machine, metadata: { ...machine.metadata, name: 'broken' } } as (typeof start.machines)[number]],
+      machineSets: [
+        ...start.machineSets,
+        { ...set, metadata: { ...set.metadata, name: 'broken' } } as MachineSet,
+      ],
+      machines: [
+        ...start.machines,
+        {
+          ...machine,
+          metadata: { ...machine.metadata, name: 'broken' },
+        } as (typeof start.machines)[number],
+      ],
     };
     const kinds = planPool(broken, {}, '2026-11-30T12:00:00Z').map(({ kind }) => kind);
     expect(kinds).toEqual(planPool(start, {}, '2026-11-30T12:00:00Z').map(({ kind }) => kind));
@@ -235,9 +304,24 @@ describe('a surplus machine of a pool of several deployments', () => {
   it('is given up by one of them: two old machines wait for two new ones', () => {
     const pool = surging(2);
     const [, , first] = pool.world.snapshot().machines;
-    pool.world.change('machines', first?.metadata?.name ?? '', { metadata: { labels: { node: 'node-03' } } });
-    const node = { metadata: { name: 'node-03' }, spec: {}, status: { conditions: [{ type: 'Ready', status: 'True' }] } };
-    pool.world.perform({ store: 'target', resource: resources.nodes, object: { name: 'node-03' }, verb: 'create', body: node }, pool.now());
+    pool.world.change('machines', first?.metadata?.name ?? '', {
+      metadata: { labels: { node: 'node-03' } },
+    });
+    const node = {
+      metadata: { name: 'node-03' },
+      spec: {},
+      status: { conditions: [{ type: 'Ready', status: 'True' }] },
+    };
+    pool.world.perform(
+      {
+        store: 'target',
+        resource: resources.nodes,
+        object: { name: 'node-03' },
+        verb: 'create',
+        body: node,
+      },
+      pool.now(),
+    );
     expect([available(pool), deleted(pool)]).toEqual([3, 1]);
     pool.provideNodes();
     expect([available(pool), deleted(pool)]).toEqual([4, 2]);
@@ -251,7 +335,9 @@ describe('a surplus machine of a pool of several deployments', () => {
     expect(available(pool)).toBe(6);
     expect(readRecord(pool.world.snapshot().deployments[0]!)?.selected).toHaveProperty('node-01');
     pool.writeOnly(100);
-    expect(pool.world.snapshot().machines.map(({ metadata }) => metadata?.name)).toContain('machine-01');
+    expect(pool.world.snapshot().machines.map(({ metadata }) => metadata?.name)).toContain(
+      'machine-01',
+    );
     expect(available(pool)).toBeGreaterThanOrEqual(3);
   });
 });

@@ -4,7 +4,10 @@ import { planPool, type PoolPolicy } from '../../../src/index.js';
 import { poolBeforeUpdate, type PoolOptions } from '../../support/pool-builder.js';
 import { drive, type PoolDriver } from '../../support/pool-driver.js';
 
-const deleted = { deletionTimestamp: '2026-11-30T12:00:00Z', finalizers: ['machine.sapcloud.io/machine-controller-manager'] };
+const deleted = {
+  deletionTimestamp: '2026-11-30T12:00:00Z',
+  finalizers: ['machine.sapcloud.io/machine-controller-manager'],
+};
 
 /** A pool whose machines all have the desired template. */
 function poolAtRest(options: PoolOptions, policy?: PoolPolicy): PoolDriver {
@@ -28,15 +31,19 @@ function settleWithSlowProvider(pool: PoolDriver): void {
   for (let round = 0; round < 20; round += 1)
     for (const { writes } of planPool(pool.world.snapshot(), {}, pool.now()))
       writes.every((write) => {
-        if (write.verb !== 'delete' || write.resource.kind !== 'Machine') return pool.world.perform(write, pool.now());
+        if (write.verb !== 'delete' || write.resource.kind !== 'Machine')
+          return pool.world.perform(write, pool.now());
         pool.world.change('machines', write.object.name, { metadata: deleted });
         return true;
       });
 }
 
-const statusOf = ({ world }: PoolDriver): MachineDeploymentStatus => world.snapshot().deployments[0]?.status ?? {};
-const conditionOf = (pool: PoolDriver, type: string) => statusOf(pool).conditions?.find((condition) => condition.type === type);
-const replicasOfSets = ({ world }: PoolDriver) => world.snapshot().machineSets.map(({ status }) => status?.replicas);
+const statusOf = ({ world }: PoolDriver): MachineDeploymentStatus =>
+  world.snapshot().deployments[0]?.status ?? {};
+const conditionOf = (pool: PoolDriver, type: string) =>
+  statusOf(pool).conditions?.find((condition) => condition.type === type);
+const replicasOfSets = ({ world }: PoolDriver) =>
+  world.snapshot().machineSets.map(({ status }) => status?.replicas);
 const setPhase = ({ world }: PoolDriver, machine: string, phase: string): void =>
   world.change('machines', machine, { status: { currentStatus: { phase } } });
 
@@ -53,8 +60,20 @@ it('a pool that wakes up does not reuse the names of its deleted machines', () =
 
 describe('a machine counts until it is gone', () => {
   it.each([
-    ['a scale-down', 'machinedeployments', 'pool-z1', { spec: { replicas: 2 } }, { updatedReplicas: 3, availableReplicas: 2 }],
-    ['hibernation', 'machinedeployments', 'pool-z1', { spec: { replicas: 0 } }, { updatedReplicas: 3, availableReplicas: 0 }],
+    [
+      'a scale-down',
+      'machinedeployments',
+      'pool-z1',
+      { spec: { replicas: 2 } },
+      { updatedReplicas: 3, availableReplicas: 2 },
+    ],
+    [
+      'hibernation',
+      'machinedeployments',
+      'pool-z1',
+      { spec: { replicas: 0 } },
+      { updatedReplicas: 3, availableReplicas: 0 },
+    ],
     [
       'the deletion of its deployment',
       'machinedeployments',
@@ -83,7 +102,11 @@ describe('a machine counts until it is gone', () => {
     ['machinesets', undefined],
   ])('also if one of the %s cannot be read', (resource, name) => {
     const pool = poolAtRest({ nodes: 1 });
-    pool.world.change(resource, name ?? pool.world.snapshot().machineSets[0]?.metadata?.name ?? '', { spec: null });
+    pool.world.change(
+      resource,
+      name ?? pool.world.snapshot().machineSets[0]?.metadata?.name ?? '',
+      { spec: null },
+    );
     pool.patchDeployment({ spec: { replicas: 0 } });
     pool.settle();
     expect(statusOf(pool).replicas).toBe(1);
@@ -93,7 +116,12 @@ describe('a machine counts until it is gone', () => {
     const pool = poolAtRest({ nodes: 3 });
     setPhase(pool, 'machine-01', 'Failed');
     settleWithSlowProvider(pool);
-    expect(statusOf(pool)).toMatchObject({ replicas: 4, updatedReplicas: 4, availableReplicas: 2, unavailableReplicas: 1 });
+    expect(statusOf(pool)).toMatchObject({
+      replicas: 4,
+      updatedReplicas: 4,
+      availableReplicas: 2,
+      unavailableReplicas: 1,
+    });
   });
 
   it.each([
@@ -103,9 +131,14 @@ describe('a machine counts until it is gone', () => {
     const pool = poolAtRest({ nodes: 2 });
     pool.patchDeployment({ spec: { replicas: 0 } });
     pool.world.change(resource, name, { metadata: deleted });
-    pool.world.change('machines', 'machine-02', { status: { lastOperation: { type: 'Delete', state: 'Failed', description: 'locked' } } });
+    pool.world.change('machines', 'machine-02', {
+      status: { lastOperation: { type: 'Delete', state: 'Failed', description: 'locked' } },
+    });
     settleWithSlowProvider(pool);
-    expect(statusOf(pool)).toMatchObject({ replicas: 2, failedMachines: [{ name: 'machine-02', ownerRef: 'pool-z1-old' }] });
+    expect(statusOf(pool)).toMatchObject({
+      replicas: 2,
+      failedMachines: [{ name: 'machine-02', ownerRef: 'pool-z1-old' }],
+    });
   });
 });
 
@@ -117,15 +150,26 @@ describe('a machine is unavailable', () => {
     const pool = poolAtRest({ nodes: from });
     pool.patchDeployment({ metadata: { generation: 3 }, spec: { replicas: to } });
     pool.writeOnly(Infinity);
-    expect(statusOf(pool)).toMatchObject({ observedGeneration: 3, replicas: from, unavailableReplicas: 1 });
+    expect(statusOf(pool)).toMatchObject({
+      observedGeneration: 3,
+      replicas: from,
+      unavailableReplicas: 1,
+    });
   });
 
-  it.each(['Pending', 'CrashLoopBackOff', 'Unknown'])('in the phase %s, although its node is ready', (phase) => {
-    const pool = poolAtRest({ nodes: 3 });
-    setPhase(pool, 'machine-01', phase);
-    pool.settle();
-    expect(statusOf(pool)).toMatchObject({ readyReplicas: 2, availableReplicas: 2, unavailableReplicas: 1 });
-  });
+  it.each(['Pending', 'CrashLoopBackOff', 'Unknown'])(
+    'in the phase %s, although its node is ready',
+    (phase) => {
+      const pool = poolAtRest({ nodes: 3 });
+      setPhase(pool, 'machine-01', phase);
+      pool.settle();
+      expect(statusOf(pool)).toMatchObject({
+        readyReplicas: 2,
+        availableReplicas: 2,
+        unavailableReplicas: 1,
+      });
+    },
+  );
 });
 
 describe('the condition Available follows the limit that applies to the deployment', () => {
@@ -137,7 +181,8 @@ describe('the condition Available follows the limit that applies to the deployme
   ])('%s, with the policy %j and %i machines down: %s', (_, policy, down, expected) => {
     const pool = poolAtRest({ nodes: 8, zones: 2, maxUnavailable: 0 }, policy);
     pool.patchDeployment({ spec: { strategy: { inPlaceUpdate: { maxUnavailable: 2 } } } });
-    for (const machine of ['machine-01', 'machine-03', 'machine-05', 'machine-07'].slice(0, down)) setPhase(pool, machine, 'Pending');
+    for (const machine of ['machine-01', 'machine-03', 'machine-05', 'machine-07'].slice(0, down))
+      setPhase(pool, machine, 'Pending');
     pool.settle();
     expect(conditionOf(pool, 'Available')?.status).toBe(expected);
   });
@@ -147,7 +192,12 @@ describe('the condition Progressing', () => {
   it.each([
     ['a scale-up', 'machinedeployments', 'pool-z1', { spec: { replicas: 4 } }],
     ['a scale-down', 'machinedeployments', 'pool-z1', { spec: { replicas: 2 } }],
-    ['a machine that is down', 'machines', 'machine-01', { status: { currentStatus: { phase: 'Unknown' } } }],
+    [
+      'a machine that is down',
+      'machines',
+      'machine-01',
+      { status: { currentStatus: { phase: 'Unknown' } } },
+    ],
   ])('does not show %s as a rollout', (_, resource, name, patch) => {
     const pool = poolAtRest({ nodes: 3 });
     pool.world.change(resource, name, patch);

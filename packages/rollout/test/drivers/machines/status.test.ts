@@ -4,10 +4,15 @@ import { poolBeforeUpdate } from '../../support/pool-builder.js';
 import { drive, type PoolDriver } from '../../support/pool-driver.js';
 
 /** Every status that was written of a kind, in order. */
-const statusesOf = <T extends MachineDeployment | MachineSet>({ writes }: PoolDriver, kind: T['kind'] & string): readonly Partial<T>[] =>
+const statusesOf = <T extends MachineDeployment | MachineSet>(
+  { writes }: PoolDriver,
+  kind: T['kind'] & string,
+): readonly Partial<T>[] =>
   writes
     .filter(({ resource }) => resource.kind === kind)
-    .flatMap((write) => (write.verb === 'patch' && write.subresource === 'status' ? [write.body as Partial<T>] : []));
+    .flatMap((write) =>
+      write.verb === 'patch' && write.subresource === 'status' ? [write.body as Partial<T>] : [],
+    );
 
 /** Generation, machines that are updated, and how far it is, as in `2: 0 MachineSetUpdated`. */
 const progressOf = (pool: PoolDriver): readonly string[] =>
@@ -28,7 +33,10 @@ describe('§6.3 the generation that a status has seen', () => {
   it('is told with what was counted of that generation, and with nothing that was counted of the one before', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 2 }));
     roll(pool);
-    pool.patchDeployment({ metadata: { generation: 3 }, spec: { template: { spec: { class: { name: 'metal-v3' } } } } });
+    pool.patchDeployment({
+      metadata: { generation: 3 },
+      spec: { template: { spec: { class: { name: 'metal-v3' } } } },
+    });
     roll(pool);
     expect([...new Set(progressOf(pool))]).toEqual([
       '2: 0 MachineSetUpdated',

@@ -9,26 +9,41 @@ import { drive, type PoolDriver } from '../../support/pool-driver.js';
 const result = 'node.machine.sapcloud.io/update-result';
 const failedLabel = 'node.machine.sapcloud.io/update-failed';
 const nodeOf = (pool: PoolDriver, index = 0): Node => pool.world.snapshot().nodes[index]!;
-const phaseOf = (pool: PoolDriver, index = 0): string | undefined => pool.world.snapshot().machines[index]?.status?.currentStatus?.phase;
-const blocked = { 'uid-web': { outcome: 'blocked' as const, retryAt: '2099-01-01T00:00:00Z', detail: 'budget' } };
+const phaseOf = (pool: PoolDriver, index = 0): string | undefined =>
+  pool.world.snapshot().machines[index]?.status?.currentStatus?.phase;
+const blocked = {
+  'uid-web': { outcome: 'blocked' as const, retryAt: '2099-01-01T00:00:00Z', detail: 'budget' },
+};
 const withoutStatus = ({ status: _, ...node }: Node): Node => node;
 
 describe('timeouts', () => {
   it('the drain deadline of a node without a status runs', () => {
-    const start = drive({ ...poolBeforeUpdate({ nodes: 1 }), pods: [pod('web', 'node-01')], evictions: blocked });
+    const start = drive({
+      ...poolBeforeUpdate({ nodes: 1 }),
+      pods: [pod('web', 'node-01')],
+      evictions: blocked,
+    });
     start.settle();
-    const pool = drive({ ...start.world.snapshot(), nodes: start.world.snapshot().nodes.map(withoutStatus) }, { drainTimeout: '2h' });
+    const pool = drive(
+      { ...start.world.snapshot(), nodes: start.world.snapshot().nodes.map(withoutStatus) },
+      { drainTimeout: '2h' },
+    );
     pool.settle();
     expect(planNodeDrain(pool.world.snapshot(), {}, pool.now(), 'node-01')?.force).toBeUndefined();
     pool.run(121);
-    expect(pool.writes.filter(({ verb }) => verb === 'delete').map(({ object }) => object.name)).toEqual(['web']);
+    expect(
+      pool.writes.filter(({ verb }) => verb === 'delete').map(({ object }) => object.name),
+    ).toEqual(['web']);
   });
 
   it('the deadline of an update runs on a node without a status', () => {
     const policy = { vocabulary: 'gep' as const };
     const start = drive(poolBeforeUpdate({ nodes: 1 }), policy);
     start.settle();
-    const pool = drive({ ...start.world.snapshot(), nodes: start.world.snapshot().nodes.map(withoutStatus) }, policy);
+    const pool = drive(
+      { ...start.world.snapshot(), nodes: start.world.snapshot().nodes.map(withoutStatus) },
+      policy,
+    );
     pool.pass(20);
     pool.settle();
     expect(pool.phases()).toEqual({ 'node-01': 'Ready' });
@@ -43,7 +58,10 @@ describe('timeouts', () => {
     const start = drive(poolBeforeUpdate({ nodes: 2 }), policy);
     start.settle();
     expect(phaseOf(start)).toBe('InPlaceUpdating');
-    const pool = drive({ ...start.world.snapshot(), nodes: start.world.snapshot().nodes.slice(1) }, policy);
+    const pool = drive(
+      { ...start.world.snapshot(), nodes: start.world.snapshot().nodes.slice(1) },
+      policy,
+    );
     pool.pass(20);
     pool.settle();
     expect(phaseOf(pool)).toBe('InPlaceUpdating');
@@ -52,7 +70,9 @@ describe('timeouts', () => {
     expect(phaseOf(pool)).toBe('InPlaceUpdateFailed');
     pool.pass(11);
     pool.settle();
-    expect(pool.world.snapshot().machines.map(({ metadata }) => metadata?.name)).not.toContain('machine-01');
+    expect(pool.world.snapshot().machines.map(({ metadata }) => metadata?.name)).not.toContain(
+      'machine-01',
+    );
   });
 
   it('a machine and a node that tell nothing of themselves are no error, and each is given a reason', () => {
@@ -63,7 +83,9 @@ describe('timeouts', () => {
       machines: start.machines.map(({ status: _, ...machine }) => machine),
     });
     pool.settle();
-    const reasons = explain(pool.world.snapshot(), {}, pool.now()).nodes.map(({ machine, waitsFor }) => [machine, waitsFor]);
+    const reasons = explain(pool.world.snapshot(), {}, pool.now()).nodes.map(
+      ({ machine, waitsFor }) => [machine, waitsFor],
+    );
     expect(reasons).toEqual([
       ['machine-01', 'NODE_MISSING'],
       ['machine-02', 'NOT_READY'],
@@ -101,7 +123,11 @@ describe('orders', () => {
       seen.push(nodeOf(pool).status?.conditions?.at(-1)?.reason);
       pool.writeOnly(10);
     }
-    expect(seen.filter((reason, index) => reason !== seen[index - 1])).toEqual(['ReadyForUpdate', 'CandidateForUpdate', 'ReadyForUpdate']);
+    expect(seen.filter((reason, index) => reason !== seen[index - 1])).toEqual([
+      'ReadyForUpdate',
+      'CandidateForUpdate',
+      'ReadyForUpdate',
+    ]);
     const second = readiness(nodeOf(pool));
     expect([second.ready, second.claim === first.claim]).toEqual([true, false]);
   });
@@ -111,7 +137,10 @@ describe('orders', () => {
     const { claim, target = '' } = readiness(nodeOf(pool));
     for (const bootID of ['b1', 'b2']) {
       pool.pass(1);
-      pool.patchNode('node-01', attemptPatch(nodeOf(pool), { target, bootID, started: pool.now() }));
+      pool.patchNode(
+        'node-01',
+        attemptPatch(nodeOf(pool), { target, bootID, started: pool.now() }),
+      );
       pool.settle();
       expect(readiness(nodeOf(pool))).toMatchObject({ ready: true, claim });
       expect(pool.phases()).toEqual({ 'node-01': 'Updating' });
@@ -120,7 +149,9 @@ describe('orders', () => {
 });
 
 describe('replacements', () => {
-  const unknown = { status: { currentStatus: { phase: 'Unknown', lastUpdateTime: '2026-11-30T11:00:00Z' } } };
+  const unknown = {
+    status: { currentStatus: { phase: 'Unknown', lastUpdateTime: '2026-11-30T11:00:00Z' } },
+  };
   const names = (pool: PoolDriver): readonly (string | undefined)[] =>
     pool.world
       .snapshot()
@@ -141,8 +172,12 @@ describe('replacements', () => {
   it.each(['InPlaceUpdating', 'InPlaceUpdateSuccessful', 'InPlaceUpdateFailed'])(
     'a machine in phase %s holds up no replacement of another',
     (phase) => {
-      const pool = drive(poolBeforeUpdate({ nodes: 3, orchestrationType: 'Manual' }), { replaceUnhealthy: true });
-      pool.world.change('machines', 'machine-01', { status: { currentStatus: { phase, lastUpdateTime: pool.now() } } });
+      const pool = drive(poolBeforeUpdate({ nodes: 3, orchestrationType: 'Manual' }), {
+        replaceUnhealthy: true,
+      });
+      pool.world.change('machines', 'machine-01', {
+        status: { currentStatus: { phase, lastUpdateTime: pool.now() } },
+      });
       pool.world.change('machines', 'machine-02', unknown);
       pool.patchNode('node-02', { status: { conditions: [{ type: 'Ready', status: 'False' }] } });
       pool.settle();
@@ -152,9 +187,14 @@ describe('replacements', () => {
 
   it.each([
     ['is on its way out', { metadata: { deletionTimestamp: '2026-11-30T11:59:00Z' } }],
-    ['is being made', { status: { currentStatus: { phase: 'Pending', lastUpdateTime: '2026-11-30T11:59:00Z' } } }],
+    [
+      'is being made',
+      { status: { currentStatus: { phase: 'Pending', lastUpdateTime: '2026-11-30T11:59:00Z' } } },
+    ],
   ])('a machine that %s does', (_, patch) => {
-    const pool = drive(poolBeforeUpdate({ nodes: 3, orchestrationType: 'Manual' }), { replaceUnhealthy: true });
+    const pool = drive(poolBeforeUpdate({ nodes: 3, orchestrationType: 'Manual' }), {
+      replaceUnhealthy: true,
+    });
     pool.world.change('machines', 'machine-01', patch);
     pool.world.change('machines', 'machine-02', unknown);
     pool.patchNode('node-02', { status: { conditions: [{ type: 'Ready', status: 'False' }] } });
@@ -164,7 +204,8 @@ describe('replacements', () => {
 });
 
 describe('deletions', () => {
-  const failing = (write: Write): boolean => write.verb === 'delete' && write.resource.plural === 'machines';
+  const failing = (write: Write): boolean =>
+    write.verb === 'delete' && write.resource.plural === 'machines';
   const sizeAndCount = (pool: PoolDriver): readonly (number | undefined)[] => {
     const [old] = pool.world.snapshot().machineSets;
     return [old?.spec.replicas, old?.status?.replicas];
@@ -177,12 +218,19 @@ describe('deletions', () => {
     let failures = 0;
     for (let round = 0; round < 4; round += 1) {
       for (const { writes } of planPool(pool.world.snapshot(), {}, pool.now())) {
-        writes.every((write) => (failing(write) ? (failures += 1) < 0 : pool.world.perform(write, pool.now())));
+        writes.every((write) =>
+          failing(write) ? (failures += 1) < 0 : pool.world.perform(write, pool.now()),
+        );
       }
     }
     expect(failures).toBeGreaterThan(1);
-    const machine = (each: Machine) => [each.status?.currentStatus?.phase, each.metadata?.deletionTimestamp];
-    expect(pool.world.snapshot().machines.map(machine)).toEqual(Array.from({ length: 3 }, () => ['Running', undefined]));
+    const machine = (each: Machine) => [
+      each.status?.currentStatus?.phase,
+      each.metadata?.deletionTimestamp,
+    ];
+    expect(pool.world.snapshot().machines.map(machine)).toEqual(
+      Array.from({ length: 3 }, () => ['Running', undefined]),
+    );
     expect(sizeAndCount(pool)[1]).toBe(3);
     pool.settle();
     expect([pool.world.snapshot().machines.length, ...sizeAndCount(pool)]).toEqual([2, 2, 2]);
@@ -205,11 +253,17 @@ describe('deletions', () => {
     ['false', []],
     ['False', []],
   ])('force-drain=%s', (value, deleted) => {
-    const pool = drive({ ...poolBeforeUpdate({ nodes: 1 }), pods: [pod('web', 'node-01')], evictions: blocked });
+    const pool = drive({
+      ...poolBeforeUpdate({ nodes: 1 }),
+      pods: [pod('web', 'node-01')],
+      evictions: blocked,
+    });
     pool.settle();
     pool.world.change('machines', 'machine-01', { metadata: { labels: { 'force-drain': value } } });
     pool.settle();
-    const deletions = pool.writes.filter(({ verb, resource }) => verb === 'delete' && resource.plural === resources.pods.plural);
+    const deletions = pool.writes.filter(
+      ({ verb, resource }) => verb === 'delete' && resource.plural === resources.pods.plural,
+    );
     expect(deletions.map(({ object }) => object.name)).toEqual(deleted);
   });
 

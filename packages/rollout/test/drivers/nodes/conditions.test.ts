@@ -9,37 +9,57 @@ const cordon = (unschedulable: boolean) => ({ spec: { unschedulable } });
 
 /** The conditions of kstatus that are true. */
 const standard = (cluster: Cluster, name = 'metal'): string =>
-  ['Ready', 'Reconciling', 'Stalled'].filter((type) => findCondition(cluster.pools.get(name), type)?.status === 'True').join();
+  ['Ready', 'Reconciling', 'Stalled']
+    .filter((type) => findCondition(cluster.pools.get(name), type)?.status === 'True')
+    .join();
 
 const stalledBy = (cluster: Cluster, name = 'metal'): string | undefined =>
-  standard(cluster, name) === 'Stalled' ? findCondition(cluster.pools.get(name), 'Stalled')?.message : undefined;
+  standard(cluster, name) === 'Stalled'
+    ? findCondition(cluster.pools.get(name), 'Stalled')?.message
+    : undefined;
 
 describe('the conditions of kstatus', () => {
   it('are Reconciling until a generation has been complete, and then Ready', () => {
     const cluster = outdated('ab');
     const rolling = standard(cluster);
     cluster.finish();
-    expect([rolling, standard(cluster), standard(cluster.apply({ apply: ['other'] }).settle())]).toEqual([
-      'Reconciling',
-      'Ready',
-      'Reconciling',
-    ]);
+    expect([
+      rolling,
+      standard(cluster),
+      standard(cluster.apply({ apply: ['other'] }).settle()),
+    ]).toEqual(['Reconciling', 'Ready', 'Reconciling']);
   });
 
   it('stay Ready while a later round of the same generation waits for its window', () => {
     const cluster = new Cluster('ab', { policy: closed }).report('ab', 'up-to-date').settle();
     cluster.report('a', 'outdated').settle().settle(180);
-    expect([standard(cluster), cluster.conditions()]).toEqual(['Ready', 'Complete=False/WindowClosed Blocked=False']);
+    expect([standard(cluster), cluster.conditions()]).toEqual([
+      'Ready',
+      'Complete=False/WindowClosed Blocked=False',
+    ]);
   });
 
   it('are Stalled at once by a failure, and Ready again during its retry', () => {
-    const cluster = new Cluster('a').report('a', 'up-to-date').settle().report('a', 'outdated').settle();
-    const failed = standard(cluster.event('a', 'attempt-started').event('a', 'update-failed').settle());
-    expect([failed, standard(cluster.settle(1).event('a', 'retry-requested').settle())]).toEqual(['Stalled', 'Ready']);
+    const cluster = new Cluster('a')
+      .report('a', 'up-to-date')
+      .settle()
+      .report('a', 'outdated')
+      .settle();
+    const failed = standard(
+      cluster.event('a', 'attempt-started').event('a', 'update-failed').settle(),
+    );
+    expect([failed, standard(cluster.settle(1).event('a', 'retry-requested').settle())]).toEqual([
+      'Stalled',
+      'Ready',
+    ]);
   });
 
   it('give an edited pool five minutes, so that the deployment with the fix does not fail', () => {
-    const cluster = new Cluster('a').patch('a', cordon(true)).report('a', 'outdated').settle().settle(90);
+    const cluster = new Cluster('a')
+      .patch('a', cordon(true))
+      .report('a', 'outdated')
+      .settle()
+      .settle(90);
     const before = standard(cluster);
     cluster.apply({ policy: { maxUnavailable: 2 } });
     expect([before, ...[0, 4, 1].map((minutes) => standard(cluster.settle(minutes)))]).toEqual([
@@ -77,41 +97,64 @@ describe('a pool that waits for another', () => {
     'is not stuck while that one has %j',
     (first) => {
       const cluster = waiting(first).settle().settle(120).settle(120);
-      expect([standard(cluster), cluster.conditions()]).toEqual(['Reconciling', 'Complete=False/OtherPoolFirst Blocked=False']);
+      expect([standard(cluster), cluster.conditions()]).toEqual([
+        'Reconciling',
+        'Complete=False/OtherPoolFirst Blocked=False',
+      ]);
     },
   );
 
   it('is stuck an hour after that one, with its cause', () => {
     const cluster = waiting({}).patch('b', cordon(true)).settle().settle(60);
-    expect([stalledBy(cluster, 'first'), stalledBy(cluster)]).toEqual([expect.stringContaining('cordoned'), undefined]);
-    expect(stalledBy(cluster.settle(60))).toMatch(/pool first goes first, and needs manual action \(.*cordoned/);
+    expect([stalledBy(cluster, 'first'), stalledBy(cluster)]).toEqual([
+      expect.stringContaining('cordoned'),
+      undefined,
+    ]);
+    expect(stalledBy(cluster.settle(60))).toMatch(
+      /pool first goes first, and needs manual action \(.*cordoned/,
+    );
   });
 
   it('is stuck after an hour if that one does not exist', () => {
-    expect(stalledBy(outdated('a', { after: ['typo'] }).settle(60))).toMatch(/pool typo goes first, but does not exist/);
+    expect(stalledBy(outdated('a', { after: ['typo'] }).settle(60))).toMatch(
+      /pool typo goes first, but does not exist/,
+    );
   });
 });
 
 it('a pause that keeps a drained node from its next target needs no person', () => {
-  const cluster = outdated('a').event('a', 'attempt-started').event('a', 'update-failed').settle().settle(1);
+  const cluster = outdated('a')
+    .event('a', 'attempt-started')
+    .event('a', 'update-failed')
+    .settle()
+    .settle(1);
   cluster
     .event('a', 'retry-requested')
     .apply({ paused: true, apply: ['other'] })
     .report('a', 'outdated')
     .settle();
-  expect([cluster.settle(90).inPhase('Draining'), cluster.conditions()]).toEqual(['a', 'Complete=False/Paused Blocked=False']);
+  expect([cluster.settle(90).inPhase('Draining'), cluster.conditions()]).toEqual([
+    'a',
+    'Complete=False/Paused Blocked=False',
+  ]);
 });
 
 it('a node that has left the pool and refuses to be given back needs a person after an hour', () => {
-  const cluster = new Cluster('ab', { paused: true }).report('a', 'outdated').report('b', 'up-to-date').apply({ paused: false });
+  const cluster = new Cluster('ab', { paused: true })
+    .report('a', 'outdated')
+    .report('b', 'up-to-date')
+    .apply({ paused: false });
   cluster.carryOut('metal', cluster.plan()).patch('a', label('pool', 'other'));
-  const plan = () => planInPlacePool({ ...cluster.snapshot(), unwritable: { a: 'denied' } }, cluster.now());
+  const plan = () =>
+    planInPlacePool({ ...cluster.snapshot(), unwritable: { a: 'denied' } }, cluster.now());
   cluster.carryOut('metal', plan()).minute += 60;
   expect(plan().poolStatus.needsPerson?.cause).toMatch(/^on a, denied/);
 });
 
 it('a manual pool keeps the nodes that it follows where earlier releases do not take them for lost', () => {
-  const cluster = outdated('ab', { orchestrationType: 'Manual' }).patch('a', label(marks.selected, 'true')).settle();
+  const cluster = outdated('ab', { orchestrationType: 'Manual' })
+    .patch('a', label(marks.selected, 'true'))
+    .settle();
   const record: unknown = JSON.parse(cluster.pools.get('metal')?.status?.record ?? '');
   expect(record).toMatchObject({ progressByHand: { tracked: [{ name: 'a' }] } });
   expect(record).not.toHaveProperty('progress');

@@ -16,7 +16,9 @@ it('withdraws an unused slot from a node that has been set aside since', () => {
 });
 
 it('updates a node again whose success is older than its claim', () => {
-  const pool = recorded().patch('a', { metadata: { labels: { [marks.updateResult]: 'successful' } } });
+  const pool = recorded().patch('a', {
+    metadata: { labels: { [marks.updateResult]: 'successful' } },
+  });
   expect([pool.finish(), pool.state()]).toEqual([['a', 'b'], 'complete']);
 });
 
@@ -32,7 +34,9 @@ it('gives back a node that leaves the pool before the record shows its new claim
 
 it("takes the success of an agent whose clock is behind the caller's", () => {
   const pool = new Pool('a').settle().event('a', 'attempt-started').event('a', 'update-succeeded');
-  const attempt = pool.node('a').metadata?.annotations?.[marks.attempt]?.replaceAll('T12:00', 'T11:59');
+  const attempt = pool
+    .node('a')
+    .metadata?.annotations?.[marks.attempt]?.replaceAll('T12:00', 'T11:59');
   expect(attempt).toContain('T11:59');
   pool.patch('a', { metadata: { annotations: { [marks.attempt]: attempt } } });
   expect(pool.settle().state()).toBe('complete');

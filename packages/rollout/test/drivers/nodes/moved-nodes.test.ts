@@ -3,18 +3,23 @@ import { decodeNode } from '@gardener-inplace/node-state';
 import { expect, it } from '@jest/globals';
 import { Cluster, label } from './in-place-pools.js';
 
-const claimOn = (cluster: Cluster): string | undefined => decodeNode(cluster.node('a')).marks.claim?.target.split(':')[1];
+const claimOn = (cluster: Cluster): string | undefined =>
+  decodeNode(cluster.node('a')).marks.claim?.target.split(':')[1];
 
 /** The node `a` moves from `metal` to a manual pool, which plans first. No person selects it there. */
 function move(cluster: Cluster): Cluster {
-  cluster.apply({ orchestrationType: 'Manual' }, 'gpus').patch('a', label('pool', 'gpus')).report('a', 'outdated');
+  cluster
+    .apply({ orchestrationType: 'Manual' }, 'gpus')
+    .patch('a', label('pool', 'gpus'))
+    .report('a', 'outdated');
   for (let round = 0; round < 3; round += 1) cluster.carryOut('gpus', cluster.plan('gpus'));
   return cluster.settle();
 }
 
 it('a node that moves during its drain is uncordoned, and waits for its turn in the new pool', () => {
   const cluster = new Cluster('a').report('a', 'outdated');
-  for (let round = 0; round < 10 && cluster.inPhase('Draining') === ''; round += 1) cluster.carryOut('metal', cluster.plan());
+  for (let round = 0; round < 10 && cluster.inPhase('Draining') === ''; round += 1)
+    cluster.carryOut('metal', cluster.plan());
   expect(cluster.away()).toBe('a');
   expect([move(cluster).away(), cluster.waitsFor('a', 'gpus')]).toEqual(['', 'MANUAL']);
 });

@@ -1,17 +1,29 @@
 import { marks, type Node, type Pod, resources } from '@gardener-inplace/api';
 import { decodeNode, type NodeEvent, transitionNode } from '@gardener-inplace/node-state';
-import { type NodesOptions, type NodesPlan, type NodesSnapshot, planNodes, type PoolPolicy, type Write } from '../../../src/index.js';
+import {
+  type NodesOptions,
+  type NodesPlan,
+  type NodesSnapshot,
+  planNodes,
+  type PoolPolicy,
+  type Write,
+} from '../../../src/index.js';
 import { rehearse, type Rehearsal } from '../../../src/machines.js';
 
 export const start = Date.parse('2026-12-01T12:00:00Z');
 
 export const nodeNamed = (name: string, pool = 'metal'): Node => ({
   metadata: { name, uid: `uid-${name}`, labels: { pool } },
-  status: { allocatable: { 'nvidia.com/gpu': '8' }, conditions: [{ type: 'Ready', status: 'True' }] },
+  status: {
+    allocatable: { 'nvidia.com/gpu': '8' },
+    conditions: [{ type: 'Ready', status: 'True' }],
+  },
 });
 
 export const notReady = { status: { conditions: [{ type: 'Ready', status: 'Unknown' }] } };
-export const gpus = (count: number) => ({ status: { allocatable: { 'nvidia.com/gpu': String(count) } } });
+export const gpus = (count: number) => ({
+  status: { allocatable: { 'nvidia.com/gpu': String(count) } },
+});
 
 const nameOf = ({ metadata }: Node): string => metadata?.name ?? '';
 
@@ -34,8 +46,15 @@ export class Pool {
     public options: NodesOptions = {},
     pods: readonly Pod[] = [],
   ) {
-    const objects = typeof nodes === 'string' ? nodes.split('').map((name) => nodeNamed(name)) : nodes;
-    this.server = rehearse({ deployments: [], machineSets: [], machines: [], nodes: objects, pods });
+    const objects =
+      typeof nodes === 'string' ? nodes.split('').map((name) => nodeNamed(name)) : nodes;
+    this.server = rehearse({
+      deployments: [],
+      machineSets: [],
+      machines: [],
+      nodes: objects,
+      pods,
+    });
   }
 
   now = (): string => new Date(start + this.minute * 60_000).toISOString();
@@ -47,7 +66,15 @@ export class Pool {
   snapshot(): NodesSnapshot {
     const { nodes: otherNodes, pods = [] } = this.server.snapshot();
     const nodes = otherNodes.filter(({ metadata }) => metadata?.labels?.['pool'] === 'metal');
-    return { nodes, otherNodes, pods, budgets: [], target: this.target, record: this.record, ...this.facts };
+    return {
+      nodes,
+      otherNodes,
+      pods,
+      budgets: [],
+      target: this.target,
+      record: this.record,
+      ...this.facts,
+    };
   }
 
   plan = (): NodesPlan => planNodes(this.snapshot(), this.policy, this.now(), this.options);
@@ -57,8 +84,11 @@ export class Pool {
     const { record, decisions } = this.plan();
     const before = [this.record, ...this.all(), this.evicted.length];
     this.record = record;
-    for (const decision of decisions) decision.writes.every((write) => (writes -= 1) >= 0 && this.send(write));
-    return [this.record, ...this.all(), this.evicted.length].some((each, index) => each !== before[index]);
+    for (const decision of decisions)
+      decision.writes.every((write) => (writes -= 1) >= 0 && this.send(write));
+    return [this.record, ...this.all(), this.evicted.length].some(
+      (each, index) => each !== before[index],
+    );
   }
 
   /** Lets the minutes pass, and steps until nothing changes. */
@@ -85,7 +115,11 @@ export class Pool {
   /** Updates the nodes that are ready until none is. Returns the waves. */
   finish(patch?: object): readonly string[] {
     const waves: string[] = [];
-    for (let wave = this.settle().inPhase('Ready'); wave.length > 0 && waves.length < 20; wave = this.inPhase('Ready')) {
+    for (
+      let wave = this.settle().inPhase('Ready');
+      wave.length > 0 && waves.length < 20;
+      wave = this.inPhase('Ready')
+    ) {
       waves.push(wave.join(''));
       for (const name of wave) this.update(name, patch);
     }
@@ -98,12 +132,24 @@ export class Pool {
   }
 
   add(body: Node): this {
-    this.send({ store: 'target', resource: resources.nodes, object: { name: nameOf(body) }, verb: 'create', body });
+    this.send({
+      store: 'target',
+      resource: resources.nodes,
+      object: { name: nameOf(body) },
+      verb: 'create',
+      body,
+    });
     return this.patch(nameOf(body), { metadata: { uid: `uid-of-minute-${this.minute}` } });
   }
 
   remove(name: string): this {
-    this.send({ store: 'target', resource: resources.nodes, object: { name }, verb: 'delete', uid: this.node(name).metadata?.uid ?? '' });
+    this.send({
+      store: 'target',
+      resource: resources.nodes,
+      object: { name },
+      verb: 'delete',
+      uid: this.node(name).metadata?.uid ?? '',
+    });
     return this;
   }
 
@@ -119,7 +165,8 @@ export class Pool {
       .map(nameOf)
       .join('');
 
-  reached = (): readonly (string | undefined)[] => this.all().map(({ metadata }) => metadata?.annotations?.[marks.reachedTarget]);
+  reached = (): readonly (string | undefined)[] =>
+    this.all().map(({ metadata }) => metadata?.annotations?.[marks.reachedTarget]);
 
   blockerOf = (name: string) => this.plan().nodes.find(({ node }) => node === name)?.blocker;
 
@@ -132,7 +179,8 @@ export class Pool {
   send(write: Write): boolean {
     if (write.verb === 'evict' && this.isProtected) return true;
     const isDone = this.server.perform(write, this.now());
-    if (isDone && write.resource.kind === 'Pod') this.evicted.push(`${write.verb} ${write.object.name}`);
+    if (isDone && write.resource.kind === 'Pod')
+      this.evicted.push(`${write.verb} ${write.object.name}`);
     return isDone;
   }
 }

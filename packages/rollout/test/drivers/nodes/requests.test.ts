@@ -10,14 +10,23 @@ import { recordOf, setAsideOf } from '../../../src/drivers/nodes/sharing.js';
 import { Cluster, complete, kubelet, label } from './in-place-pools.js';
 import { gpus } from './pool.js';
 
-const annotation = (value: string | null) => ({ metadata: { annotations: { [marks.updateRequest]: value } } });
+const annotation = (value: string | null) => ({
+  metadata: { annotations: { [marks.updateRequest]: value } },
+});
 
 class Requests extends Cluster {
   /** Sets the annotation, which the agent answers. */
   request(names: string): this {
     for (const name of names) {
-      const report = JSON.stringify({ ...hostReportOf(this.node(name)), state: 'outdated', onRequest: true, agentLevel: 5 });
-      this.patch(name, annotation('true')).patch(name, { metadata: { annotations: { [marks.hostReport]: report } } });
+      const report = JSON.stringify({
+        ...hostReportOf(this.node(name)),
+        state: 'outdated',
+        onRequest: true,
+        agentLevel: 5,
+      });
+      this.patch(name, annotation('true')).patch(name, {
+        metadata: { annotations: { [marks.hostReport]: report } },
+      });
     }
     return this;
   }
@@ -28,7 +37,8 @@ class Requests extends Cluster {
 
   /** Plans until a node is claimed, and no further. */
   untilDrain(): this {
-    for (let plans = 0; plans < 10 && this.inPhase('Draining') === ''; plans += 1) this.carryOut('metal', this.plan());
+    for (let plans = 0; plans < 10 && this.inPhase('Draining') === ''; plans += 1)
+      this.carryOut('metal', this.plan());
     expect(this.inPhase('Draining')).not.toBe('');
     return this;
   }
@@ -42,7 +52,8 @@ class Requests extends Cluster {
 }
 
 const policy = { canary: 1, soak: '1h', maxUnavailable: 3 };
-const resting = (spec: Partial<InPlacePoolSpec> = { policy }) => new Requests('abcd', spec).report('abcd', 'up-to-date').settle();
+const resting = (spec: Partial<InPlacePoolSpec> = { policy }) =>
+  new Requests('abcd', spec).report('abcd', 'up-to-date').settle();
 
 function afterRound(): Requests {
   const cluster = resting().report('abcd', 'outdated').settle().update('a').settle(60);
@@ -57,7 +68,11 @@ describe.each([
 ])('%s', (_, begin) => {
   it('requests run within the limit, and without a soak', () => {
     const cluster = begin().request('abcd');
-    expect([cluster.finish().map(({ length }) => length), cluster.conditions(), cluster.warning()]).toEqual([[3, 1], complete, '']);
+    expect([
+      cluster.finish().map(({ length }) => length),
+      cluster.conditions(),
+      cluster.warning(),
+    ]).toEqual([[3, 1], complete, '']);
   });
 
   it('a request that is withdrawn during the drain runs nothing, and can be made again', () => {
@@ -67,18 +82,37 @@ describe.each([
   });
 
   it('a version that comes during the update has its own canary, also if the node asks for it later', () => {
-    const cluster = begin().request('b').settle().report('acd', 'outdated').settle().update('b').update('a');
-    expect([cluster.report('b', 'outdated').settle(58).away(), cluster.canaries()]).toEqual(['', 'a']);
+    const cluster = begin()
+      .request('b')
+      .settle()
+      .report('acd', 'outdated')
+      .settle()
+      .update('b')
+      .update('a');
+    expect([cluster.report('b', 'outdated').settle(58).away(), cluster.canaries()]).toEqual([
+      '',
+      'a',
+    ]);
     expect([cluster.settle(2).finish(), cluster.conditions()]).toEqual([['bcd'], complete]);
   });
 
   it('a version that reaches the drained node goes to one node only', () => {
     const cluster = begin().request('b').settle().report('abcd', 'outdated');
-    expect([cluster.finish(), cluster.away(), cluster.settle(60).finish()]).toEqual([['a'], '', ['bcd']]);
+    expect([cluster.finish(), cluster.away(), cluster.settle(60).finish()]).toEqual([
+      ['a'],
+      '',
+      ['bcd'],
+    ]);
   });
 
   it('a failed request waits for its retry, even if a round begins', () => {
-    const cluster = begin().request('b').settle().event('b', 'attempt-started').settle(1).event('b', 'update-failed').settle(1);
+    const cluster = begin()
+      .request('b')
+      .settle()
+      .event('b', 'attempt-started')
+      .settle(1)
+      .event('b', 'update-failed')
+      .settle(1);
     expect(cluster.report('a', 'outdated').settle().inPhase('Failed')).toBe('b');
     expect(cluster.event('b', 'retry-requested').finish().join()).toContain('b');
   });
@@ -95,11 +129,18 @@ it.each<[Partial<InPlacePoolSpec>, string]>([
   [{ after: ['other'] }, 'OTHER_POOL_FIRST'],
 ])('with %j a request waits for %s', (spec, code) => {
   const cluster = resting(spec).request('b').settle(1);
-  expect([cluster.away(), cluster.waitsFor('b'), cluster.warning()]).toEqual(['', code, expect.stringContaining('b is requested')]);
+  expect([cluster.away(), cluster.waitsFor('b'), cluster.warning()]).toEqual([
+    '',
+    code,
+    expect.stringContaining('b is requested'),
+  ]);
 });
 
 it('a manual pool runs a request once the node is selected', () => {
-  const cluster = resting({ orchestrationType: 'Manual' }).request('b').settle().patch('b', label(marks.selected, 'true'));
+  const cluster = resting({ orchestrationType: 'Manual' })
+    .request('b')
+    .settle()
+    .patch('b', label(marks.selected, 'true'));
   expect([cluster.finish(), cluster.conditions()]).toEqual([['b'], complete]);
 });
 
@@ -113,29 +154,48 @@ it.each<[string, (cluster: Requests) => Requests]>([
 });
 
 it('only the named one of several pools claims the node', () => {
-  const cluster = new Requests('a').apply({ nodeSelector: {} }, 'boot').patch('a', annotation('pool=boot'));
+  const cluster = new Requests('a')
+    .apply({ nodeSelector: {} }, 'boot')
+    .patch('a', annotation('pool=boot'));
   for (const [name, pool] of cluster.pools) {
-    const answer = name === 'boot' ? { state: 'outdated', onRequest: true } : { state: 'up-to-date' };
+    const answer =
+      name === 'boot' ? { state: 'outdated', onRequest: true } : { state: 'up-to-date' };
     const report = JSON.stringify({
       revision: assignmentOf(cluster.node('a'), [pool]).revision,
       at: cluster.now(),
       agentLevel: 5,
       ...answer,
     });
-    cluster.patch('a', { metadata: { annotations: { [poolView(cluster.node('a'), name, true).keyOf(marks.hostReport)]: report } } });
+    cluster.patch('a', {
+      metadata: {
+        annotations: { [poolView(cluster.node('a'), name, true).keyOf(marks.hostReport)]: report },
+      },
+    });
   }
   expect(cluster.settle().node('a').metadata?.annotations?.[marks.target]).toMatch(/^pool:boot:/);
-  expect([cluster.finish(), cluster.conditions('boot'), cluster.conditions()]).toEqual([['a'], complete, complete]);
+  expect([cluster.finish(), cluster.conditions('boot'), cluster.conditions()]).toEqual([
+    ['a'],
+    complete,
+    complete,
+  ]);
 });
 
 it('control plane nodes go one at a time', () => {
-  const cluster = new Requests('ABC').apply({ policy }, 'control').report('ABC', 'up-to-date').settle();
+  const cluster = new Requests('ABC')
+    .apply({ policy }, 'control')
+    .report('ABC', 'up-to-date')
+    .settle();
   expect(cluster.request('AB').finish()).toEqual(['A', 'B']);
 });
 
 it('no request takes a kubelet back to the version of the pool', () => {
-  const cluster = new Requests('ab', { kubernetesVersion: '1.35.1' }).patch('a', kubelet('v1.35.1')).patch('b', kubelet('v1.35.2'));
-  expect([cluster.report('ab', 'up-to-date').request('ab').finish(), cluster.warning()]).toEqual([['a'], expect.stringContaining('newer')]);
+  const cluster = new Requests('ab', { kubernetesVersion: '1.35.1' })
+    .patch('a', kubelet('v1.35.1'))
+    .patch('b', kubelet('v1.35.2'));
+  expect([cluster.report('ab', 'up-to-date').request('ab').finish(), cluster.warning()]).toEqual([
+    ['a'],
+    expect.stringContaining('newer'),
+  ]);
 });
 
 it('the forecast has no soak for requests', () => {
@@ -160,12 +220,21 @@ describe('during a round', () => {
 
   it('the canary keeps its soak, and has its turn afterwards', () => {
     const cluster = soaking().settle(30).request('a').settle(29);
-    expect([cluster.away(), cluster.warning()]).toEqual(['', expect.stringContaining('as its canary')]);
+    expect([cluster.away(), cluster.warning()]).toEqual([
+      '',
+      expect.stringContaining('as its canary'),
+    ]);
     expect([cluster.settle(1).finish(), cluster.conditions()]).toEqual([['b', 'c', 'a'], complete]);
   });
 
   it.each(['b', 'd'])('a request for %s does not restart a soak that has passed', (name) => {
-    const cluster = soaking().settle(60).apply({ paused: true }).update('b').request(name).settle().apply({ paused: false });
+    const cluster = soaking()
+      .settle(60)
+      .apply({ paused: true })
+      .update('b')
+      .request(name)
+      .settle()
+      .apply({ paused: false });
     expect([cluster.finish(), cluster.conditions()]).toEqual([['c', name], complete]);
   });
 
@@ -175,25 +244,52 @@ describe('during a round', () => {
   });
 
   it('a node that is worse still halts the pool', () => {
-    const cluster = resting({}).patch('a', gpus(8)).report('ab', 'outdated').settle().update('a', gpus(0)).request('ad').settle(60);
+    const cluster = resting({})
+      .patch('a', gpus(8))
+      .report('ab', 'outdated')
+      .settle()
+      .update('a', gpus(0))
+      .request('ad')
+      .settle(60);
     expect([cluster.away(), cluster.waitsFor('a')]).toEqual(['', 'NODE_WORSE']);
     expect(cluster.patch('a', gpus(8)).finish().toSorted()).toEqual(['a', 'b', 'd']);
   });
 
   it('a failed node is not retried', () => {
-    const cluster = resting().report('ab', 'outdated').settle().event('a', 'attempt-started').settle(1).event('a', 'update-failed');
-    expect([cluster.settle(1).request('ad').settle(5).inPhase('Failed'), cluster.away()]).toEqual(['a', 'a']);
+    const cluster = resting()
+      .report('ab', 'outdated')
+      .settle()
+      .event('a', 'attempt-started')
+      .settle(1)
+      .event('a', 'update-failed');
+    expect([cluster.settle(1).request('ad').settle(5).inPhase('Failed'), cluster.away()]).toEqual([
+      'a',
+      'a',
+    ]);
   });
 });
 
-it.each(['up-to-date', 'outdated'] as const)('pods on a requested node that is %s prove nothing for the canary', (state) => {
-  const cluster = resting({ policy: { ...policy, soak: '10h' } });
-  cluster.request('b').settle().report('ac', 'outdated').settle().update('a').update('b').report('b', state).settle(300);
-  const web = podOf('ReplicaSet', 'web', 'b');
-  const pods = [{ ...web, metadata: { ...web.metadata, creationTimestamp: cluster.now() } }];
-  cluster.minute += 700;
-  expect(planInPlacePool({ ...cluster.snapshot(), pods }, cluster.now()).status.record).not.toContain('proven');
-});
+it.each(['up-to-date', 'outdated'] as const)(
+  'pods on a requested node that is %s prove nothing for the canary',
+  (state) => {
+    const cluster = resting({ policy: { ...policy, soak: '10h' } });
+    cluster
+      .request('b')
+      .settle()
+      .report('ac', 'outdated')
+      .settle()
+      .update('a')
+      .update('b')
+      .report('b', state)
+      .settle(300);
+    const web = podOf('ReplicaSet', 'web', 'b');
+    const pods = [{ ...web, metadata: { ...web.metadata, creationTimestamp: cluster.now() } }];
+    cluster.minute += 700;
+    expect(
+      planInPlacePool({ ...cluster.snapshot(), pods }, cluster.now()).status.record,
+    ).not.toContain('proven');
+  },
+);
 
 describe('after a workload has failed', () => {
   function stopped(): InPlace {
@@ -210,9 +306,16 @@ describe('after a workload has failed', () => {
   }
 
   function request(pool: InPlace, name: string): void {
-    const report = JSON.stringify({ ...hostReportOf(pool.node(name)), state: 'outdated', onRequest: true, agentLevel: 5 });
+    const report = JSON.stringify({
+      ...hostReportOf(pool.node(name)),
+      state: 'outdated',
+      onRequest: true,
+      agentLevel: 5,
+    });
     pool.silent.add(name);
-    pool.change(name, { metadata: { annotations: { [marks.updateRequest]: 'true', [marks.hostReport]: report } } });
+    pool.change(name, {
+      metadata: { annotations: { [marks.updateRequest]: 'true', [marks.hostReport]: report } },
+    });
     pool.after(1);
   }
 
@@ -225,11 +328,11 @@ describe('after a workload has failed', () => {
     const pool = stopped();
     const before = storedIn(pool);
     request(pool, name);
-    expect([before.failedWorkloads?.[0]?.stands, storedIn(pool), pool.node(name).spec?.unschedulable === true]).toEqual([
-      true,
-      before,
-      false,
-    ]);
+    expect([
+      before.failedWorkloads?.[0]?.stands,
+      storedIn(pool),
+      pool.node(name).spec?.unschedulable === true,
+    ]).toEqual([true, before, false]);
   });
 
   it('a requested drain of the unhealthy node is no fix, and is called off when the acceptance is taken back', () => {
@@ -248,7 +351,9 @@ describe('after a workload has failed', () => {
     const pool = stopped();
     pool.setAside(storedIn(pool).failedWorkloads![0]!.name, { as: 'accepted' });
     request(pool, second);
-    expect([pool.node(second).spec?.unschedulable, storedIn(pool).failedWorkloads?.length]).toEqual([true, 1]);
+    expect([pool.node(second).spec?.unschedulable, storedIn(pool).failedWorkloads?.length]).toEqual(
+      [true, 1],
+    );
   });
 
   it('a request does not answer harm that is over', () => {
@@ -258,18 +363,21 @@ describe('after a workload has failed', () => {
     pool.after(10);
     request(pool, second);
     const { harms = [], successor } = storedIn(pool);
-    expect([pool.node(second).spec?.unschedulable, harms.some(({ isAnswered }) => !isAnswered), successor]).toEqual([
-      true,
-      true,
-      undefined,
-    ]);
+    expect([
+      pool.node(second).spec?.unschedulable,
+      harms.some(({ isAnswered }) => !isAnswered),
+      successor,
+    ]).toEqual([true, true, undefined]);
   });
 
   it('a request does not end the acceptance of its node', () => {
     const pool = stopped();
     expect(pool.setAside(first, { as: 'accepted' })).toBeUndefined();
     request(pool, first);
-    expect([setAsideOf(pool.snapshot().pool, pool.nodes).has(first), pool.plan().isComplete]).toEqual([true, true]);
+    expect([
+      setAsideOf(pool.snapshot().pool, pool.nodes).has(first),
+      pool.plan().isComplete,
+    ]).toEqual([true, true]);
   });
 });
 

@@ -6,19 +6,41 @@ import type { PoolPolicy } from '../../../src/index.js';
 import { budget, pod } from '../../support/builders.js';
 import { nodeNamed, notReady, Pool } from './pool.js';
 
-const web = (node: string) => pod(node, { metadata: { uid: `web-${node}` }, status: { conditions: [{ type: 'Ready', status: 'True' }] } });
+const web = (node: string) =>
+  pod(node, {
+    metadata: { uid: `web-${node}` },
+    status: { conditions: [{ type: 'Ready', status: 'True' }] },
+  });
 
 describe('a rollout of nodes without Machines', () => {
-  it.each(['shipped', 'gep'] as const)('drains, updates and releases each node once, in the vocabulary %s', (vocabulary) => {
-    const pool = new Pool('abc', { vocabulary }, {}, [web('a'), web('b'), web('c')]).settle();
-    expect(readiness(pool.node('a'))).toMatchObject({ ready: true, vocabulary, target: 'v2' });
-    expect([pool.away(), pool.evicted, pool.state()]).toEqual(['a', ['evict web-a'], 'NO_FREE_SLOT']);
-    expect(pool.finish()).toEqual(['a', 'b', 'c']);
-    expect([pool.away(), pool.reached(), pool.all().flatMap((node) => lint(node))]).toEqual(['', ['v2', 'v2', 'v2'], []]);
-    expect(pool.all().map(({ metadata }) => metadata?.labels)).toEqual(Array(3).fill({ pool: 'metal' }));
-    expect(pool.plan()).toMatchObject({ isComplete: true, blocker: undefined, decisions: [], requeueAfter: undefined });
-    expect(JSON.parse(pool.record!)).toEqual({ version: 1, templateHash: 'v2', selected: {} });
-  });
+  it.each(['shipped', 'gep'] as const)(
+    'drains, updates and releases each node once, in the vocabulary %s',
+    (vocabulary) => {
+      const pool = new Pool('abc', { vocabulary }, {}, [web('a'), web('b'), web('c')]).settle();
+      expect(readiness(pool.node('a'))).toMatchObject({ ready: true, vocabulary, target: 'v2' });
+      expect([pool.away(), pool.evicted, pool.state()]).toEqual([
+        'a',
+        ['evict web-a'],
+        'NO_FREE_SLOT',
+      ]);
+      expect(pool.finish()).toEqual(['a', 'b', 'c']);
+      expect([pool.away(), pool.reached(), pool.all().flatMap((node) => lint(node))]).toEqual([
+        '',
+        ['v2', 'v2', 'v2'],
+        [],
+      ]);
+      expect(pool.all().map(({ metadata }) => metadata?.labels)).toEqual(
+        Array(3).fill({ pool: 'metal' }),
+      );
+      expect(pool.plan()).toMatchObject({
+        isComplete: true,
+        blocker: undefined,
+        decisions: [],
+        requeueAfter: undefined,
+      });
+      expect(JSON.parse(pool.record!)).toEqual({ version: 1, templateHash: 'v2', selected: {} });
+    },
+  );
 
   it.each<[PoolPolicy['maxUnavailable'], string]>([
     [undefined, 'a'],
@@ -29,41 +51,64 @@ describe('a rollout of nodes without Machines', () => {
     ['100%', 'abcde'],
     [0, ''],
   ])('with maxUnavailable %s, five nodes begin with "%s"', (maxUnavailable, away) => {
-    expect(new Pool('abcde', maxUnavailable === undefined ? {} : { maxUnavailable }).settle().away()).toBe(away);
+    expect(
+      new Pool('abcde', maxUnavailable === undefined ? {} : { maxUnavailable }).settle().away(),
+    ).toBe(away);
   });
 
   it.each([
     ['not ready', notReady],
     ['cordoned by someone else', { spec: { unschedulable: true } }],
-    ['being deleted', { metadata: { deletionTimestamp: '2026-12-01T11:00:00Z', finalizers: ['keep'] } }],
+    [
+      'being deleted',
+      { metadata: { deletionTimestamp: '2026-12-01T11:00:00Z', finalizers: ['keep'] } },
+    ],
   ])('a node that is %s uses a slot, and is not started', (_, patch) => {
     const pool = new Pool('abc', { maxUnavailable: 2 }).patch('a', patch);
     expect([pool.finish(), pool.plan().isComplete]).toEqual([['b', 'c'], false]);
     expect(pool.plan().blocker).toBeDefined();
   });
 
-  it.each([0, 1, 2])('keeps the limit and ends if the caller dies after %i writes of every other plan', (writes) => {
-    const pool = new Pool('abc', { maxUnavailable: 2, canary: 1, soak: '0s' }, {}, [web('a'), web('b')]);
-    const updates: string[] = [];
-    for (let round = 0; round < 100 && pool.state() !== 'complete'; round += 1) {
-      if (pool.state() === 'CANARY_TRIAL') pool.minute += 1;
-      pool.step(round % 2 === 0 ? writes : Infinity);
-      expect(pool.away().length).toBeLessThanOrEqual(updates.length === 0 ? 1 : 2);
-      updates.push(...pool.inPhase('Ready'));
-      for (const name of pool.inPhase('Ready')) pool.event(name, 'update-succeeded');
-    }
-    expect([pool.state(), updates.sort()]).toEqual(['complete', ['a', 'b', 'c']]);
-  });
+  it.each([0, 1, 2])(
+    'keeps the limit and ends if the caller dies after %i writes of every other plan',
+    (writes) => {
+      const pool = new Pool('abc', { maxUnavailable: 2, canary: 1, soak: '0s' }, {}, [
+        web('a'),
+        web('b'),
+      ]);
+      const updates: string[] = [];
+      for (let round = 0; round < 100 && pool.state() !== 'complete'; round += 1) {
+        if (pool.state() === 'CANARY_TRIAL') pool.minute += 1;
+        pool.step(round % 2 === 0 ? writes : Infinity);
+        expect(pool.away().length).toBeLessThanOrEqual(updates.length === 0 ? 1 : 2);
+        updates.push(...pool.inPhase('Ready'));
+        for (const name of pool.inPhase('Ready')) pool.event(name, 'update-succeeded');
+      }
+      expect([pool.state(), updates.sort()]).toEqual(['complete', ['a', 'b', 'c']]);
+    },
+  );
 
   it('suggests the name of a misspelt field', () => {
     const pool = new Pool('a');
     pool.facts = { setaside: {} } as never;
-    expect(() => pool.plan()).toThrow(new TypeError('planNodes: unknown field "setaside": did you mean "setAside"?'));
+    expect(() => pool.plan()).toThrow(
+      new TypeError('planNodes: unknown field "setaside": did you mean "setAside"?'),
+    );
   });
 
   it('says that an empty pool is empty, and does not poll it', () => {
-    const blocker = { code: 'NOTHING_TO_SELECT', cause: 'the pool has no nodes', help: 'check which nodes you pass as "nodes"' };
-    expect(new Pool('').plan()).toMatchObject({ isComplete: false, blocker, decisions: [], nodes: [], requeueAfter: undefined });
+    const blocker = {
+      code: 'NOTHING_TO_SELECT',
+      cause: 'the pool has no nodes',
+      help: 'check which nodes you pass as "nodes"',
+    };
+    expect(new Pool('').plan()).toMatchObject({
+      isComplete: false,
+      blocker,
+      decisions: [],
+      nodes: [],
+      requeueAfter: undefined,
+    });
   });
 });
 
@@ -85,7 +130,13 @@ describe('disruption budgets', () => {
 
   it('counts the drain of a node in another pool', () => {
     const other = new Pool('z').settle().node('z');
-    const nodes = [nodeNamed('a'), { ...other, metadata: { ...other.metadata, labels: { ...other.metadata?.labels, pool: 'other' } } }];
+    const nodes = [
+      nodeNamed('a'),
+      {
+        ...other,
+        metadata: { ...other.metadata, labels: { ...other.metadata?.labels, pool: 'other' } },
+      },
+    ];
     const pool = new Pool(nodes, {}, {}, [web('a'), web('z')]);
     pool.facts = { budgets: [budget(2, 1)] };
     expect(pool.settle().away()).toBe('z');
@@ -105,7 +156,9 @@ describe('disruption budgets', () => {
   it('waits with a refused eviction until its answer says so', () => {
     const pool = guarded(1);
     pool.isProtected = true;
-    const evictions = { 'web-a': { outcome: 'blocked', detail: 'not now', retryAt: '2026-12-01T12:00:07Z' } } as const;
+    const evictions = {
+      'web-a': { outcome: 'blocked', detail: 'not now', retryAt: '2026-12-01T12:00:07Z' },
+    } as const;
     expect(pool.settle().plan().decisions).toMatchObject([{ kind: 'drain' }]);
     pool.facts = { ...pool.facts, evictions };
     expect(pool.settle().plan()).toMatchObject({ decisions: [], requeueAfter: 7000 });
@@ -114,7 +167,8 @@ describe('disruption budgets', () => {
 
 describe('a failed update', () => {
   const failures: Readonly<Record<string, (pool: Pool) => Pool>> = {
-    'the agent reports a failure': (pool) => pool.event('a', 'attempt-started').event('a', 'update-failed').settle(1),
+    'the agent reports a failure': (pool) =>
+      pool.event('a', 'attempt-started').event('a', 'update-failed').settle(1),
     'the agent never starts': (pool) => pool.settle(21),
     'the agent never ends': (pool) => pool.event('a', 'attempt-started').settle(21),
   };
@@ -123,19 +177,30 @@ describe('a failed update', () => {
     const failed = (): Pool => fail(new Pool('ab').settle());
 
     it('tells the pool to retry it, not to wait for its slot', () => {
-      expect(failed().plan().blocker).toMatchObject({ code: 'NO_FREE_SLOT', action: { type: 'retry', node: 'a' } });
+      expect(failed().plan().blocker).toMatchObject({
+        code: 'NO_FREE_SLOT',
+        action: { type: 'retry', node: 'a' },
+      });
     });
 
     it('keeps its slot', () => {
       const pool = failed().settle(600);
-      expect([pool.inPhase('Failed'), pool.away(), readiness(pool.node('a')).ready]).toEqual([['a'], 'a', false]);
+      expect([pool.inPhase('Failed'), pool.away(), readiness(pool.node('a')).ready]).toEqual([
+        ['a'],
+        'a',
+        false,
+      ]);
       expect(pool.state()).toBe('NO_FREE_SLOT');
     });
 
     it('is updated again after a retry', () => {
       const pool = failed().settle(1).event('a', 'retry-requested').settle();
       if (pool.inPhase('Updating').length > 0) pool.event('a', 'update-succeeded');
-      expect([pool.finish().at(-1), pool.reached(), pool.state()]).toEqual(['b', ['v2', 'v2'], 'complete']);
+      expect([pool.finish().at(-1), pool.reached(), pool.state()]).toEqual([
+        'b',
+        ['v2', 'v2'],
+        'complete',
+      ]);
     });
 
     it('ends with a late success', () => {
@@ -169,7 +234,9 @@ describe("the pool's blocker, when no node is left to start,", () => {
   });
 
   it('is that of a failed node before that of a running update', () => {
-    expect(new Pool('ab', { maxUnavailable: 2 }).settle().event('b', 'update-failed').settle().state()).toBe('FAILED');
+    expect(
+      new Pool('ab', { maxUnavailable: 2 }).settle().event('b', 'update-failed').settle().state(),
+    ).toBe('FAILED');
   });
 });
 
@@ -188,17 +255,24 @@ describe('a change of target', () => {
   };
 
   describe.each(['v3', 'v1', 'os@sha256:0a'])('from v1 over v2 to %s', (target) => {
-    it.each(Object.entries(moments))('while nodes %s ends with every node on that target', (_, reach) => {
-      const pool = Object.assign(new Pool('ab'), { target: 'v1' });
-      pool.finish();
-      Object.assign(pool, { target: 'v2', minute: 10 });
-      reach(pool);
-      Object.assign(pool, { target }).settle(1);
-      for (const name of pool.inPhase('Updating')) pool.event(name, 'update-succeeded');
-      pool.finish();
-      const lastRuns = pool.all().map((node) => decodeNode(node).marks.attempt?.target);
-      expect([pool.state(), pool.away(), ...pool.reached(), ...lastRuns]).toEqual(['complete', '', ...Array(4).fill(target)]);
-    });
+    it.each(Object.entries(moments))(
+      'while nodes %s ends with every node on that target',
+      (_, reach) => {
+        const pool = Object.assign(new Pool('ab'), { target: 'v1' });
+        pool.finish();
+        Object.assign(pool, { target: 'v2', minute: 10 });
+        reach(pool);
+        Object.assign(pool, { target }).settle(1);
+        for (const name of pool.inPhase('Updating')) pool.event(name, 'update-succeeded');
+        pool.finish();
+        const lastRuns = pool.all().map((node) => decodeNode(node).marks.attempt?.target);
+        expect([pool.state(), pool.away(), ...pool.reached(), ...lastRuns]).toEqual([
+          'complete',
+          '',
+          ...Array(4).fill(target),
+        ]);
+      },
+    );
   });
 
   it('a revert releases a drained node instead of marking it ready', () => {
@@ -241,6 +315,9 @@ describe('isUpdated', () => {
   it('updates a node again that has fallen back', () => {
     const pool = new Pool('ab', {}, { isUpdated });
     pool.finish(kubelet('v2'));
-    expect([pool.patch('a', kubelet('v1')).settle(1).finish(kubelet('v2')), pool.state()]).toEqual([['a'], 'complete']);
+    expect([pool.patch('a', kubelet('v1')).settle(1).finish(kubelet('v2')), pool.state()]).toEqual([
+      ['a'],
+      'complete',
+    ]);
   });
 });

@@ -15,7 +15,8 @@ export class Shared extends Cluster {
     super(nodes);
     this.pools.clear();
     for (const [pool, { nodes: members = nodes, ...spec }] of Object.entries(specs)) {
-      for (const name of members.split('')) this.patch(name, label(pool, 'true')).needs.add(`${pool}/${name}`);
+      for (const name of members.split(''))
+        this.patch(name, label(pool, 'true')).needs.add(`${pool}/${name}`);
       this.apply({ nodeSelector: { matchLabels: { [pool]: 'true' } }, ...spec }, pool);
     }
     // The first pool marks the candidates, and so is the first to start one.
@@ -28,15 +29,24 @@ export class Shared extends Cluster {
       const { obeyed = [] } = assignmentOf(node, [...this.pools.values()]);
       const notes = obeyed.map((pool) => {
         const state = this.needs.has(`${nameOf(pool)}/${nameOf(node)}`) ? 'outdated' : 'up-to-date';
-        const report = { revision: assignmentOf(node, [pool]).revision, state, at: this.now(), agentLevel: 3 };
-        return [poolView(node, nameOf(pool), obeyed.length > 1).keyOf(marks.hostReport), JSON.stringify(report)];
+        const report = {
+          revision: assignmentOf(node, [pool]).revision,
+          state,
+          at: this.now(),
+          agentLevel: 3,
+        };
+        return [
+          poolView(node, nameOf(pool), obeyed.length > 1).keyOf(marks.hostReport),
+          JSON.stringify(report),
+        ];
       });
       this.patch(nameOf(node), { metadata: { annotations: Object.fromEntries(notes) } });
     }
     return this;
   }
 
-  claimOn = (name: string): string | undefined => decodeNode(this.node(name)).marks.claim?.target.split(':')[1];
+  claimOn = (name: string): string | undefined =>
+    decodeNode(this.node(name)).marks.claim?.target.split(':')[1];
 
   /** The agent finishes its update in a minute. */
   run(name: string, patch: object = {}): this {
@@ -60,5 +70,6 @@ export class Shared extends Cluster {
 
   states = (): readonly string[] => [...this.pools.keys()].map((pool) => this.conditions(pool));
 
-  detail = (node: string, pool: string) => this.plan(pool).nodes.find((each) => each.node === node)?.detail;
+  detail = (node: string, pool: string) =>
+    this.plan(pool).nodes.find((each) => each.node === node)?.detail;
 }

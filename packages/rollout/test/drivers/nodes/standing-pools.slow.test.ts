@@ -12,7 +12,12 @@ const typo = { nodeSelector: { matchLabels: { pool: 'metla' } } };
 const right = { nodeSelector: { matchLabels: { pool: 'metal' } } };
 const policy = { canary: 1, soak: '0s', maxUnavailable: 3 };
 
-const failed = (): Cluster => outdated('abc', { policy }).event('a', 'attempt-started').settle(1).event('a', 'update-failed').settle(1);
+const failed = (): Cluster =>
+  outdated('abc', { policy })
+    .event('a', 'attempt-started')
+    .settle(1)
+    .event('a', 'update-failed')
+    .settle(1);
 const halfUpdated = (): Cluster => failed().event('a', 'retry-requested');
 
 function createAgain(cluster: Cluster): Cluster {
@@ -22,17 +27,27 @@ function createAgain(cluster: Cluster): Cluster {
 
 describe.each<[string, (cluster: Cluster) => Cluster]>([
   ['a typo in the selector', (cluster) => cluster.apply(typo).settle(2).apply(right)],
-  ['a relabelling', (cluster) => cluster.patch('a', label('pool', null)).settle(2).patch('a', label('pool', 'metal'))],
+  [
+    'a relabelling',
+    (cluster) =>
+      cluster.patch('a', label('pool', null)).settle(2).patch('a', label('pool', 'metal')),
+  ],
   ['a pool that is created again', createAgain],
   [
     'a pool that has lost its status',
-    (cluster) => (cluster.pools.set('metal', { ...cluster.pools.get('metal')!, status: {} as never }), cluster),
+    (cluster) => (
+      cluster.pools.set('metal', { ...cluster.pools.get('metal')!, status: {} as never }),
+      cluster
+    ),
   ],
 ])('after %s', (_, disturb) => {
   it('a failed canary is still failed, and a retry finishes the rollout', () => {
     const cluster = disturb(failed()).report('a', 'up-to-date').report('bc', 'outdated').settle(30);
     expect([cluster.away(), cluster.inPhase('Failed')]).toEqual(['a', 'a']);
-    expect([cluster.event('a', 'retry-requested').finish(), cluster.conditions()]).toEqual([['a', 'bc'], complete]);
+    expect([cluster.event('a', 'retry-requested').finish(), cluster.conditions()]).toEqual([
+      ['a', 'bc'],
+      complete,
+    ]);
   });
 
   it('a half-updated node is still cordoned, and no other has started', () => {
@@ -41,44 +56,79 @@ describe.each<[string, (cluster: Cluster) => Cluster]>([
 });
 
 it('a node that is worse stays so through a typo in the selector', () => {
-  const cluster = new Cluster('abc').patch('a', gpus(8)).report('abc', 'outdated').settle().update('a', gpus(0));
+  const cluster = new Cluster('abc')
+    .patch('a', gpus(8))
+    .report('abc', 'outdated')
+    .settle()
+    .update('a', gpus(0));
   cluster.apply(typo).settle(2).apply(right).settle(1);
-  expect([cluster.away(), cluster.waitsFor('a'), cluster.patch('a', gpus(8)).finish()]).toEqual(['', 'NODE_WORSE', ['b', 'c']]);
+  expect([cluster.away(), cluster.waitsFor('a'), cluster.patch('a', gpus(8)).finish()]).toEqual([
+    '',
+    'NODE_WORSE',
+    ['b', 'c'],
+  ]);
 });
 
 it('a canary keeps its baseline through a typo in the selector', () => {
-  const cluster = new Cluster('abc', { policy: { ...policy, soak: '10m' } }).patch('a', gpus(8)).report('abc', 'outdated').settle();
+  const cluster = new Cluster('abc', { policy: { ...policy, soak: '10m' } })
+    .patch('a', gpus(8))
+    .report('abc', 'outdated')
+    .settle();
   cluster.update('a').settle(1).apply(typo).settle(2).patch('a', gpus(0)).apply(right).settle(30);
   expect([cluster.away(), cluster.waitsFor('a')]).toEqual(['', 'NODE_WORSE']);
 });
 
 it('a canary that registers again during a typo in the selector still holds the others back', () => {
-  const cluster = new Cluster('abc', { policy }).patch('a', gpus(8)).report('abc', 'outdated').settle().update('a', gpus(0));
-  const registered = { metadata: { uid: 'new', annotations: { [marks.attempt]: null, [marks.lastUpdate]: null } } };
+  const cluster = new Cluster('abc', { policy })
+    .patch('a', gpus(8))
+    .report('abc', 'outdated')
+    .settle()
+    .update('a', gpus(0));
+  const registered = {
+    metadata: { uid: 'new', annotations: { [marks.attempt]: null, [marks.lastUpdate]: null } },
+  };
   cluster.apply(typo).settle(2).patch('a', registered).settle(2).apply(right).settle(1);
   expect(cluster.away()).toBe('');
 });
 
 it('a failed node that moves to another pool stays failed, and a retry hands it over', () => {
-  const cluster = failed().apply({}, 'other').patch('a', label('pool', 'other')).report('a', 'outdated').settle(5);
+  const cluster = failed()
+    .apply({}, 'other')
+    .patch('a', label('pool', 'other'))
+    .report('a', 'outdated')
+    .settle(5);
   expect(cluster.inPhase('Failed')).toBe('a');
   cluster.event('a', 'retry-requested').finish();
-  expect([cluster.conditions('other'), cluster.conditions(), cluster.away()]).toEqual([complete, complete, '']);
+  expect([cluster.conditions('other'), cluster.conditions(), cluster.away()]).toEqual([
+    complete,
+    complete,
+    '',
+  ]);
 });
 
 it.each([
   ['failed', failed, 'update failed'],
   ['half updated', halfUpdated, 'the pool was deleted'],
-])('deleting the pool leaves a node that is %s cordoned, until a person releases it', (_, prepare, reason) => {
-  const cluster = prepare();
-  cluster.pools.clear();
-  expect([cluster.settle(1).away(), readMarks(cluster.node('a')).failureMessage]).toEqual(['a', expect.stringContaining(reason)]);
-  const [release] = planOrphanedNodes([cluster.node('a')], [], cluster.now(), true);
-  expect(release?.writes).toMatchObject([{ body: { metadata: { annotations: { [marks.target]: null, [marks.cordonOwner]: null } } } }]);
-});
+])(
+  'deleting the pool leaves a node that is %s cordoned, until a person releases it',
+  (_, prepare, reason) => {
+    const cluster = prepare();
+    cluster.pools.clear();
+    expect([cluster.settle(1).away(), readMarks(cluster.node('a')).failureMessage]).toEqual([
+      'a',
+      expect.stringContaining(reason),
+    ]);
+    const [release] = planOrphanedNodes([cluster.node('a')], [], cluster.now(), true);
+    expect(release?.writes).toMatchObject([
+      { body: { metadata: { annotations: { [marks.target]: null, [marks.cordonOwner]: null } } } },
+    ]);
+  },
+);
 
 it('pauseBetweenWaves holds across rounds, also beyond a day', () => {
-  const cluster = new Cluster('ab', { policy: { pauseBetweenWaves: '30h' } }).report('b', 'up-to-date').report('a', 'outdated');
+  const cluster = new Cluster('ab', { policy: { pauseBetweenWaves: '30h' } })
+    .report('b', 'up-to-date')
+    .report('a', 'outdated');
   cluster.finish();
   expect(cluster.conditions()).toBe(complete);
   const askAfter = (hours: number) =>
@@ -92,7 +142,10 @@ it('pauseBetweenWaves holds across rounds, also beyond a day', () => {
 });
 
 it('the longest waiter goes first, and hosts that ask together go in order', () => {
-  const cluster = new Cluster('abcd', { paused: false, policy: { window: '18:00-23:00' } }).report('abcd', 'up-to-date');
+  const cluster = new Cluster('abcd', { paused: false, policy: { window: '18:00-23:00' } }).report(
+    'abcd',
+    'up-to-date',
+  );
   for (const names of ['d', 'cb', 'a']) cluster.report(names, 'outdated').settle(5);
   expect(cluster.settle(7 * 60).finish()).toEqual(['d', 'b', 'c', 'a']);
 });
@@ -125,7 +178,10 @@ describe('when the next host asks after the round has ended', () => {
 
   it('the memory is gone after a day', () => {
     const pool = afterRound();
-    expect([pool.record().includes('memory'), pool.after(25 * 60) && pool.record().includes('memory')]).toEqual([true, false]);
+    expect([
+      pool.record().includes('memory'),
+      pool.after(25 * 60) && pool.record().includes('memory'),
+    ]).toEqual([true, false]);
   });
 });
 
@@ -138,7 +194,11 @@ describe('an edit during the soak', () => {
 
   it('does not cut it short, and the new commands get a canary of their own afterwards', () => {
     const cluster = edited().report('bc', 'outdated').settle(1);
-    expect([cluster.away(), cluster.report('a', 'up-to-date').settle(48).away(), cluster.settle(1).away()]).toEqual(['', '', 'b']);
+    expect([
+      cluster.away(),
+      cluster.report('a', 'up-to-date').settle(48).away(),
+      cluster.settle(1).away(),
+    ]).toEqual(['', '', 'b']);
     expect([cluster.finish(), cluster.settle(60).finish()]).toEqual([['b'], ['c']]);
   });
 
@@ -183,12 +243,16 @@ it('a pool that is created again knows an ill node, until that is well', () => {
     .apply({ policy: { maxUnavailable: 2 } })
     .report('a', 'up-to-date')
     .report('bc', 'outdated');
-  expect([cluster.settle(1).away(), cluster.patch('a', ready('True')).settle().away()]).toEqual(['', 'b']);
+  expect([cluster.settle(1).away(), cluster.patch('a', ready('True')).settle().away()]).toEqual([
+    '',
+    'b',
+  ]);
   expect(cluster.node('a').metadata?.annotations?.[marks.ill]).toBeUndefined();
 });
 
 describe('a control plane node that asks to reboot', () => {
-  const answer = (cluster: Cluster) => cluster.node('a').metadata?.annotations?.[marks.reboot]?.split(' ')[0];
+  const answer = (cluster: Cluster) =>
+    cluster.node('a').metadata?.annotations?.[marks.reboot]?.split(' ')[0];
   const down = { status: { conditions: [{ type: 'Ready', status: 'Unknown' }] } };
 
   function asking(disturb: (cluster: Cluster) => unknown): Cluster {
@@ -211,6 +275,9 @@ describe('a control plane node that asks to reboot', () => {
 
   it('fails with the reason if its pool is gone', () => {
     const cluster = asking((each) => each.pools.clear());
-    expect([cluster.away(), readMarks(cluster.node('a')).failureMessage]).toEqual(['a', expect.stringContaining('waited to reboot')]);
+    expect([cluster.away(), readMarks(cluster.node('a')).failureMessage]).toEqual([
+      'a',
+      expect.stringContaining('waited to reboot'),
+    ]);
   });
 });

@@ -17,7 +17,9 @@ class WithApplications extends Shared {
 
   override snapshot(name?: string): InPlacePoolSnapshot {
     const pods = Object.entries(this.places ?? {}).flatMap(([each, node]): readonly Pod[] =>
-      this.away().includes(node) ? [] : [app(each, node, this.broken.has(each) ? crashing : undefined)],
+      this.away().includes(node)
+        ? []
+        : [app(each, node, this.broken.has(each) ? crashing : undefined)],
     );
     return { ...super.snapshot(name), pods: [...pods, ...(this.otherPods ?? [])] };
   }
@@ -25,8 +27,12 @@ class WithApplications extends Shared {
   setAside(pool: string, name: string, as: 'repair' | 'accepted'): this {
     const write = setAsideWrite(this.snapshot(pool), name, { as }, { now: this.now() });
     const before = this.pools.get(pool)!;
-    const { annotations } = (write as unknown as { value: { body: typeof before } }).value.body.metadata!;
-    this.pools.set(pool, { ...before, metadata: { ...before.metadata, annotations: annotations! } });
+    const { annotations } = (write as unknown as { value: { body: typeof before } }).value.body
+      .metadata!;
+    this.pools.set(pool, {
+      ...before,
+      metadata: { ...before.metadata, annotations: annotations! },
+    });
     return this;
   }
 
@@ -48,20 +54,31 @@ class WithApplications extends Shared {
 }
 
 function resting(os: Spec = {}, boot: Spec = {}): WithApplications {
-  const cluster = new WithApplications('abcd', { os: { ...os, paused: true }, boot: { ...boot, paused: true } });
+  const cluster = new WithApplications('abcd', {
+    os: { ...os, paused: true },
+    boot: { ...boot, paused: true },
+  });
   cluster.needs.clear();
   return cluster.apply({ paused: false }, 'os').apply({ paused: false }, 'boot').answer().settle();
 }
 
-const withCanary = (maxUnavailable: number): Spec => ({ policy: { canary: 1, soak: '1h', maxUnavailable } });
+const withCanary = (maxUnavailable: number): Spec => ({
+  policy: { canary: 1, soak: '1h', maxUnavailable },
+});
 
 describe('while an application stops one pool', () => {
   const stopped = (): WithApplications => resting().updateWith('os', 'a', 'web').crash('web');
 
   it('another pool starts none of its healthy nodes, even once the unhealthy one is set aside', () => {
-    const cluster = stopped().setAside('os', 'a', 'repair').setAside('boot', 'a', 'repair').need('boot/b');
+    const cluster = stopped()
+      .setAside('os', 'a', 'repair')
+      .setAside('boot', 'a', 'repair')
+      .need('boot/b');
     cluster.roll();
-    expect([cluster.done, cluster.detail('b', 'boot')]).toEqual([['os/a'], expect.stringContaining('apps/web has stopped pool os')]);
+    expect([cluster.done, cluster.detail('b', 'boot')]).toEqual([
+      ['os/a'],
+      expect.stringContaining('apps/web has stopped pool os'),
+    ]);
     cluster.setAside('os', 'apps/web', 'accepted').roll();
     expect(cluster.done).toEqual(['os/a', 'boot/b']);
   });
@@ -79,13 +96,26 @@ describe('while an application stops one pool', () => {
 
   it('its fix does not wait for a healthy node that the other pool has updated, and wants again', () => {
     const cluster = resting().apply({ policy: { canary: 1, soak: '1m' } }, 'boot');
-    cluster.need('boot/b', 'boot/c', 'boot/d').settle().run('b').settle().apply({ paused: true }, 'boot');
-    cluster.updateWith('os', 'a', 'web').crash('web').apply({ paused: false, target: '2' }, 'boot').need('boot/b').settle();
+    cluster
+      .need('boot/b', 'boot/c', 'boot/d')
+      .settle()
+      .run('b')
+      .settle()
+      .apply({ paused: true }, 'boot');
+    cluster
+      .updateWith('os', 'a', 'web')
+      .crash('web')
+      .apply({ paused: false, target: '2' }, 'boot')
+      .need('boot/b')
+      .settle();
     expect([cluster.away(), cluster.need('os/a').settle().inPhase('Ready')]).toEqual(['', 'a']);
   });
 
   it("an unhealthy canary takes the other pool's update too", () => {
-    const cluster = resting(withCanary(1)).need('os/a', 'os/b').updateWith('os', 'a', 'web').crash('web');
+    const cluster = resting(withCanary(1))
+      .need('os/a', 'os/b')
+      .updateWith('os', 'a', 'web')
+      .crash('web');
     expect(cluster.need('boot/a').settle().inPhase('Ready')).toBe('a');
   });
 
@@ -116,7 +146,8 @@ describe('while an application stops one pool', () => {
 });
 
 describe('two stopped pools', () => {
-  const bothStopped = (): WithApplications => resting().updateWith('os', 'a', 'web').updateWith('boot', 'b', 'api').crash('web', 'api');
+  const bothStopped = (): WithApplications =>
+    resting().updateWith('os', 'a', 'web').updateWith('boot', 'b', 'api').crash('web', 'api');
 
   it('start no healthy node', () => {
     const cluster = bothStopped().need('os/c', 'boot/d');
@@ -137,7 +168,9 @@ describe('two stopped pools', () => {
 });
 
 describe('two pools whose canaries have lost their GPUs', () => {
-  const gpus = (count: number) => ({ status: { allocatable: { 'nvidia.com/gpu': String(count) } } });
+  const gpus = (count: number) => ({
+    status: { allocatable: { 'nvidia.com/gpu': String(count) } },
+  });
 
   /** The loss shows only after both canaries are back, so a limit of 1 has not prevented it. */
   function bothDegraded(limit: number): WithApplications {
@@ -153,19 +186,25 @@ describe('two pools whose canaries have lost their GPUs', () => {
     ['os', 'a', 2],
     ['boot', 'b', 2],
     ['boot', 'b', 3],
-  ])('let %s alone fix its node %s with maxUnavailable %i, and then both need manual action', (pool, node, limit) => {
-    const cluster = bothDegraded(limit).apply({ target: 'fixed' }, pool).need(`${pool}/${node}`);
-    expect(cluster.settle().inPhase('Ready')).toBe(node);
-    cluster.run(node, gpus(8)).settle().settle(70).settle(70);
-    expect([cluster.away(), ...cluster.states()]).toEqual([
-      '',
-      expect.stringMatching('Blocked=True'),
-      expect.stringMatching('Blocked=True'),
-    ]);
-  });
+  ])(
+    'let %s alone fix its node %s with maxUnavailable %i, and then both need manual action',
+    (pool, node, limit) => {
+      const cluster = bothDegraded(limit).apply({ target: 'fixed' }, pool).need(`${pool}/${node}`);
+      expect(cluster.settle().inPhase('Ready')).toBe(node);
+      cluster.run(node, gpus(8)).settle().settle(70).settle(70);
+      expect([cluster.away(), ...cluster.states()]).toEqual([
+        '',
+        expect.stringMatching('Blocked=True'),
+        expect.stringMatching('Blocked=True'),
+      ]);
+    },
+  );
 
   it.each([1, 2, 3])('finish within maxUnavailable %i once both have a fix', (limit) => {
-    const cluster = bothDegraded(limit).apply({ target: 'fixed' }, 'os').apply({ target: 'fixed' }, 'boot').need('os/a', 'boot/b');
+    const cluster = bothDegraded(limit)
+      .apply({ target: 'fixed' }, 'os')
+      .apply({ target: 'fixed' }, 'boot')
+      .need('os/a', 'boot/b');
     for (let step = 0; step < 10; step += 1) {
       expect(cluster.settle(20).away().length).toBeLessThanOrEqual(limit);
       for (const node of cluster.inPhase('Ready')) cluster.run(node, gpus(8)).settle();

@@ -14,6 +14,8 @@ export const conservation: Invariant = {
     if (isLeaving && !wasLeaving && !isDecided) return `deleted by ${write.userAgent}`;
     if (after === undefined) return undefined;
     const sets = after.metadata?.ownerReferences?.filter(({ kind }) => kind === 'MachineSet') ?? [];
-    return sets.length === 1 && sets[0]?.controller === true ? undefined : `${sets.length} owning sets`;
+    return sets.length === 1 && sets[0]?.controller === true
+      ? undefined
+      : `${sets.length} owning sets`;
   },
 };

@@ -8,14 +8,22 @@ export const features: Invariant = {
   title: 'Declared features: pods run only on nodes that declare what they need',
   isBroken: ({ write, before, after, world }) => {
     const nodeName = after?.spec?.nodeName;
-    if (write.resource.plural !== 'pods' || nodeName === undefined || before?.spec?.nodeName === nodeName || !needsRestartOfAll(after))
+    if (
+      write.resource.plural !== 'pods' ||
+      nodeName === undefined ||
+      before?.spec?.nodeName === nodeName ||
+      !needsRestartOfAll(after)
+    )
       return undefined;
     const declared = world.get('nodes', nodeName)?.status?.declaredFeatures ?? [];
-    return declared.includes(feature) ? undefined : `placed on ${nodeName}, which does not declare ${feature}`;
+    return declared.includes(feature)
+      ? undefined
+      : `placed on ${nodeName}, which does not declare ${feature}`;
   },
 };
 
 const needsRestartOfAll = (pod: Observed | undefined): boolean =>
-  [...(pod?.spec?.containers ?? []), ...(pod?.spec?.initContainers ?? [])].some(({ restartPolicyRules = [] }) =>
-    restartPolicyRules.some(({ action }) => action === 'RestartAllContainers'),
+  [...(pod?.spec?.containers ?? []), ...(pod?.spec?.initContainers ?? [])].some(
+    ({ restartPolicyRules = [] }) =>
+      restartPolicyRules.some(({ action }) => action === 'RestartAllContainers'),
   );

@@ -7,15 +7,29 @@ export const halt: Invariant = {
   title: 'Failures: a failed node keeps counting as unavailable',
   isBroken: (sight) => {
     const { before, after, write } = sight;
-    if (!isNode(sight) || after === undefined || !isTaken(before) || isPerson(write.userAgent)) return undefined;
+    if (!isNode(sight) || after === undefined || !isTaken(before) || isPerson(write.userAgent))
+      return undefined;
     // A release takes mark and claim off in one patch, so what stood before it counts too.
-    if (!isTaken(after)) return hasFailed(before) || hasFailed(after) ? 'stopped counting as unavailable while failed' : undefined;
-    const isRetried = hasFailed(before) && !hasFailed(after) && !hasSucceeded(after) && targetOf(before) === targetOf(after);
-    return isRetried ? 'its failure was cleared without a retry by a user or a new target' : undefined;
+    if (!isTaken(after))
+      return hasFailed(before) || hasFailed(after)
+        ? 'stopped counting as unavailable while failed'
+        : undefined;
+    const isRetried =
+      hasFailed(before) &&
+      !hasFailed(after) &&
+      !hasSucceeded(after) &&
+      targetOf(before) === targetOf(after);
+    return isRetried
+      ? 'its failure was cleared without a retry by a user or a new target'
+      : undefined;
   },
 };
 
-const targetOf = (node: Observed | undefined): string | undefined => annotation(node, 'inplace.gardener.cloud/target');
-const result = (node: Observed | undefined): string | undefined => label(node, 'node.machine.sapcloud.io/update-result');
+const targetOf = (node: Observed | undefined): string | undefined =>
+  annotation(node, 'inplace.gardener.cloud/target');
+const result = (node: Observed | undefined): string | undefined =>
+  label(node, 'node.machine.sapcloud.io/update-result');
 const hasFailed = (node: Observed | undefined): boolean =>
-  !hasSucceeded(node) && (result(node) === 'failed' || label(node, 'node.machine.sapcloud.io/update-failed') !== undefined);
+  !hasSucceeded(node) &&
+  (result(node) === 'failed' ||
+    label(node, 'node.machine.sapcloud.io/update-failed') !== undefined);

@@ -11,7 +11,17 @@ import { order } from './order.js';
 import { target } from './target.js';
 
 /** Those that a single write can break. Restart (10) needs a memory, progress (9) the end. */
-export const invariants: readonly Invariant[] = [budget, order, cordon, target, conservation, halt, manual, foreignMarks, features];
+export const invariants: readonly Invariant[] = [
+  budget,
+  order,
+  cordon,
+  target,
+  conservation,
+  halt,
+  manual,
+  foreignMarks,
+  features,
+];
 
 export const complaintsOf = (sight: Sight): readonly Violation[] =>
   invariants.flatMap(({ number, isBroken }) => {

@@ -8,15 +8,24 @@ export const order: Invariant = {
     const { before, after, world, write, programs } = sight;
     if (!isNode(sight) || after === undefined) return undefined;
     const isOpened = before?.spec?.unschedulable === true && after.spec?.unschedulable !== true;
-    if (isOpened && isTaken(after) && programs.isOurs(write.userAgent)) return 'uncordoned before its update had ended or was canceled';
+    if (isOpened && isTaken(after) && programs.isOurs(write.userAgent))
+      return 'uncordoned before its update had ended or was canceled';
     if (!mayBegin(before) && mayBegin(after)) {
-      const left = world.all('pods').filter((pod) => pod.spec?.nodeName === write.name && mustLeave(pod));
+      const left = world
+        .all('pods')
+        .filter((pod) => pod.spec?.nodeName === write.name && mustLeave(pod));
       if (left.length > 0) return `marked ready with ${left.length} pods on it`;
     }
     const [earlier, attempt] = [attemptOf(before), attemptOf(after)];
-    const begins = attempt !== undefined && attempt.ended === undefined && attempt.started !== earlier?.started;
+    const begins =
+      attempt !== undefined && attempt.ended === undefined && attempt.started !== earlier?.started;
     if (begins && !mayBegin(before)) return 'began to update before it was marked ready';
-    if (begins && earlier !== undefined && earlier.ended === undefined && earlier.target === attempt.target)
+    if (
+      begins &&
+      earlier !== undefined &&
+      earlier.ended === undefined &&
+      earlier.target === attempt.target
+    )
       return 'began twice for one target';
     return undefined;
   },

@@ -19,13 +19,25 @@ interface Complaint {
   readonly detail: string;
 }
 
-const labels = ['candidate-for-update', 'selected-for-update', 'ready-for-update', 'ready-to-update']
+const labels = [
+  'candidate-for-update',
+  'selected-for-update',
+  'ready-for-update',
+  'ready-to-update',
+]
   .concat(['update-result', 'update-successful', 'update-failed'])
   .map((name) => `node.machine.sapcloud.io/${name}`);
 const annotations = [
-  ...['target', 'selected-since', 'ready-for', 'ready-since', 'cordoned-by', 'autoscaler-previous', 'tainted-by', 'candidate-of'].map(
-    (name) => `inplace.gardener.cloud/${name}`,
-  ),
+  ...[
+    'target',
+    'selected-since',
+    'ready-for',
+    'ready-since',
+    'cordoned-by',
+    'autoscaler-previous',
+    'tainted-by',
+    'candidate-of',
+  ].map((name) => `inplace.gardener.cloud/${name}`),
   'cluster-autoscaler.kubernetes.io/scale-down-disabled-by-mcm',
 ];
 
@@ -33,12 +45,22 @@ const annotations = [
  * What is unfinished in a world that came to rest.
  * @param tainted the nodes that our programs gave the `PreferNoSchedule` taint
  */
-export const unfinished = (world: World, pools: readonly PoolExpectation[], tainted: ReadonlySet<string>): readonly Complaint[] => [
+export const unfinished = (
+  world: World,
+  pools: readonly PoolExpectation[],
+  tainted: ReadonlySet<string>,
+): readonly Complaint[] => [
   ...inPools(world, pools, 'nodes').flatMap((node) => leftOn(node, tainted)),
-  ...inPools(world, pools, 'machinedeployments').flatMap((deployment) => unmoved(world, deployment)),
+  ...inPools(world, pools, 'machinedeployments').flatMap((deployment) =>
+    unmoved(world, deployment),
+  ),
 ];
 
-const inPools = (world: World, pools: readonly PoolExpectation[], plural: string): readonly Observed[] =>
+const inPools = (
+  world: World,
+  pools: readonly PoolExpectation[],
+  plural: string,
+): readonly Observed[] =>
   world.all(plural).filter((object) => pools.some(({ name }) => name === poolOf(object)));
 
 function leftOn(node: Observed, tainted: ReadonlySet<string>): readonly Complaint[] {
@@ -46,11 +68,17 @@ function leftOn(node: Observed, tainted: ReadonlySet<string>): readonly Complain
   const left = [
     ...labels.filter((key) => label(node, key) !== undefined),
     ...annotations.filter((key) => annotation(node, key) !== undefined),
-    ...(hasSoftTaint(node) && tainted.has(node.metadata?.name ?? '') ? ['the PreferNoSchedule taint'] : []),
+    ...(hasSoftTaint(node) && tainted.has(node.metadata?.name ?? '')
+      ? ['the PreferNoSchedule taint']
+      : []),
     ...(mayBegin(node) ? ['the ready-for-update label or condition'] : []),
-    ...(attempt !== undefined && attempt.ended === undefined ? ['an attempt that did not end'] : []),
+    ...(attempt !== undefined && attempt.ended === undefined
+      ? ['an attempt that did not end']
+      : []),
   ];
-  return left.length === 0 ? [] : [{ object: `nodes/${node.metadata?.name ?? ''}`, detail: `left behind: ${left.join(', ')}` }];
+  return left.length === 0
+    ? []
+    : [{ object: `nodes/${node.metadata?.name ?? ''}`, detail: `left behind: ${left.join(', ')}` }];
 }
 
 /** Machines of the deployment that are not in the set of the desired template, or not as many as wanted. */
@@ -64,12 +92,24 @@ function unmoved(world: World, deployment: Observed): readonly Complaint[] {
   });
   const slots = Object.keys(slotsOf(deployment));
   return [
-    ...(slots.length === 0 ? [] : [{ object, detail: `nodes still selected in the stored state: ${slots.join(', ')}` }]),
+    ...(slots.length === 0
+      ? []
+      : [{ object, detail: `nodes still selected in the stored state: ${slots.join(', ')}` }]),
     ...(machines.length === deployment.spec?.replicas
       ? []
-      : [{ object, detail: `${machines.length} machines, ${deployment.spec?.replicas ?? 0} wanted` }]),
+      : [
+          {
+            object,
+            detail: `${machines.length} machines, ${deployment.spec?.replicas ?? 0} wanted`,
+          },
+        ]),
     ...machines
-      .filter(({ machine, set }) => classOf(set) !== wanted || machine.spec?.class?.name !== wanted || !isReached(world, machine, set))
+      .filter(
+        ({ machine, set }) =>
+          classOf(set) !== wanted ||
+          machine.spec?.class?.name !== wanted ||
+          !isReached(world, machine, set),
+      )
       .map(({ machine }) => ({
         object: `machines/${machine.metadata?.name ?? ''}`,
         detail: 'is not in the set of the wanted template, or its node did not reach it',
@@ -83,5 +123,8 @@ const classOf = ({ spec }: Observed): string | undefined => spec?.template?.spec
 function isReached(world: World, machine: Observed, set: Observed): boolean {
   const node = world.get('nodes', label(machine, 'node') ?? '');
   const attempt = attemptOf(node);
-  return node !== undefined && (attempt === undefined || attempt.target === label(set, 'machine-template-hash'));
+  return (
+    node !== undefined &&
+    (attempt === undefined || attempt.target === label(set, 'machine-template-hash'))
+  );
 }

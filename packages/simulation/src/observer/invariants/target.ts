@@ -1,4 +1,12 @@
-import { attemptOf, claimOf, hasApplied, hasSucceeded, label, type Observed, ownerOf } from '../world.js';
+import {
+  attemptOf,
+  claimOf,
+  hasApplied,
+  hasSucceeded,
+  label,
+  type Observed,
+  ownerOf,
+} from '../world.js';
 import { type Invariant, isMachine, type Sight } from './invariant.js';
 
 export const target: Invariant = {
@@ -6,10 +14,17 @@ export const target: Invariant = {
   title: 'Results: a success counts only for the requested update',
   isBroken: (sight) => {
     const { before, after, world } = sight;
-    if (!isMachine(sight) || before === undefined || after === undefined || ownerOf(before) === ownerOf(after)) return undefined;
+    if (
+      !isMachine(sight) ||
+      before === undefined ||
+      after === undefined ||
+      ownerOf(before) === ownerOf(after)
+    )
+      return undefined;
     const node = world.get('nodes', label(after, 'node') ?? '');
     const attempt = attemptOf(node);
-    if (attempt === undefined || isFromBefore(attempt.started, node)) return judgeByNode(sight, node);
+    if (attempt === undefined || isFromBefore(attempt.started, node))
+      return judgeByNode(sight, node);
     if (attempt.ended === undefined) return 'moved without a finished attempt';
     const set = world.all('machinesets').find(({ metadata }) => metadata?.uid === ownerOf(after));
     return attempt.target === label(set, 'machine-template-hash') ? undefined : unreached;

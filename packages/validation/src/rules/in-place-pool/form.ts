@@ -21,7 +21,8 @@ const definition = 'the CustomResourceDefinition of InPlacePool';
 function outOfBounds(value: unknown, schema: unknown, path: FieldPath): Findings {
   const limit = (keyword: string): number => Number(memberAt(schema, keyword));
   if (typeof value === 'string') {
-    if (value.length > limit('maxLength')) return [invalid(path, undefined, { problem: 'long', limit: limit('maxLength') })];
+    if (value.length > limit('maxLength'))
+      return [invalid(path, undefined, { problem: 'long', limit: limit('maxLength') })];
     const pattern = textOf(memberAt(schema, 'pattern'));
     return pattern === undefined || new RegExp(pattern).test(value)
       ? []
@@ -30,46 +31,76 @@ function outOfBounds(value: unknown, schema: unknown, path: FieldPath): Findings
   const entries = Array.isArray(value) ? value : Object.keys(membersOf(value));
   const most = limit(Array.isArray(value) ? 'maxItems' : 'maxProperties');
   if (entries.length > most) return [invalid(path, undefined, { problem: 'many', limit: most })];
-  if (Array.isArray(value)) return collect(value, (item, index) => outOfBounds(item, memberAt(schema, 'items'), path.index(index)));
+  if (Array.isArray(value))
+    return collect(value, (item, index) =>
+      outOfBounds(item, memberAt(schema, 'items'), path.index(index)),
+    );
   const entry = memberAt(schema, 'additionalProperties');
   return collect(Object.entries(membersOf(value)), ([key, inner]) => {
     if (entry !== undefined) return outOfBounds(inner, entry, path.key(key));
-    return key === 'policy' ? [] : outOfBounds(inner, memberAt(schema, 'properties', key), path.child(key));
+    return key === 'policy'
+      ? []
+      : outOfBounds(inner, memberAt(schema, 'properties', key), path.child(key));
   });
 }
 
 function formatAt(field: string): string {
   if (field.startsWith('spec.nodeSelector')) return field.endsWith('.key') ? 'key' : 'value';
   if (field.startsWith('spec.after') || field === 'metadata.name') return 'name';
-  return field === 'spec.kubernetesVersion' ? 'version' : field === 'spec.interval' ? 'duration' : 'nul';
+  return field === 'spec.kubernetesVersion'
+    ? 'version'
+    : field === 'spec.interval'
+      ? 'duration'
+      : 'nul';
 }
 
 /** Every node watches every pool, and a pool's name becomes part of annotations on its nodes. */
 export const poolWithinBounds: Rule<InPlacePoolState> = {
   id: 'V-POOL-01',
-  sentence: 'The name and the fields of an InPlacePool have the sizes and formats of its definition.',
-  condition: 'Required at metadata.name; Invalid for a string or list that is too long, or a string that does not match its pattern.',
+  sentence:
+    'The name and the fields of an InPlacePool have the sizes and formats of its definition.',
+  condition:
+    'Required at metadata.name; Invalid for a string or list that is too long, or a string that does not match its pattern.',
   source: definition,
   decisive: true,
   messages: {
     'V-POOL-01/long': 'must have at most {limit} characters',
     'V-POOL-01/many': 'must have at most {limit} entries',
     'V-POOL-01/key': 'must be a label key such as example.com/role',
-    'V-POOL-01/value': 'must be a label value: letters and digits, with dashes, dots and underscores between them',
-    'V-POOL-01/name': 'must be the name of a pool: lower-case letters and digits, with dashes and dots between them',
+    'V-POOL-01/value':
+      'must be a label value: letters and digits, with dashes, dots and underscores between them',
+    'V-POOL-01/name':
+      'must be the name of a pool: lower-case letters and digits, with dashes and dots between them',
     'V-POOL-01/version': 'must be a version with three numbers, such as 1.34.3',
     'V-POOL-01/duration': 'must be a duration such as 5m',
     'V-POOL-01/nul': 'must not contain a NUL character',
   },
   check({ pool, name }) {
-    const fields = memberAt(entriesOf(inPlacePoolDefinition.spec['versions'])[0], 'schema', 'openAPIV3Schema', 'properties');
+    const fields = memberAt(
+      entriesOf(inPlacePoolDefinition.spec['versions'])[0],
+      'schema',
+      'openAPIV3Schema',
+      'properties',
+    );
     const { matchLabels } = pool.spec.nodeSelector;
     return [
-      ...(name || memberAt(pool.metadata, 'generateName') ? [] : [required(fieldPath('metadata', 'name'), undefined, { problem: 'name' })]),
-      ...outOfBounds(name || undefined, memberAt(fields, 'metadata', 'properties', 'name'), fieldPath('metadata', 'name')),
+      ...(name || memberAt(pool.metadata, 'generateName')
+        ? []
+        : [required(fieldPath('metadata', 'name'), undefined, { problem: 'name' })]),
+      ...outOfBounds(
+        name || undefined,
+        memberAt(fields, 'metadata', 'properties', 'name'),
+        fieldPath('metadata', 'name'),
+      ),
       ...outOfBounds(pool.spec, memberAt(fields, 'spec'), spec),
       ...collect(Object.keys(matchLabels ?? {}).slice(0, 100), (key) =>
-        isLabelKey(key) ? [] : [invalid(spec.child('nodeSelector', 'matchLabels').key(key.slice(0, 320)), undefined, { problem: 'key' })],
+        isLabelKey(key)
+          ? []
+          : [
+              invalid(spec.child('nodeSelector', 'matchLabels').key(key.slice(0, 320)), undefined, {
+                problem: 'key',
+              }),
+            ],
       ),
     ];
   },
@@ -78,10 +109,14 @@ export const poolWithinBounds: Rule<InPlacePoolState> = {
 /** `NotIn` without values would select every node, and values beside `Exists` would be ignored. */
 export const poolSelectorValues: Rule<InPlacePoolState> = {
   id: 'V-POOL-02',
-  sentence: 'A requirement of the node selector has values if, and only if, its operator is In or NotIn.',
+  sentence:
+    'A requirement of the node selector has values if, and only if, its operator is In or NotIn.',
   condition: 'Required or Forbidden at its values.',
   source: definition,
-  messages: { 'V-POOL-02/missing': 'needs at least one value for {operator}', 'V-POOL-02/unused': 'must be left out for {operator}' },
+  messages: {
+    'V-POOL-02/missing': 'needs at least one value for {operator}',
+    'V-POOL-02/unused': 'must be left out for {operator}',
+  },
   check: ({ pool }) =>
     collect(pool.spec.nodeSelector.matchExpressions ?? [], ({ operator, values }, index) => {
       const path = spec.child('nodeSelector', 'matchExpressions').index(index).child('values');
@@ -107,9 +142,13 @@ export const poolCommands: Rule<InPlacePoolState> = {
   },
   check: ({ pool: { spec: given } }) => [
     ...collect(['upToDate', 'prepare', 'apply'] as const, (key) =>
-      given[key] && !given[key][0] ? [invalid(spec.child(key), undefined, { problem: 'empty' })] : [],
+      given[key] && !given[key][0]
+        ? [invalid(spec.child(key), undefined, { problem: 'empty' })]
+        : [],
     ),
-    ...(given.apply || (given.reboot ?? 'Never') !== 'Never' ? [] : [required(spec.child('apply'), undefined, { problem: 'apply' })]),
+    ...(given.apply || (given.reboot ?? 'Never') !== 'Never'
+      ? []
+      : [required(spec.child('apply'), undefined, { problem: 'apply' })]),
   ],
 };
 
@@ -122,6 +161,8 @@ export const poolInterval: Rule<InPlacePoolState> = {
   messages: { 'V-POOL-04': 'must be from 10s to 12h' },
   check({ pool }) {
     const seconds = secondsOf(pool.spec.interval ?? '5m');
-    return seconds >= 10 && seconds <= 12 * 3600 ? [] : [invalid(spec.child('interval'), pool.spec.interval)];
+    return seconds >= 10 && seconds <= 12 * 3600
+      ? []
+      : [invalid(spec.child('interval'), pool.spec.interval)];
   },
 };

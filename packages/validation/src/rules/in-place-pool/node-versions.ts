@@ -38,7 +38,9 @@ export const readableKubeletVersion: Rule<NodeVersions> = {
   condition: 'The node is refused with VERSION_REFUSED.',
   source: 'this project',
   decisive: true,
-  messages: { 'V-POOL-09': "the node reports no readable kubelet version; check the node's kubelet" },
+  messages: {
+    'V-POOL-09': "the node reports no readable kubelet version; check the node's kubelet",
+  },
   check: (node) => (node.kubelet === undefined ? refuse(node) : []),
 };
 
@@ -49,7 +51,10 @@ export const noNodeDowngrade: Rule<NodeVersions> = {
   condition: 'The node is refused with VERSION_REFUSED, and the webhook denies the version.',
   source: 'GEP-0031',
   decisive: true,
-  messages: { 'V-POOL-10': '{version} would downgrade the kubelet from {kubelet}; raise the version, or take the node out of the pool' },
+  messages: {
+    'V-POOL-10':
+      '{version} would downgrade the kubelet from {kubelet}; raise the version, or take the node out of the pool',
+  },
   check: (node) => (isLater(node.kubelet ?? '', node.version) ? refuse(node) : []),
 };
 
@@ -60,7 +65,9 @@ export const noNodeMinorSkip: Rule<NodeVersions> = {
   condition: 'The node is refused with VERSION_REFUSED, and the webhook denies the version.',
   source: 'GEP-0031',
   decisive: true,
-  messages: { 'V-POOL-11': '{version} would skip a minor version from {kubelet}; update to {next} first' },
+  messages: {
+    'V-POOL-11': '{version} would skip a minor version from {kubelet}; update to {next} first',
+  },
   check(node) {
     const skips = minorSkipResult(node.kubelet ?? '', node.version);
     return skips.ok && !skips.value ? [] : refuse(node, { next: minorAfter(node.kubelet, 1) });
@@ -70,21 +77,30 @@ export const noNodeMinorSkip: Rule<NodeVersions> = {
 /** A kubelet must not be newer than any API server. A control plane node brings its own along, and API servers may differ by one minor. */
 export const notAheadOfApiServer: Rule<NodeVersions> = {
   id: 'V-POOL-12',
-  sentence: "A worker does not get ahead of the oldest API server's minor version, and a control plane node by at most one.",
+  sentence:
+    "A worker does not get ahead of the oldest API server's minor version, and a control plane node by at most one.",
   condition: 'The node waits with API_SERVER_BEHIND, also if that version is unknown.',
   source,
   messages: {
     'V-POOL-12/unknown':
       'the version of the oldest API server is unknown; check that /version can be read, and that every control plane node reports its version',
-    'V-POOL-12/behind': '{version} is too new for a control plane that still runs {server}; update the control plane to {needed} first',
+    'V-POOL-12/behind':
+      '{version} is too new for a control plane that still runs {server}; update the control plane to {needed} first',
   },
   check(node) {
     const lead = node.isControlPlane ? 1 : 0;
     if (node.server === undefined) return refuse(node, { problem: 'unknown' });
     const isAhead = isLater(minorAfter(node.version, 0), minorAfter(node.server, lead));
-    return isAhead ? refuse(node, { problem: 'behind', needed: minorAfter(node.version, -lead) }) : [];
+    return isAhead
+      ? refuse(node, { problem: 'behind', needed: minorAfter(node.version, -lead) })
+      : [];
   },
 };
 
 /** At most one of them fails. */
-export const nodeVersionRules: Block<NodeVersions> = [readableKubeletVersion, noNodeDowngrade, noNodeMinorSkip, notAheadOfApiServer];
+export const nodeVersionRules: Block<NodeVersions> = [
+  readableKubeletVersion,
+  noNodeDowngrade,
+  noNodeMinorSkip,
+  notAheadOfApiServer,
+];

@@ -1,17 +1,41 @@
 // What an InPlacePool may ask of the controller, of other pools, and while its rollout runs. If a rule fails, no node of the pool starts.
 import { type InPlacePool, marks } from '@gardener-inplace/api';
-import { isSafeInCode, mayBeCode, replaceVariables, scriptIndex, unreplacedVariables } from '@gardener-inplace/api/helpers';
+import {
+  isSafeInCode,
+  mayBeCode,
+  replaceVariables,
+  scriptIndex,
+  unreplacedVariables,
+} from '@gardener-inplace/api/helpers';
 import { entriesOf, memberAt, textOf } from '../../model/input.js';
-import { type Block, fieldPath, type FieldPath, forbidden, invalid, type Rule } from '../../rule.js';
+import {
+  type Block,
+  fieldPath,
+  type FieldPath,
+  forbidden,
+  invalid,
+  type Rule,
+} from '../../rule.js';
 import { collect, type Findings } from '../field-checks.js';
-import { type InPlacePoolState, poolCommands, poolInterval, poolSelectorValues, poolWithinBounds } from './form.js';
+import {
+  type InPlacePoolState,
+  poolCommands,
+  poolInterval,
+  poolSelectorValues,
+  poolWithinBounds,
+} from './form.js';
 
 const spec = fieldPath('spec');
 const source = 'this project';
 
-const inActions = ({ spec: { policy } }: InPlacePool, check: (action: unknown, path: FieldPath) => Findings): Findings =>
+const inActions = (
+  { spec: { policy } }: InPlacePool,
+  check: (action: unknown, path: FieldPath) => Findings,
+): Findings =>
   collect(['checks', 'hooks'], (list) =>
-    collect(entriesOf(memberAt(policy, list)).slice(0, 100), (action, index) => check(action, spec.child('policy', list).index(index))),
+    collect(entriesOf(memberAt(policy, list)).slice(0, 100), (action, index) =>
+      check(action, spec.child('policy', list).index(index)),
+    ),
   );
 
 /** The right to write a pool must not give the controller's own permissions, files or token. */
@@ -27,7 +51,9 @@ export const noControllerCommands: Rule<InPlacePoolState> = {
   check: ({ pool }) =>
     inActions(pool, (action, path) =>
       collect(['command', 'secretDirectory'], (key) =>
-        memberAt(action, key) === undefined ? [] : [forbidden(path.child(key), undefined, { problem: key })],
+        memberAt(action, key) === undefined
+          ? []
+          : [forbidden(path.child(key), undefined, { problem: key })],
       ),
     ),
 };
@@ -39,18 +65,25 @@ export const ownSecretsOnly: Rule<InPlacePoolState> = {
   condition: 'Forbidden at the key secret.',
   exceptions: "Not checked if the controller's namespace is not given.",
   source,
-  messages: { 'V-POOL-06': "must be in the controller's namespace: move the Secret there, and write {namespace}/NAME" },
+  messages: {
+    'V-POOL-06':
+      "must be in the controller's namespace: move the Secret there, and write {namespace}/NAME",
+  },
   check: ({ pool, namespace }) =>
     inActions(pool, (action, path) => {
       const secret = memberAt(action, 'secret');
-      const isOwn = secret === undefined || namespace === undefined || textOf(secret)?.startsWith(`${namespace}/`) === true;
+      const isOwn =
+        secret === undefined ||
+        namespace === undefined ||
+        textOf(secret)?.startsWith(`${namespace}/`) === true;
       return isOwn ? [] : [forbidden(path.child('secret'), secret, { namespace })];
     }),
 };
 
 function pastesTarget(command: readonly string[]): boolean {
   const script = scriptIndex(command);
-  const hasTarget = (word: string): boolean => replaceVariables(word, (name) => (name === 'TARGET' ? '' : undefined)) !== word;
+  const hasTarget = (word: string): boolean =>
+    replaceVariables(word, (name) => (name === 'TARGET' ? '' : undefined)) !== word;
   return command.some((word, at) => at !== script && hasTarget(word) && mayBeCode(command, at));
 }
 
@@ -65,13 +98,17 @@ export const replacedVariables: Rule<InPlacePoolState> = {
   messages: { 'V-POOL-14': '{detail}' },
   check: ({ pool }) => [
     ...inActions(pool, (action, path) =>
-      unreplacedVariables(memberAt(action, 'notification') === true ? {} : action).map(([field, detail]) =>
-        invalid(path.child(field), undefined, { detail }),
+      unreplacedVariables(memberAt(action, 'notification') === true ? {} : action).map(
+        ([field, detail]) => invalid(path.child(field), undefined, { detail }),
       ),
     ),
     ...(['upToDate', 'prepare', 'apply'] as const)
       .filter((key) => !isSafeInCode(pool.spec.target ?? '') && pastesTarget(pool.spec[key] ?? []))
-      .map((key) => invalid(spec.child(key), undefined, { detail: 'may run $(TARGET) as code; use a script with "$TARGET"' })),
+      .map((key) =>
+        invalid(spec.child(key), undefined, {
+          detail: 'may run $(TARGET) as code; use a script with "$TARGET"',
+        }),
+      ),
   ],
 };
 
@@ -80,7 +117,8 @@ function wayBack(from: string, { name, others }: InPlacePoolState): readonly str
   const ways = new Map([[from, [from]]]);
   for (const [current, way] of ways) {
     if (current === name) return way;
-    for (const next of others.get(current)?.spec.after ?? []) if (!ways.has(next)) ways.set(next, [...way, next]);
+    for (const next of others.get(current)?.spec.after ?? [])
+      if (!ways.has(next)) ways.set(next, [...way, next]);
   }
   return undefined;
 }
@@ -91,11 +129,19 @@ export const noCycleOfPools: Rule<InPlacePoolState> = {
   sentence: 'No pool waits for itself, directly or through other pools.',
   condition: 'Invalid at each entry of spec.after that leads back to the pool.',
   source,
-  messages: { 'V-POOL-07': 'makes the pool wait for itself ({cycle}): remove one of these entries' },
+  messages: {
+    'V-POOL-07': 'makes the pool wait for itself ({cycle}): remove one of these entries',
+  },
   check: (state) =>
     collect(state.pool.spec.after ?? [], (first, index) => {
       const way = wayBack(first, state);
-      return way ? [invalid(spec.child('after').index(index), first, { cycle: [state.name, ...way].join(' after ') })] : [];
+      return way
+        ? [
+            invalid(spec.child('after').index(index), first, {
+              cycle: [state.name, ...way].join(' after '),
+            }),
+          ]
+        : [];
     }),
 };
 
@@ -105,18 +151,24 @@ const withoutV = (version: string | undefined): string | undefined => version?.r
 export const pendingPoolVersion: Rule<InPlacePoolState> = {
   id: 'V-POOL-08',
   sentence: 'The Kubernetes version of a pool stays until its rollout is complete.',
-  condition: 'Forbidden at spec.kubernetesVersion if it differs from status.pendingKubernetesVersion, or is removed.',
-  exceptions: 'The annotation `inplace.gardener.cloud/force-kubernetes-version` has the new version, or is empty for a removal.',
+  condition:
+    'Forbidden at spec.kubernetesVersion if it differs from status.pendingKubernetesVersion, or is removed.',
+  exceptions:
+    'The annotation `inplace.gardener.cloud/force-kubernetes-version` has the new version, or is empty for a removal.',
   source: 'GEP-0031, which lets a second update wait unless it is forced',
   messages: {
-    'V-POOL-08': 'the rollout of {pending} is not complete: set it back to {pending} and wait, or force it with the annotation {force}',
+    'V-POOL-08':
+      'the rollout of {pending} is not complete: set it back to {pending} and wait, or force it with the annotation {force}',
   },
   check({ pool: { metadata, spec: given, status } }) {
     const [pending, version] = [status?.pendingKubernetesVersion, given.kubernetesVersion ?? ''];
     const accepted = [pending, metadata?.annotations?.[marks.forceVersion]].map(withoutV);
     if (!pending || accepted.includes(withoutV(version))) return [];
     return [
-      forbidden(spec.child('kubernetesVersion'), version || undefined, { pending, force: `${marks.forceVersion}=${version || '""'}` }),
+      forbidden(spec.child('kubernetesVersion'), version || undefined, {
+        pending,
+        force: `${marks.forceVersion}=${version || '""'}`,
+      }),
     ];
   },
 };

@@ -34,19 +34,32 @@ export const oneBinding: Rule<ShootState> = {
 export const bindingStays: Rule<ShootUpdate> = {
   id: 'V-SHOOT-59',
   sentence: 'A Shoot keeps its secretBindingName until credentialsBindingName replaces it.',
-  condition: 'Invalid for any other change of secretBindingName; Forbidden when credentialsBindingName is removed.',
+  condition:
+    'Invalid for any other change of secretBindingName; Forbidden when credentialsBindingName is removed.',
   source: 'ValidateShootSpecUpdate',
   messages: {
-    'V-SHOOT-59/changed': 'cannot change: restore the previous value, or replace it with credentialsBindingName',
+    'V-SHOOT-59/changed':
+      'cannot change: restore the previous value, or replace it with credentialsBindingName',
     'V-SHOOT-59/removed': 'cannot be removed: restore the previous value',
   },
   check: ({ old, shoot }) => {
-    const [from, to] = [memberAt(old.spec, 'secretBindingName'), memberAt(shoot.spec, 'secretBindingName')];
+    const [from, to] = [
+      memberAt(old.spec, 'secretBindingName'),
+      memberAt(shoot.spec, 'secretBindingName'),
+    ];
     const hasCredentials = stringAt(shoot.spec, 'credentialsBindingName') !== '';
     const isRemoved = !hasCredentials && memberAt(old.spec, 'credentialsBindingName') !== undefined;
     return [
-      ...(isRemoved ? [forbidden(fieldPath('spec', 'credentialsBindingName'), undefined, { problem: 'removed' })] : []),
-      ...(from === to || (to === undefined && hasCredentials) ? [] : [invalid(secretBindingPath, to, { problem: 'changed' })]),
+      ...(isRemoved
+        ? [
+            forbidden(fieldPath('spec', 'credentialsBindingName'), undefined, {
+              problem: 'removed',
+            }),
+          ]
+        : []),
+      ...(from === to || (to === undefined && hasCredentials)
+        ? []
+        : [invalid(secretBindingPath, to, { problem: 'changed' })]),
     ];
   },
 };
@@ -57,29 +70,52 @@ export const rotationPeriods: Rule<ShootState> = {
   sentence: 'The period of an automatic rotation is 0, or from 30 minutes to 90 days.',
   condition: 'Invalid for anything else.',
   source: 'validateCredentialAutoRotationPeriod',
-  messages: { 'V-SHOOT-60': 'must be a duration from 30m to 2160h (90 days), or 0s to turn the rotation off' },
+  messages: {
+    'V-SHOOT-60': 'must be a duration from 30m to 2160h (90 days), or 0s to turn the rotation off',
+  },
   check: ({ shoot }) => {
     const credentials = memberAt(shoot.spec, 'maintenance', 'autoRotation', 'credentials');
     if (credentials === undefined) return [];
-    return collect(['observability', ...(shoot.pools.length > 0 ? ['sshKeypair'] : []), 'etcdEncryptionKey'], (credential) => {
-      const period = memberAt(credentials, credential, 'rotationPeriod') ?? '0s';
-      const hours = secondsOf(period) / 3600;
-      if (hours === 0 || (hours >= 0.5 && hours <= 2160)) return [];
-      return [invalid(fieldPath('spec', 'maintenance', 'autoRotation', 'credentials', credential, 'rotationPeriod'), period)];
-    });
+    return collect(
+      ['observability', ...(shoot.pools.length > 0 ? ['sshKeypair'] : []), 'etcdEncryptionKey'],
+      (credential) => {
+        const period = memberAt(credentials, credential, 'rotationPeriod') ?? '0s';
+        const hours = secondsOf(period) / 3600;
+        if (hours === 0 || (hours >= 0.5 && hours <= 2160)) return [];
+        return [
+          invalid(
+            fieldPath(
+              'spec',
+              'maintenance',
+              'autoRotation',
+              'credentials',
+              credential,
+              'rotationPeriod',
+            ),
+            period,
+          ),
+        ];
+      },
+    );
   },
 };
 
-const encryptionOf = ({ spec }: ShootView): unknown => memberAt(spec, 'kubernetes', 'kubeAPIServer', 'encryptionConfig');
-const resourcesOf = (shoot: ShootView): string => [...new Set(textsOf(memberAt(encryptionOf(shoot), 'resources')))].sort().join();
+const encryptionOf = ({ spec }: ShootView): unknown =>
+  memberAt(spec, 'kubernetes', 'kubeAPIServer', 'encryptionConfig');
+const resourcesOf = (shoot: ShootView): string =>
+  [...new Set(textsOf(memberAt(encryptionOf(shoot), 'resources')))].sort().join();
 
 /** Both a key rotation and a change of the encryption rewrite what is stored, so they take turns. */
 export const noEncryptionChangeInRotation: Rule<ShootUpdate> = {
   id: 'V-SHOOT-61',
   sentence: 'Encryption at rest does not change during a rotation of the etcd key.',
-  condition: 'Forbidden when the resources or the provider type change and the rotation is neither new nor Completed.',
+  condition:
+    'Forbidden when the resources or the provider type change and the rotation is neither new nor Completed.',
   source: 'ValidateEncryptionConfigUpdate',
-  messages: { 'V-SHOOT-61': 'cannot change while the rotation of the etcd encryption key is {phase}: complete it first' },
+  messages: {
+    'V-SHOOT-61':
+      'cannot change while the rotation of the etcd encryption key is {phase}: complete it first',
+  },
   check: ({ old, shoot }) => {
     const phase = rotationPhase(shoot, 'etcdEncryptionKey');
     if (phase === '' || phase === 'Completed') return [];
@@ -89,28 +125,51 @@ export const noEncryptionChangeInRotation: Rule<ShootUpdate> = {
       ...(from && to && from !== to ? ['provider.type'] : []),
     ];
     return changed.map((field) =>
-      forbidden(fieldPath('spec', 'kubernetes', 'kubeAPIServer', 'encryptionConfig', field), undefined, { phase }),
+      forbidden(
+        fieldPath('spec', 'kubernetes', 'kubeAPIServer', 'encryptionConfig', field),
+        undefined,
+        { phase },
+      ),
     );
   },
 };
 
 const isReady = ({ object }: ShootView): boolean => {
-  const [type, state] = [memberAt(object, 'status', 'lastOperation', 'type'), memberAt(object, 'status', 'lastOperation', 'state')];
-  return type === 'Reconcile' || ((type === 'Create' || type === 'Restore') && state === 'Succeeded');
+  const [type, state] = [
+    memberAt(object, 'status', 'lastOperation', 'type'),
+    memberAt(object, 'status', 'lastOperation', 'state'),
+  ];
+  return (
+    type === 'Reconcile' || ((type === 'Create' || type === 'Restore') && state === 'Succeeded')
+  );
 };
 
-const startFindings = (shoot: ShootView, { name, path }: RequestedOperation): readonly Finding[] => {
+const startFindings = (
+  shoot: ShootView,
+  { name, path }: RequestedOperation,
+): readonly Finding[] => {
   const start = rotationStarts.get(name);
   if (!start) return [];
   const about = { operation: name, what: start.what };
-  const running = start.credentials.filter((credential) => !['', 'Completed'].includes(rotationPhase(shoot, credential)));
-  const pending = start.concernsPools ? Object.entries(shoot.pending ?? {}).filter(([, pools]) => pools.length > 0) : [];
+  const running = start.credentials.filter(
+    (credential) => !['', 'Completed'].includes(rotationPhase(shoot, credential)),
+  );
+  const pending = start.concernsPools
+    ? Object.entries(shoot.pending ?? {}).filter(([, pools]) => pools.length > 0)
+    : [];
   return [
     ...(isReady(shoot) ? [] : [forbidden(path, name, { problem: 'not-ready', ...about })]),
     ...running.map((credential) =>
-      forbidden(path, name, { problem: 'running', ...about, credential, phase: rotationPhase(shoot, credential) }),
+      forbidden(path, name, {
+        problem: 'running',
+        ...about,
+        credential,
+        phase: rotationPhase(shoot, credential),
+      }),
     ),
-    ...pending.map(([kind, pools]) => forbidden(path, name, { problem: 'pending', ...about, kind, pools })),
+    ...pending.map(([kind, pools]) =>
+      forbidden(path, name, { problem: 'pending', ...about, kind, pools }),
+    ),
   ];
 };
 
@@ -120,7 +179,8 @@ const startFindings = (shoot: ShootView, { name, path }: RequestedOperation): re
  */
 export const rotationStart: Rule<ShootState> = {
   id: 'V-SHOOT-28',
-  sentence: 'A credential rotation starts on a Shoot that is ready, when no rotation of it runs and no pool is being updated in place.',
+  sentence:
+    'A credential rotation starts on a Shoot that is ready, when no rotation of it runs and no pool is being updated in place.',
   condition:
     'Forbidden when the last operation is neither Reconcile nor a succeeded Create or Restore; for every concerned rotation that is neither new nor Completed; for each non-empty list of pending pools, also when workers are not rolled.',
   exceptions:
@@ -130,33 +190,53 @@ export const rotationStart: Rule<ShootState> = {
   messages: {
     'V-SHOOT-28/not-ready':
       'cannot start to rotate {what}: the Shoot was not yet created, or is not ready to be reconciled; wait for its last operation to succeed',
-    'V-SHOOT-28/running': 'cannot start to rotate {what}: the rotation of {credential} is {phase}; complete it first',
-    'V-SHOOT-28/pending': 'cannot start to rotate {what}: pools are being updated in place ({kind}): {pools}; wait until they are done',
+    'V-SHOOT-28/running':
+      'cannot start to rotate {what}: the rotation of {credential} is {phase}; complete it first',
+    'V-SHOOT-28/pending':
+      'cannot start to rotate {what}: pools are being updated in place ({kind}): {pools}; wait until they are done',
   },
-  check: ({ shoot }) => effectiveOperations(shoot).flatMap((operation) => startFindings(shoot, operation)),
+  check: ({ shoot }) =>
+    effectiveOperations(shoot).flatMap((operation) => startFindings(shoot, operation)),
 };
 
 /** From 1.34 on the etcd key is rotated in one go and is not completed with the others. */
 const mustBePrepared = ({ version }: ShootView, operation: string, credential: string): boolean =>
-  operation !== 'rotate-credentials-complete' || credential !== 'etcdEncryptionKey' || isKnownBelow134(version);
+  operation !== 'rotate-credentials-complete' ||
+  credential !== 'etcdEncryptionKey' ||
+  isKnownBelow134(version);
 
 /** Completing removes the old credential, which locks out clients that lack the new one. */
 export const rotationCompletion: Rule<ShootState> = {
   id: 'V-SHOOT-28b',
   sentence: 'A credential rotation is completed only when everything is prepared for it.',
   condition: 'Forbidden for every concerned rotation whose phase is not Prepared.',
-  exceptions: 'Pending pools are ignored. From Kubernetes 1.34 on, completing all credentials leaves the etcd key out.',
+  exceptions:
+    'Pending pools are ignored. From Kubernetes 1.34 on, completing all credentials leaves the etcd key out.',
   source: 'validateShootOperationContext',
-  messages: { 'V-SHOOT-28b': 'cannot complete: the rotation of {credential} is not Prepared; start it, or wait until it is' },
+  messages: {
+    'V-SHOOT-28b':
+      'cannot complete: the rotation of {credential} is not Prepared; start it, or wait until it is',
+  },
   check: ({ shoot }) =>
     effectiveOperations(shoot).flatMap(({ name, path }) =>
       (rotationCompletions.get(name) ?? [])
-        .filter((credential) => mustBePrepared(shoot, name, credential) && rotationPhase(shoot, credential) !== 'Prepared')
-        .map((credential) => forbidden(path, name, { operation: name, credential, phase: rotationPhase(shoot, credential) })),
+        .filter(
+          (credential) =>
+            mustBePrepared(shoot, name, credential) &&
+            rotationPhase(shoot, credential) !== 'Prepared',
+        )
+        .map((credential) =>
+          forbidden(path, name, {
+            operation: name,
+            credential,
+            phase: rotationPhase(shoot, credential),
+          }),
+        ),
     ),
 };
 
-const isEnabled = ({ spec }: ShootView): boolean => memberAt(spec, 'hibernation', 'enabled') === true;
+const isEnabled = ({ spec }: ShootView): boolean =>
+  memberAt(spec, 'hibernation', 'enabled') === true;
 
 const busyPhases: Readonly<Record<string, readonly string[]>> = {
   etcdEncryptionKey: ['Preparing', 'Completing'],
@@ -166,18 +246,25 @@ const busyPhases: Readonly<Record<string, readonly string[]>> = {
 /** These rotations rewrite data in the running cluster. Hibernation would leave them half done. */
 export const noHibernationInRotation: Rule<ShootUpdate> = {
   id: 'V-SHOOT-39',
-  sentence: 'A Shoot is not hibernated in the middle of a rotation of the service account key or the etcd key.',
+  sentence:
+    'A Shoot is not hibernated in the middle of a rotation of the service account key or the etcd key.',
   condition:
     'Forbidden when hibernation is switched on while the service account key is Preparing, PreparingWithoutWorkersRollout or Completing, or the etcd key is Preparing or Completing.',
   exceptions: 'The certificate authorities are not looked at.',
   source: 'validateHibernationUpdate',
-  messages: { 'V-SHOOT-39': 'cannot hibernate: the rotation of {credential} is {phase}; wait until that phase ends' },
+  messages: {
+    'V-SHOOT-39':
+      'cannot hibernate: the rotation of {credential} is {phase}; wait until that phase ends',
+  },
   check: ({ old, shoot }) =>
     isEnabled(shoot) && !isEnabled(old)
       ? Object.entries(busyPhases)
           .filter(([credential, phases]) => phases.includes(rotationPhase(shoot, credential)))
           .map(([credential]) =>
-            forbidden(fieldPath('spec', 'hibernation', 'enabled'), true, { credential, phase: rotationPhase(shoot, credential) }),
+            forbidden(fieldPath('spec', 'hibernation', 'enabled'), true, {
+              credential,
+              phase: rotationPhase(shoot, credential),
+            }),
           )
       : [],
 };

@@ -16,24 +16,30 @@ import { fieldPath, forbidden, invalid, type Finding, type Rule } from '../../ru
 import { collect } from '../field-checks.js';
 
 const incomparable = (change: VersionChange): readonly Finding[] => {
-  if (change.to === '') return [invalid(change.path, change.to, { problem: 'unset', ...paramsOf(change) })];
-  return isComparable(change) ? [] : [invalid(change.path, change.to, { problem: 'unparsable', ...paramsOf(change) })];
+  if (change.to === '')
+    return [invalid(change.path, change.to, { problem: 'unset', ...paramsOf(change) })];
+  return isComparable(change)
+    ? []
+    : [invalid(change.path, change.to, { problem: 'unparsable', ...paramsOf(change) })];
 };
 
 const controlPlane = (update: ShootUpdate): readonly Finding[] =>
   incomparable(controlPlaneChange(update, fieldPath('spec', 'kubernetes', 'version')));
-const pools = (update: ShootUpdate): readonly Finding[] => collect(unusualPoolChanges(update), incomparable);
+const pools = (update: ShootUpdate): readonly Finding[] =>
+  collect(unusualPoolChanges(update), incomparable);
 
 /** A version that cannot be parsed could hide a downgrade. */
 const ruleAbout = (check: Rule<ShootUpdate>['check']): Rule<ShootUpdate> => ({
   id: 'V-SHOOT-13',
   sentence: 'Kubernetes versions are set and can be compared with what they were.',
-  condition: 'Invalid when a new version is empty, or when old and new cannot be compared; on the control plane and on every pool.',
+  condition:
+    'Invalid when a new version is empty, or when old and new cannot be compared; on the control plane and on every pool.',
   source: 'ValidateKubernetesVersionUpdate; upstream crashes on an unparsable old version',
   since: '1.113',
   messages: {
     'V-SHOOT-13/unset': 'must be set: use a version such as 1.34.2',
-    'V-SHOOT-13/unparsable': 'cannot be compared: "{from}" before, "{to}" now; use a version such as 1.34.2',
+    'V-SHOOT-13/unparsable':
+      'cannot be compared: "{from}" before, "{to}" now; use a version such as 1.34.2',
   },
   check,
 });
@@ -47,19 +53,26 @@ export const comparablePoolVersion: Rule<ShootUpdate> = ruleAbout(pools);
 /** Kubernetes supports neither downgrading an API server nor skipping a minor version. */
 export const controlPlaneVersion: Rule<ShootUpdate> = {
   id: 'V-SHOOT-12',
-  sentence: 'The Kubernetes version of the control plane never goes down and moves at most one minor at a time.',
-  condition: 'Forbidden when spec.kubernetes.version is lower than before, or at least two minors up.',
+  sentence:
+    'The Kubernetes version of the control plane never goes down and moves at most one minor at a time.',
+  condition:
+    'Forbidden when spec.kubernetes.version is lower than before, or at least two minors up.',
   source: 'ValidateKubernetesVersionUpdate',
   since: '1.113',
   messages: {
     'V-SHOOT-12/downgrade': 'cannot go back from {from} to {to}: use {from} or later',
-    'V-SHOOT-12/skip': 'cannot go from {from} to {to} in one step: the control plane takes one Kubernetes minor at a time',
+    'V-SHOOT-12/skip':
+      'cannot go from {from} to {to} in one step: the control plane takes one Kubernetes minor at a time',
   },
   check: (update) => {
     const change = controlPlaneChange(update, fieldPath('spec', 'kubernetes', 'version'));
     return [
-      ...(isDowngrade(change) ? [forbidden(change.path, change.to, { problem: 'downgrade', ...paramsOf(change) })] : []),
-      ...(isMinorSkip(change) ? [forbidden(change.path, change.to, { problem: 'skip', ...paramsOf(change) })] : []),
+      ...(isDowngrade(change)
+        ? [forbidden(change.path, change.to, { problem: 'downgrade', ...paramsOf(change) })]
+        : []),
+      ...(isMinorSkip(change)
+        ? [forbidden(change.path, change.to, { problem: 'skip', ...paramsOf(change) })]
+        : []),
     ];
   },
 };
@@ -68,7 +81,8 @@ export const controlPlaneVersion: Rule<ShootUpdate> = {
 export const noPoolDowngrade: Rule<ShootUpdate> = {
   id: 'V-SHOOT-10',
   sentence: 'The effective Kubernetes version of a pool never goes down.',
-  condition: 'Forbidden when it is lower than before, for every pool: rolled ones and those that follow the control plane too.',
+  condition:
+    'Forbidden when it is lower than before, for every pool: rolled ones and those that follow the control plane too.',
   source: 'ValidateShootSpecUpdate, ValidateKubernetesVersionUpdate',
   since: '1.113',
   messages: { 'V-SHOOT-10': 'cannot go back from {from} to {to}: use {from} or later' },
@@ -88,7 +102,8 @@ export const noMinorVersionSkip: Rule<ShootUpdate> = {
   source: 'ValidateShootSpecUpdate, ValidateKubernetesVersionUpdate; GEP-0031 "Shoot API"',
   since: '1.113',
   messages: {
-    'V-SHOOT-11': 'cannot go from {from} to {to} in one step: a pool that is updated in place takes one Kubernetes minor at a time',
+    'V-SHOOT-11':
+      'cannot go from {from} to {to} in one step: a pool that is updated in place takes one Kubernetes minor at a time',
   },
   check: (update) =>
     unusualPoolChanges(update)
@@ -102,19 +117,29 @@ const tooNew = (version: string): string | undefined => {
   return parsed.ok ? `${parsed.value.major}.${parsed.value.minor + 4}.0` : undefined;
 };
 
-const skewFindings = ({ version: controlPlane }: ShootView, { path, name, pinnedVersion }: Pool): readonly Finding[] => {
+const skewFindings = (
+  { version: controlPlane }: ShootView,
+  { path, name, pinnedVersion }: Pool,
+): readonly Finding[] => {
   if (pinnedVersion === undefined) return [];
   const field = path.child('kubernetes', 'version');
   const about = { pool: name, version: pinnedVersion, controlPlane };
   const limit = tooNew(pinnedVersion);
-  if (limit === undefined) return [invalid(field, pinnedVersion, { problem: 'unparsable', ...about })];
+  if (limit === undefined)
+    return [invalid(field, pinnedVersion, { problem: 'unparsable', ...about })];
   const ahead = comparisonResult(pinnedVersion, '>', controlPlane);
   const behind = comparisonResult(controlPlane, '>=', limit);
   // A control plane at `1.x` is a range that a pool can be above, and no version that could be ahead of the pool.
   return [
-    ...(ahead.ok && ahead.value ? [forbidden(field, pinnedVersion, { problem: 'ahead', ...about })] : []),
-    ...(ahead.ok && behind.ok ? [] : [invalid(field, pinnedVersion, { problem: 'incomparable', ...about })]),
-    ...(behind.ok && behind.value ? [forbidden(field, pinnedVersion, { problem: 'behind', ...about })] : []),
+    ...(ahead.ok && ahead.value
+      ? [forbidden(field, pinnedVersion, { problem: 'ahead', ...about })]
+      : []),
+    ...(ahead.ok && behind.ok
+      ? []
+      : [invalid(field, pinnedVersion, { problem: 'incomparable', ...about })]),
+    ...(behind.ok && behind.value
+      ? [forbidden(field, pinnedVersion, { problem: 'behind', ...about })]
+      : []),
   ];
 };
 
@@ -124,12 +149,16 @@ export const versionSkew: Rule<ShootState> = {
   sentence: 'A pool is never newer than the control plane and at most three minors older.',
   condition:
     'Forbidden when the version of the pool is above the control plane, or the control plane is four minors or more above it; Invalid when it cannot be parsed, or not be compared with the control plane.',
-  source: 'validateWorkerGroupAndControlPlaneKubernetesVersion; upstream crashes on an unparsable pool version',
+  source:
+    'validateWorkerGroupAndControlPlaneKubernetesVersion; upstream crashes on an unparsable pool version',
   messages: {
     'V-SHOOT-34/unparsable': '"{version}" is not a version: use a version such as 1.34.2',
-    'V-SHOOT-34/incomparable': 'cannot be compared with the control plane, which is at "{controlPlane}"',
-    'V-SHOOT-34/ahead': 'must not be newer than the control plane, which is at {controlPlane}: update the control plane first',
-    'V-SHOOT-34/behind': 'must be at most three minors older than the control plane, which is at {controlPlane}: update the pool first',
+    'V-SHOOT-34/incomparable':
+      'cannot be compared with the control plane, which is at "{controlPlane}"',
+    'V-SHOOT-34/ahead':
+      'must not be newer than the control plane, which is at {controlPlane}: update the control plane first',
+    'V-SHOOT-34/behind':
+      'must be at most three minors older than the control plane, which is at {controlPlane}: update the pool first',
   },
   check: ({ shoot }) => collect(shoot.pools, (pool) => skewFindings(shoot, pool)),
 };
@@ -138,14 +167,21 @@ const isStepBack = ({ from, to }: VersionChange): boolean => {
   const [old, now] = [parseVersion(from), parseVersion(to)];
   if (!old.ok || !now.ok) return false;
   const [a, b] = [old.value, now.value];
-  return a.major === b.major && a.minor === b.minor && a.patch === b.patch && a.prerelease === '' && b.prerelease !== '';
+  return (
+    a.major === b.major &&
+    a.minor === b.minor &&
+    a.patch === b.patch &&
+    a.prerelease === '' &&
+    b.prerelease !== ''
+  );
 };
 
 /** Suffixes are dropped before versions are compared, so going from a release back to a pre-release of it passes as no change. */
 export const noStepBackToPreRelease: Rule<ShootUpdate> = {
   id: 'STRICT-03',
   sentence: 'A Kubernetes version never goes from a release back to a pre-release of it.',
-  condition: 'Forbidden at the version when the numbers are equal, the old version is a release and the new one a pre-release.',
+  condition:
+    'Forbidden at the version when the numbers are equal, the old version is a release and the new one a pre-release.',
   source: 'this project',
   strict: true,
   messages: { 'STRICT-03': 'cannot go back from {from} to its pre-release {to}' },

@@ -10,11 +10,15 @@ import { collect } from '../field-checks.js';
  * that switches between automatic and manual in the same update; STRICT-01 closes that.
  */
 const frozenPairs = (update: ShootUpdate): readonly ExistingPair[] =>
-  existingPairs(update).filter(({ pool, before }) => pool.isInPlace && pool.strategy === before.strategy);
+  existingPairs(update).filter(
+    ({ pool, before }) => pool.isInPlace && pool.strategy === before.strategy,
+  );
 
 /** Pools that switch between automatic and manual in this update. */
 const switchingPairs = (update: ShootUpdate): readonly ExistingPair[] =>
-  existingPairs(update).filter(({ pool, before }) => pool.isInPlace && before.isInPlace && pool.strategy !== before.strategy);
+  existingPairs(update).filter(
+    ({ pool, before }) => pool.isInPlace && before.isInPlace && pool.strategy !== before.strategy,
+  );
 
 /** A change of something an in-place update cannot change, or nothing. */
 type FrozenField = (pair: ExistingPair) => readonly Finding[];
@@ -26,7 +30,14 @@ const changed = (path: FieldPath, { pool }: ExistingPair, from: unknown, to: unk
 const machineType: FrozenField = (pair) =>
   pair.pool.machineType === pair.before.machineType
     ? []
-    : [changed(pair.pool.path.child('machine', 'type'), pair, pair.before.machineType, pair.pool.machineType)];
+    : [
+        changed(
+          pair.pool.path.child('machine', 'type'),
+          pair,
+          pair.before.machineType,
+          pair.pool.machineType,
+        ),
+      ];
 
 /** Compared only when both are known. */
 const imageName: FrozenField = (pair) => {
@@ -39,7 +50,9 @@ const imageName: FrozenField = (pair) => {
 /** Compared only when both are known. */
 const containerRuntime: FrozenField = (pair) => {
   const [from, to] = [pair.before.cri, pair.pool.cri];
-  return from === undefined || to === undefined || from === to ? [] : [changed(pair.pool.path.child('cri', 'name'), pair, from, to)];
+  return from === undefined || to === undefined || from === to
+    ? []
+    : [changed(pair.pool.path.child('cri', 'name'), pair, from, to)];
 };
 
 /** Any member counts, and so does adding or removing the section. */
@@ -53,10 +66,14 @@ export const frozenMachineType: Rule<ShootUpdate> = {
   id: 'V-SHOOT-06',
   sentence: 'The machine type of a pool that is updated in place does not change.',
   condition: 'Invalid when machine.type differs.',
-  exceptions: 'Upstream does not compare when the same update switches between automatic and manual; STRICT-01 does.',
+  exceptions:
+    'Upstream does not compare when the same update switches between automatic and manual; STRICT-01 does.',
   source: 'ValidateProviderUpdate',
   since: '1.113',
-  messages: { 'V-SHOOT-06': 'cannot change from {from} to {to}: an in-place update keeps the machine; create another pool instead' },
+  messages: {
+    'V-SHOOT-06':
+      'cannot change from {from} to {to}: an in-place update keeps the machine; create another pool instead',
+  },
   check: (update) => collect(frozenPairs(update), machineType),
 };
 
@@ -65,11 +82,13 @@ export const frozenImageName: Rule<ShootUpdate> = {
   id: 'V-SHOOT-07',
   sentence: 'The machine image name of a pool that is updated in place does not change.',
   condition: 'Invalid when both images are present and their names differ.',
-  exceptions: 'Upstream does not compare when the same update switches between automatic and manual; STRICT-01 does.',
+  exceptions:
+    'Upstream does not compare when the same update switches between automatic and manual; STRICT-01 does.',
   source: 'ValidateProviderUpdate',
   since: '1.113',
   messages: {
-    'V-SHOOT-07': 'cannot change from {from} to {to}: an in-place update keeps the operating system; create another pool instead',
+    'V-SHOOT-07':
+      'cannot change from {from} to {to}: an in-place update keeps the operating system; create another pool instead',
   },
   check: (update) => collect(frozenPairs(update), imageName),
 };
@@ -79,11 +98,13 @@ export const frozenContainerRuntime: Rule<ShootUpdate> = {
   id: 'V-SHOOT-08',
   sentence: 'The container runtime of a pool that is updated in place does not change.',
   condition: 'Invalid when both cri sections are present and their names differ.',
-  exceptions: 'Upstream does not compare when the same update switches between automatic and manual; STRICT-01 does.',
+  exceptions:
+    'Upstream does not compare when the same update switches between automatic and manual; STRICT-01 does.',
   source: 'ValidateProviderUpdate',
   since: '1.113',
   messages: {
-    'V-SHOOT-08': 'cannot change from {from} to {to}: an in-place update keeps the container runtime; create another pool instead',
+    'V-SHOOT-08':
+      'cannot change from {from} to {to}: an in-place update keeps the container runtime; create another pool instead',
   },
   check: (update) => collect(frozenPairs(update), containerRuntime),
 };
@@ -93,17 +114,22 @@ export const frozenVolume: Rule<ShootUpdate> = {
   id: 'V-SHOOT-09',
   sentence: 'The root volume of a pool that is updated in place does not change.',
   condition: 'Invalid when the volume sections differ semantically; adding or removing one counts.',
-  exceptions: 'Upstream does not compare when the same update switches between automatic and manual; STRICT-01 does.',
+  exceptions:
+    'Upstream does not compare when the same update switches between automatic and manual; STRICT-01 does.',
   source: 'ValidateProviderUpdate',
   since: '1.113',
-  messages: { 'V-SHOOT-09': 'cannot change: an in-place update keeps the root volume; create another pool instead' },
+  messages: {
+    'V-SHOOT-09':
+      'cannot change: an in-place update keeps the root volume; create another pool instead',
+  },
   check: (update) => collect(frozenPairs(update), volume),
 };
 
 /** Gardener skips its immutability checks when the strategy changes in the same update, but the nodes still cannot change. */
 export const frozenAcrossSwitch: Rule<ShootUpdate> = {
   id: 'STRICT-01',
-  sentence: 'Switching between automatic and manual in-place updates does not unfreeze the machine.',
+  sentence:
+    'Switching between automatic and manual in-place updates does not unfreeze the machine.',
   condition:
     'Invalid at the field when machine type, image name, container runtime or volume change in an update that also switches the strategy.',
   source: 'this project',
@@ -113,7 +139,9 @@ export const frozenAcrossSwitch: Rule<ShootUpdate> = {
       'cannot change from {from} to {to}, even while the pool switches between automatic and manual: an in-place update keeps the machine',
   },
   check: (update) =>
-    switchingPairs(update).flatMap((pair) => [machineType, imageName, containerRuntime, volume].flatMap((field) => field(pair))),
+    switchingPairs(update).flatMap((pair) =>
+      [machineType, imageName, containerRuntime, volume].flatMap((field) => field(pair)),
+    ),
 };
 
 /** Upstream compares the image name only when both images are present, so an image that was not recorded can become any image. */
@@ -123,13 +151,25 @@ export const frozenWhenUnset: Rule<ShootUpdate> = {
   condition: 'Invalid at machine.image.name when the old pool names no image and the new one does.',
   source: 'this project',
   strict: true,
-  messages: { 'STRICT-02': 'cannot become {to}: an in-place update keeps the operating system, and this pool named none' },
+  messages: {
+    'STRICT-02':
+      'cannot become {to}: an in-place update keeps the operating system, and this pool named none',
+  },
   check: (update) =>
     existingPairs(update)
       .filter(
-        ({ pool, before }) => pool.isInPlace && before.isInPlace && (before.image?.name ?? '') === '' && (pool.image?.name ?? '') !== '',
+        ({ pool, before }) =>
+          pool.isInPlace &&
+          before.isInPlace &&
+          (before.image?.name ?? '') === '' &&
+          (pool.image?.name ?? '') !== '',
       )
-      .map(({ pool }) => invalid(pool.path.child('machine', 'image', 'name'), pool.image?.name, { pool: pool.name, to: pool.image?.name })),
+      .map(({ pool }) =>
+        invalid(pool.path.child('machine', 'image', 'name'), pool.image?.name, {
+          pool: pool.name,
+          to: pool.image?.name,
+        }),
+      ),
 };
 
 /** The machine image version of a pool that is updated in place, before and after. */
@@ -149,7 +189,12 @@ function unusualImageChanges({ shoot, pairs }: ShootUpdate): readonly ImageChang
     const from = (before ?? pool).image?.version ?? '';
     const to = pool.image?.version ?? '';
     if (!pool.isInPlace || (usual?.from === from && usual.to === to)) continue;
-    const change = { path: pool.path.child('machine', 'image', 'version'), pool: pool.name, from, to };
+    const change = {
+      path: pool.path.child('machine', 'image', 'version'),
+      pool: pool.name,
+      from,
+      to,
+    };
     if (isImageDowngrade(change) === false) usual = change;
     else unusual.push(change);
   }
@@ -170,7 +215,10 @@ export const imageVersionPresent: Rule<ShootUpdate> = {
   exceptions: 'Self-hosted Shoots without managed infrastructure.',
   source: 'validateMachineImageVersionInPlaceUpdate',
   since: '1.136',
-  messages: { 'V-SHOOT-14': 'must be set for a pool that is updated in place: use a version from the CloudProfile' },
+  messages: {
+    'V-SHOOT-14':
+      'must be set for a pool that is updated in place: use a version from the CloudProfile',
+  },
   check: (update) =>
     unusualImageChanges(update)
       .filter(({ to }) => to === '')
@@ -180,12 +228,17 @@ export const imageVersionPresent: Rule<ShootUpdate> = {
 /** A version that cannot be compared could be a step back. */
 export const comparableImageVersion: Rule<ShootUpdate> = {
   id: 'V-SHOOT-16',
-  sentence: 'Machine image versions of a pool that is updated in place can be compared with what they were.',
-  condition: 'Invalid when the new strategy is in-place and either version is unparsable, or the old one is empty.',
+  sentence:
+    'Machine image versions of a pool that is updated in place can be compared with what they were.',
+  condition:
+    'Invalid when the new strategy is in-place and either version is unparsable, or the old one is empty.',
   exceptions: 'Self-hosted Shoots without managed infrastructure.',
   source: 'validateMachineImageVersionInPlaceUpdate',
   since: '1.136',
-  messages: { 'V-SHOOT-16': 'cannot be compared: "{from}" before, "{to}" now; use a version from the CloudProfile' },
+  messages: {
+    'V-SHOOT-16':
+      'cannot be compared: "{from}" before, "{to}" now; use a version from the CloudProfile',
+  },
   check: (update) =>
     unusualImageChanges(update)
       .filter((change) => change.to !== '' && isImageDowngrade(change) === undefined)
@@ -196,12 +249,14 @@ export const comparableImageVersion: Rule<ShootUpdate> = {
 export const noImageDowngrade: Rule<ShootUpdate> = {
   id: 'V-SHOOT-15',
   sentence: 'The machine image version of a pool that is updated in place never goes down.',
-  condition: 'Forbidden when the new strategy is in-place and the image version is lower than before; suffixes are ignored.',
+  condition:
+    'Forbidden when the new strategy is in-place and the image version is lower than before; suffixes are ignored.',
   exceptions: 'Rolled pools; new pools; self-hosted Shoots without managed infrastructure.',
   source: 'validateMachineImageVersionInPlaceUpdate',
   since: '1.136',
   messages: {
-    'V-SHOOT-15': 'cannot go back from {from} to {to}: an operating system is only updated forward in place; use {from} or later',
+    'V-SHOOT-15':
+      'cannot go back from {from} to {to}: an operating system is only updated forward in place; use {from} or later',
   },
   check: (update) =>
     unusualImageChanges(update)

@@ -1,6 +1,14 @@
 import { entriesOf, memberAt, membersOf } from '../../model/input.js';
 import type { ShootState } from '../../model/shoot-update.js';
-import { duplicate, fieldPath, forbidden, invalid, required, type FieldPath, type Rule } from '../../rule.js';
+import {
+  duplicate,
+  fieldPath,
+  forbidden,
+  invalid,
+  required,
+  type FieldPath,
+  type Rule,
+} from '../../rule.js';
 import {
   byteLength,
   collect,
@@ -17,18 +25,26 @@ import {
 
 const keyMessage =
   '"{key}" is not a valid key: use up to 63 letters, digits, -, _ or ., with a letter or digit at both ends and an optional prefix such as example.com/';
-const valueMessage = '"{value}" is not a valid value: use up to 63 letters, digits, -, _ or ., with a letter or digit at both ends';
+const valueMessage =
+  '"{value}" is not a valid value: use up to 63 letters, digits, -, _ or ., with a letter or digit at both ends';
 
-const keyFindings = (key: string, path: FieldPath): Findings => (isLabelKey(key) ? [] : [invalid(path, key, { problem: 'key', key })]);
+const keyFindings = (key: string, path: FieldPath): Findings =>
+  isLabelKey(key) ? [] : [invalid(path, key, { problem: 'key', key })];
 const valueFindings = (value: string, path: FieldPath): Findings =>
   isLabelValue(value) ? [] : [invalid(path, value, { problem: 'value', value })];
 
 const labelFindings = (labels: unknown, path: FieldPath): Findings =>
-  collect(Object.keys(membersOf(labels)), (key) => [...keyFindings(key, path), ...valueFindings(stringAt(labels, key), path)]);
+  collect(Object.keys(membersOf(labels)), (key) => [
+    ...keyFindings(key, path),
+    ...valueFindings(stringAt(labels, key), path),
+  ]);
 
 const annotationFindings = (annotations: unknown, path: FieldPath): Findings => {
   const keys = Object.keys(membersOf(annotations));
-  const bytes = keys.reduce((sum, key) => sum + byteLength(key) + byteLength(stringAt(annotations, key)), 0);
+  const bytes = keys.reduce(
+    (sum, key) => sum + byteLength(key) + byteLength(stringAt(annotations, key)),
+    0,
+  );
   return [
     ...collect(keys, (key) => (isLabelKey(key.toLowerCase()) ? [] : keyFindings(key, path))),
     ...(bytes > 256 * 1024 ? [invalid(path, undefined, { problem: 'size', bytes })] : []),
@@ -39,14 +55,18 @@ const annotationFindings = (annotations: unknown, path: FieldPath): Findings => 
 export const nodeMetadata: Rule<ShootState> = {
   id: 'V-SHOOT-44',
   sentence: 'The labels and annotations of a pool are valid in Kubernetes.',
-  condition: 'Invalid for a malformed key or label value, and for more than 256 KiB of annotations.',
+  condition:
+    'Invalid for a malformed key or label value, and for more than 256 KiB of annotations.',
   source: 'ValidateWorker',
   messages: {
     'V-SHOOT-44/key': keyMessage,
     'V-SHOOT-44/value': valueMessage,
     'V-SHOOT-44/size': 'the annotations take {bytes} bytes: shorten them to 256 KiB',
   },
-  check: ({ shoot }) => [...inPools(shoot, 'labels', labelFindings), ...inPools(shoot, 'annotations', annotationFindings)],
+  check: ({ shoot }) => [
+    ...inPools(shoot, 'labels', labelFindings),
+    ...inPools(shoot, 'annotations', annotationFindings),
+  ],
 };
 
 const effects = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'];
@@ -55,7 +75,9 @@ const taintFindings = (taint: unknown, path: FieldPath): Findings => {
   const [key, effect] = [stringAt(taint, 'key'), stringAt(taint, 'effect')];
   return [
     ...keyFindings(key, path.child('key')),
-    ...(key === 'node.gardener.cloud/critical-components-not-ready' ? [forbidden(path.child('key'), key, { problem: 'reserved' })] : []),
+    ...(key === 'node.gardener.cloud/critical-components-not-ready'
+      ? [forbidden(path.child('key'), key, { problem: 'reserved' })]
+      : []),
     ...valueFindings(stringAt(taint, 'value'), path.child('value')),
     ...(effect === ''
       ? [required(path.child('effect'), undefined, { problem: 'missing', supported: effects })]
@@ -82,18 +104,24 @@ export const nodeTaints: Rule<ShootState> = {
     inPools(shoot, 'taints', (taints, path) => [
       ...collect(entriesOf(taints), (taint, index) => taintFindings(taint, path.index(index))),
       ...repeated(
-        Array.from(entriesOf(taints), (taint) => `${stringAt(taint, 'key')}:${stringAt(taint, 'effect')}`),
+        Array.from(
+          entriesOf(taints),
+          (taint) => `${stringAt(taint, 'key')}:${stringAt(taint, 'effect')}`,
+        ),
         (name, index) => duplicate(path.index(index), name, { problem: 'repeated', name }),
       ),
     ]),
 };
 
-const entryPath = (path: FieldPath, key: string): FieldPath => (key === '' ? path.key(key) : path.child(key));
+const entryPath = (path: FieldPath, key: string): FieldPath =>
+  key === '' ? path.key(key) : path.child(key);
 
 const sysctlFindings = (sysctls: unknown, path: FieldPath): Findings =>
   collect(Object.entries(membersOf(sysctls)), ([key, value]) => [
     ...(isSysctlKey(key) ? [] : [invalid(entryPath(path, key), key, { problem: 'key' })]),
-    ...(value === '' || value === null ? [required(entryPath(path, key), undefined, { problem: 'missing' })] : []),
+    ...(value === '' || value === null
+      ? [required(entryPath(path, key), undefined, { problem: 'missing' })]
+      : []),
   ]);
 
 /** Sysctls are written to a file on every node, where a malformed entry cannot be applied. */
@@ -110,7 +138,10 @@ export const nodeSysctls: Rule<ShootState> = {
     const shared = memberAt(shoot.spec, 'provider', 'workersSettings', 'sysctls');
     const ofPools = inPools(shoot, 'sysctls', sysctlFindings);
     if (shared === undefined || shoot.pools.length === 0) return ofPools;
-    return [...ofPools, ...sysctlFindings(shared, fieldPath('spec', 'provider', 'workersSettings', 'sysctls'))];
+    return [
+      ...ofPools,
+      ...sysctlFindings(shared, fieldPath('spec', 'provider', 'workersSettings', 'sysctls')),
+    ];
   },
 };
 
@@ -121,7 +152,12 @@ export const nodeCABundle: Rule<ShootState> = {
   condition: 'Invalid when the first PEM block is missing, incomplete or of another type.',
   exceptions: 'The fields of the certificate are not decoded.',
   source: 'ValidateWorker',
-  messages: { 'V-SHOOT-47': 'must be a complete PEM certificate, from -----BEGIN CERTIFICATE----- on and with its line breaks' },
+  messages: {
+    'V-SHOOT-47':
+      'must be a complete PEM certificate, from -----BEGIN CERTIFICATE----- on and with its line breaks',
+  },
   check: ({ shoot }) =>
-    inPools(shoot, 'caBundle', (bundle, path) => (typeof bundle === 'string' && !isPemCertificate(bundle) ? [invalid(path)] : [])),
+    inPools(shoot, 'caBundle', (bundle, path) =>
+      typeof bundle === 'string' && !isPemCertificate(bundle) ? [invalid(path)] : [],
+    ),
 };

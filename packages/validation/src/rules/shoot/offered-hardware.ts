@@ -1,5 +1,11 @@
 import { compareQuantities } from '@gardener-inplace/api';
-import { imageParams, typeRefusal, type AdmittedPool, type ProfileAdmission, type TypeRefusal } from '../../model/admission.js';
+import {
+  imageParams,
+  typeRefusal,
+  type AdmittedPool,
+  type ProfileAdmission,
+  type TypeRefusal,
+} from '../../model/admission.js';
 import { memberAt, textOf } from '../../model/input.js';
 import { byName } from '../../model/machine-types.js';
 import type { Pool } from '../../model/shoot.js';
@@ -7,32 +13,46 @@ import { invalid, notSupported, type FieldPath, type Finding, type Rule } from '
 import { collect } from '../field-checks.js';
 
 const refusedType = (path: FieldPath, type: string, pool: Pool, refusal: TypeRefusal): Finding =>
-  (refusal.problem === 'unknown' ? notSupported : invalid)(path, type, { ...refusal, pool: pool.name, type });
+  (refusal.problem === 'unknown' ? notSupported : invalid)(path, type, {
+    ...refusal,
+    pool: pool.name,
+    type,
+  });
 
 /** NaN unless both are quantities, so that every comparison with the result is false. */
 const order = (a: unknown, b: unknown): number => {
   if (a === undefined || b === undefined) return Number.NaN;
-  const result = compareQuantities((textOf(a)?.trim() ?? a) as string, (textOf(b)?.trim() ?? b) as string);
+  const result = compareQuantities(
+    (textOf(a)?.trim() ?? a) as string,
+    (textOf(b)?.trim() ?? b) as string,
+  );
   return result.ok ? result.value : Number.NaN;
 };
 
 /** The provider could not create the machines. A pool may keep a machine type that has been withdrawn. */
 export const machineTypeOffered: Rule<ProfileAdmission> = {
   id: 'V-ADM-09',
-  sentence: 'A pool chooses a machine type that is usable, has its architecture and exists in all its zones.',
+  sentence:
+    'A pool chooses a machine type that is usable, has its architecture and exists in all its zones.',
   condition:
     'NotSupported at machine.type when the profile does not list it, Invalid otherwise. The image of that pool is then not checked.',
-  exceptions: 'A pool that keeps its machine type and architecture; a profile that lists no machine types.',
+  exceptions:
+    'A pool that keeps its machine type and architecture; a profile that lists no machine types.',
   source: 'validateMachineTypes',
   messages: {
-    'V-ADM-09/unknown': 'the CloudProfile has no machine type "{type}"; choose one from its spec.machineTypes',
+    'V-ADM-09/unknown':
+      'the CloudProfile has no machine type "{type}"; choose one from its spec.machineTypes',
     'V-ADM-09/unusable': 'the CloudProfile marks machine type {type} as not usable; choose another',
-    'V-ADM-09/zone': 'machine type {type} is not available in zone {zone}; choose another type or zone',
-    'V-ADM-09/architecture': 'machine type {type} is {architecture}; set machine.architecture to that, or choose another type',
+    'V-ADM-09/zone':
+      'machine type {type} is not available in zone {zone}; choose another type or zone',
+    'V-ADM-09/architecture':
+      'machine type {type} is {architecture}; set machine.architecture to that, or choose another type',
   },
   check: ({ pools }) =>
     collect(pools, ({ pool, typeRefusal: refusal }) =>
-      refusal ? [refusedType(pool.path.child('machine', 'type'), pool.machineType, pool, refusal)] : [],
+      refusal
+        ? [refusedType(pool.path.child('machine', 'type'), pool.machineType, pool, refusal)]
+        : [],
     ),
 };
 
@@ -42,7 +62,8 @@ export const imageFitsMachineType: Rule<ProfileAdmission> = {
   sentence: 'The image version of a pool has a flavor for the capabilities of its machine type.',
   condition:
     'Invalid at machine.image.version when no flavor shares a value of every capability with the type, even if the pool does not change.',
-  exceptions: 'A profile without machineCapabilities; a pool whose machine type or image is already refused.',
+  exceptions:
+    'A profile without machineCapabilities; a pool whose machine type or image is already refused.',
   source: 'validateMachineCapabilities',
   messages: {
     'V-ADM-10':
@@ -52,39 +73,63 @@ export const imageFitsMachineType: Rule<ProfileAdmission> = {
     pools
       .filter(({ refused }) => refused === 'capabilities')
       .map(({ pool }) =>
-        invalid(pool.path.child('machine', 'image', 'version'), pool.image?.version, { ...imageParams(pool), type: pool.machineType }),
+        invalid(pool.path.child('machine', 'image', 'version'), pool.image?.version, {
+          ...imageParams(pool),
+          type: pool.machineType,
+        }),
       ),
 };
 
-export const volumeTypeOf = (pool: Pool | undefined): string | undefined => textOf(memberAt(pool?.volume, 'type'));
+export const volumeTypeOf = (pool: Pool | undefined): string | undefined =>
+  textOf(memberAt(pool?.volume, 'type'));
 
 /** Undefined for an excerpt. Volume types are optional, so a profile with machine types and regions that lists none has none. */
-export function volumeTypesIn({ cloudProfile, machineTypes, regions }: ProfileAdmission): ReadonlyMap<string, unknown> | undefined {
+export function volumeTypesIn({
+  cloudProfile,
+  machineTypes,
+  regions,
+}: ProfileAdmission): ReadonlyMap<string, unknown> | undefined {
   const types = byName(memberAt(cloudProfile, 'spec', 'volumeTypes'));
   return types.size > 0 || (machineTypes.areListed && regions.size > 0) ? types : undefined;
 }
 
-function undersizedVolume({ pool, machineType }: AdmittedPool, type: string, offer: unknown): readonly Finding[] {
+function undersizedVolume(
+  { pool, machineType }: AdmittedPool,
+  type: string,
+  offer: unknown,
+): readonly Finding[] {
   const [size, storage] = [memberAt(pool.volume, 'size'), memberAt(machineType?.entry, 'storage')];
   const limits = memberAt(storage, 'type') === type ? [storage, offer] : [offer];
-  const minimum = limits.map((each) => memberAt(each, 'minSize')).find((each) => order(size, each) < 0);
+  const minimum = limits
+    .map((each) => memberAt(each, 'minSize'))
+    .find((each) => order(size, each) < 0);
   return minimum === undefined
     ? []
-    : [invalid(pool.path.child('volume', 'size'), size, { problem: 'size', pool: pool.name, type, minimum })];
+    : [
+        invalid(pool.path.child('volume', 'size'), size, {
+          problem: 'size',
+          pool: pool.name,
+          type,
+          minimum,
+        }),
+      ];
 }
 
 /** The provider could not create the root volume. Data volumes are left to the provider extension. */
 export const volumeOffered: Rule<ProfileAdmission> = {
   id: 'V-ADM-11',
-  sentence: 'A pool chooses a volume type that is usable and exists in all its zones, with at least its minimum size.',
+  sentence:
+    'A pool chooses a volume type that is usable and exists in all its zones, with at least its minimum size.',
   condition:
     'NotSupported or Invalid at volume.type; otherwise Invalid at volume.size below the minSize of the volume type or of the storage of the machine type.',
   exceptions: 'A volume without a type. A type that does not change is checked only for its size.',
   source: 'validateVolumeTypes, validateVolumeSize',
   messages: {
-    'V-ADM-11/unknown': 'the CloudProfile has no volume type "{type}"; choose one from its spec.volumeTypes, or leave the type out',
+    'V-ADM-11/unknown':
+      'the CloudProfile has no volume type "{type}"; choose one from its spec.volumeTypes, or leave the type out',
     'V-ADM-11/unusable': 'the CloudProfile marks volume type {type} as not usable; choose another',
-    'V-ADM-11/zone': 'volume type {type} is not available in zone {zone}; choose another type or zone',
+    'V-ADM-11/zone':
+      'volume type {type} is not available in zone {zone}; choose another type or zone',
     'V-ADM-11/size': 'must be at least {minimum} for volume type {type}',
   },
   check: (admission) => {
@@ -95,8 +140,13 @@ export const volumeOffered: Rule<ProfileAdmission> = {
       const type = volumeTypeOf(pool);
       if (type === undefined) return [];
       const offer = types?.get(type);
-      const refusal = types && type !== volumeTypeOf(before) && typeRefusal(offer, pool, admission.zones, 'unavailableVolumeTypes');
-      return refusal ? [refusedType(pool.path.child('volume', 'type'), type, pool, refusal)] : undersizedVolume(admitted, type, offer);
+      const refusal =
+        types &&
+        type !== volumeTypeOf(before) &&
+        typeRefusal(offer, pool, admission.zones, 'unavailableVolumeTypes');
+      return refusal
+        ? [refusedType(pool.path.child('volume', 'type'), type, pool, refusal)]
+        : undersizedVolume(admitted, type, offer);
     });
   },
 };
@@ -122,10 +172,19 @@ export const reservedBelowCapacity: Rule<ProfileAdmission> = {
       const owner = lastWithSettings ? `pool ${lastWithSettings.name}` : 'the Shoot';
       const amounts = memberAt((lastWithSettings ?? pool).kubelet, 'kubeReserved');
       return ['cpu', 'memory']
-        .map((resource) => ({ resource, reserved: memberAt(amounts, resource), capacity: memberAt(machineType?.entry, resource) }))
+        .map((resource) => ({
+          resource,
+          reserved: memberAt(amounts, resource),
+          capacity: memberAt(machineType?.entry, resource),
+        }))
         .filter(({ reserved, capacity }) => order(reserved, capacity) >= 0)
         .map((excess) =>
-          invalid(pool.path.child('kubernetes', 'kubelet'), excess.reserved, { ...excess, owner, pool: pool.name, type: pool.machineType }),
+          invalid(pool.path.child('kubernetes', 'kubelet'), excess.reserved, {
+            ...excess,
+            owner,
+            pool: pool.name,
+            type: pool.machineType,
+          }),
         );
     });
   },

@@ -9,17 +9,35 @@ import {
   type ProfileAdmission,
   type ShootAdmission,
 } from '../../model/admission.js';
-import { isReachableFrom, kubernetesOffersIn, runsKubelet, runtimesOf, runtimeTypesOf, whyUnreachable } from '../../model/cloud-profile.js';
+import {
+  isReachableFrom,
+  kubernetesOffersIn,
+  runsKubelet,
+  runtimesOf,
+  runtimeTypesOf,
+  whyUnreachable,
+} from '../../model/cloud-profile.js';
 import { memberAt } from '../../model/input.js';
 import { semanticallyEqual } from '../../model/semantic-equality.js';
 import type { Pool } from '../../model/shoot.js';
 import { whyInactive } from '../../model/versions.js';
-import { fieldPath, invalid, notSupported, type FieldPath, type Finding, type Params, type Rule } from '../../rule.js';
+import {
+  fieldPath,
+  invalid,
+  notSupported,
+  type FieldPath,
+  type Finding,
+  type Params,
+  type Rule,
+} from '../../rule.js';
 import { collect } from '../field-checks.js';
 import { sameProvider } from './placement.js';
 
 const invalidImage = (pool: Pool, params: Params = {}): Finding =>
-  invalid(pool.path.child('machine', 'image'), pool.image?.version ?? '', { ...imageParams(pool), ...params });
+  invalid(pool.path.child('machine', 'image'), pool.image?.version ?? '', {
+    ...imageParams(pool),
+    ...params,
+  });
 
 const outOfReach = ({ pool, before, offer }: ImageChoice): Finding =>
   invalidImage(pool, {
@@ -32,7 +50,8 @@ const outOfReach = ({ pool, before, offer }: ImageChoice): Finding =>
 export const knownImage: Rule<ShootAdmission> = {
   id: 'V-ADM-01',
   sentence: 'A pool chooses a machine image version that the CloudProfile has.',
-  condition: 'NotSupported at machine.image.version when name and version together are not in the profile.',
+  condition:
+    'NotSupported at machine.image.version when name and version together are not in the profile.',
   exceptions:
     'A pool that keeps its image (name, version, provider configuration) and architecture; self-hosted Shoots without managed infrastructure.',
   source: 'validateMachineImagesConstraints',
@@ -41,7 +60,13 @@ export const knownImage: Rule<ShootAdmission> = {
   check: ({ choices }) =>
     choices
       .filter(({ offer }) => !offer)
-      .map(({ pool }) => notSupported(pool.path.child('machine', 'image', 'version'), pool.image?.version ?? '', imageParams(pool))),
+      .map(({ pool }) =>
+        notSupported(
+          pool.path.child('machine', 'image', 'version'),
+          pool.image?.version ?? '',
+          imageParams(pool),
+        ),
+      ),
 };
 
 /** A new pool starts on fresh machines, so only later updates matter: the version must support them. */
@@ -54,28 +79,36 @@ export const imageUsableForNewPool: Rule<ShootAdmission> = {
   source: 'validateMachineImagesConstraints',
   since: '1.113',
   messages: { 'V-ADM-02': 'version {version} of image {image} does not support in-place updates' },
-  check: ({ choices }) => choices.filter((choice) => !choice.before && lacksSupport(choice)).map(({ pool }) => invalidImage(pool)),
+  check: ({ choices }) =>
+    choices
+      .filter((choice) => !choice.before && lacksSupport(choice))
+      .map(({ pool }) => invalidImage(pool)),
 };
 
 /** An operating system can only be updated in place from versions its makers tested. Only numbers are compared, not the image name. */
 export const imageReachableInPlace: Rule<ShootAdmission> = {
   id: 'V-ADM-03',
-  sentence: 'A pool that is updated in place moves only to an image version that accepts its current one.',
+  sentence:
+    'A pool that is updated in place moves only to an image version that accepts its current one.',
   condition:
     'Invalid at machine.image for an existing pool unless supported is true, a minimum is given, and the minimum is not above the old version; what cannot be compared counts as no.',
   exceptions: 'Rolled pools; a pool that keeps its image and architecture.',
   source: 'validateMachineImagesConstraints',
   since: '1.113',
   messages: { 'V-ADM-03': 'version {version} cannot be reached in place from {from}: {why}' },
-  check: ({ choices }) => choices.filter((choice) => choice.before && lacksSupport(choice)).map(outOfReach),
+  check: ({ choices }) =>
+    choices.filter((choice) => choice.before && lacksSupport(choice)).map(outOfReach),
 };
 
 /** An image for another architecture does not boot, and an expired one gets no more fixes. */
 export const imageAvailable: Rule<ShootAdmission> = {
   id: 'V-ADM-05',
-  sentence: 'A pool chooses an image version that is offered for its architecture, is already available and has not expired.',
-  condition: 'Invalid at machine.image otherwise; one error together with V-ADM-02 and 03. An expiry that cannot be read counts as passed.',
-  exceptions: 'Expired versions that are not lower than the current one, for existing pools; a pool that keeps its image and architecture.',
+  sentence:
+    'A pool chooses an image version that is offered for its architecture, is already available and has not expired.',
+  condition:
+    'Invalid at machine.image otherwise; one error together with V-ADM-02 and 03. An expiry that cannot be read counts as passed.',
+  exceptions:
+    'Expired versions that are not lower than the current one, for existing pools; a pool that keeps its image and architecture.',
   source: 'validateMachineImagesConstraints',
   since: '1.113',
   messages: {
@@ -90,7 +123,12 @@ export const imageAvailable: Rule<ShootAdmission> = {
     collect(choices, (choice) => {
       const problem = unavailability(choice, settings.now);
       return problem && !lacksSupport(choice)
-        ? [invalidImage(choice.pool, { problem, architecture: choice.pool.architecture ?? 'amd64' })]
+        ? [
+            invalidImage(choice.pool, {
+              problem,
+              architecture: choice.pool.architecture ?? 'amd64',
+            }),
+          ]
         : [];
     }),
 };
@@ -99,15 +137,26 @@ export const imageAvailable: Rule<ShootAdmission> = {
 export const exactMinimum: Rule<ShootAdmission> = {
   id: 'STRICT-04',
   sentence: 'A partial current image version counts as the lowest version it may stand for.',
-  condition: 'Invalid at machine.image when the minimum is met only because the current version leaves parts out.',
+  condition:
+    'Invalid at machine.image when the minimum is met only because the current version leaves parts out.',
   source: 'this project',
   strict: true,
-  messages: { 'STRICT-04': 'the current version {from} leaves parts out, so it may be below {minimum}, the lowest version to update from' },
+  messages: {
+    'STRICT-04':
+      'the current version {from} leaves parts out, so it may be below {minimum}, the lowest version to update from',
+  },
   check: ({ choices }) =>
     choices
       .filter(({ pool, before, offer }) => {
         const [minimum, current] = [offer?.inPlace?.minimum, before?.image?.version];
-        if (!pool.isInPlace || !offer || minimum === undefined || current === undefined || !isReachableFrom(offer, current)) return false;
+        if (
+          !pool.isInPlace ||
+          !offer ||
+          minimum === undefined ||
+          current === undefined ||
+          !isReachableFrom(offer, current)
+        )
+          return false;
         const order = orderVersions(minimum, current);
         return order.ok && order.value > 0;
       })
@@ -123,9 +172,15 @@ interface VersionChoice {
 /** A new pool may take the version that the control plane had, even if that is no longer offered. */
 function changedVersions(admission: ProfileAdmission): readonly VersionChoice[] {
   const { old, shoot, pools } = admission;
-  const ofShoot = shoot.version === (old?.version ?? '') ? [] : [{ path: fieldPath('spec'), version: shoot.version, isNew: !old }];
+  const ofShoot =
+    shoot.version === (old?.version ?? '')
+      ? []
+      : [{ path: fieldPath('spec'), version: shoot.version, isNew: !old }];
   const ofPools = pools
-    .filter(({ pool, before }) => pool.pinnedVersion !== undefined && pool.version !== (before ?? old)?.version)
+    .filter(
+      ({ pool, before }) =>
+        pool.pinnedVersion !== undefined && pool.version !== (before ?? old)?.version,
+    )
     .map(({ pool, before }) => ({ path: pool.path, version: pool.version, isNew: !before }));
   return sameProvider.check(admission).length > 0 ? ofShoot : [...ofShoot, ...ofPools];
 }
@@ -139,8 +194,10 @@ export const kubernetesOffered: Rule<ProfileAdmission> = {
   exceptions: 'A version that does not change; a profile that lists no Kubernetes versions.',
   source: 'validateKubernetesVersionConstraints',
   messages: {
-    'V-ADM-06/unknown': 'the CloudProfile does not offer Kubernetes {version}; choose one of: {offered}',
-    'V-ADM-06/expired': 'Kubernetes {version} has expired; for a new Shoot or pool, choose one of: {offered}',
+    'V-ADM-06/unknown':
+      'the CloudProfile does not offer Kubernetes {version}; choose one of: {offered}',
+    'V-ADM-06/expired':
+      'Kubernetes {version} has expired; for a new Shoot or pool, choose one of: {offered}',
     'V-ADM-06/unreadable-expiry':
       'Kubernetes {version} counts as expired because its expiry in the CloudProfile cannot be read; write it like 2027-03-31T23:59:59Z',
     'V-ADM-06/unavailable': 'Kubernetes {version} is not available yet; choose one of: {offered}',
@@ -148,7 +205,10 @@ export const kubernetesOffered: Rule<ProfileAdmission> = {
   check: (admission) => {
     const { now } = admission.settings;
     const changed = changedVersions(admission);
-    const offers = changed.length === 0 ? [] : (admission.kubernetes ?? kubernetesOffersIn(admission.cloudProfile));
+    const offers =
+      changed.length === 0
+        ? []
+        : (admission.kubernetes ?? kubernetesOffersIn(admission.cloudProfile));
     if (offers.length === 0) return [];
     let offered: readonly string[] | undefined;
     return collect(changed, ({ path, version, isNew }) => {
@@ -156,7 +216,9 @@ export const kubernetesOffered: Rule<ProfileAdmission> = {
       const problem = offer ? isNew && whyInactive(offer, now) : 'unknown';
       if (!problem) return [];
       offered ??= offers.filter((each) => !whyInactive(each, now)).map((each) => each.version);
-      return [notSupported(path.child('kubernetes', 'version'), version, { problem, version, offered })];
+      return [
+        notSupported(path.child('kubernetes', 'version'), version, { problem, version, offered }),
+      ];
     });
   },
 };
@@ -175,8 +237,16 @@ export const imageRunsKubelet: Rule<ProfileAdmission> = {
   },
   check: ({ pools }) =>
     pools
-      .filter(({ pool, offer, refused }) => !refused && offer && pool.version !== '' && !runsKubelet(offer, pool.version))
-      .map(({ pool, offer }) => invalidImage(pool, { constraint: offer?.kubeletVersionConstraint, kubernetes: pool.version })),
+      .filter(
+        ({ pool, offer, refused }) =>
+          !refused && offer && pool.version !== '' && !runsKubelet(offer, pool.version),
+      )
+      .map(({ pool, offer }) =>
+        invalidImage(pool, {
+          constraint: offer?.kubeletVersionConstraint,
+          kubernetes: pool.version,
+        }),
+      ),
 };
 
 function missingRuntimes({ pool, before, offer, refused }: AdmittedPool): readonly Finding[] {
@@ -185,22 +255,30 @@ function missingRuntimes({ pool, before, offer, refused }: AdmittedPool): readon
   const offered = runtimesOf(offer, pool.cri);
   if (offered && memberAt(cri, 'containerRuntimes') === undefined) return [];
   const path = pool.path.child('cri');
-  const missing = (at: FieldPath, runtime: string): Finding => invalid(at, runtime, { ...imageParams(pool), runtime });
+  const missing = (at: FieldPath, runtime: string): Finding =>
+    invalid(at, runtime, { ...imageParams(pool), runtime });
   const findings = offered
     ? runtimeTypesOf(cri).flatMap((type, index) =>
-        offered.includes(type) ? [] : [missing(path.child('containerRuntimes').index(index).child('type'), type)],
+        offered.includes(type)
+          ? []
+          : [missing(path.child('containerRuntimes').index(index).child('type'), type)],
       )
     : [missing(path.child('name'), pool.cri)];
   if (findings.length === 0 || !before) return findings;
-  return isSameImage(before.image, pool.image) && semanticallyEqual(memberAt(before.worker, 'cri'), cri) ? [] : findings;
+  return isSameImage(before.image, pool.image) &&
+    semanticallyEqual(memberAt(before.worker, 'cri'), cri)
+    ? []
+    : findings;
 }
 
 /** Pods cannot use a runtime that the image lacks. Checked when either side changes: gardener/gardener#4308. */
 export const imageHasRuntimes: Rule<ProfileAdmission> = {
   id: 'V-ADM-08',
   sentence: 'The image version of a pool has the container runtimes that the pool uses.',
-  condition: 'Invalid at cri.name or cri.containerRuntimes[j].type when the version does not list it.',
-  exceptions: 'A pool that keeps both its image and its cri section; a pool whose machine type or image is already refused.',
+  condition:
+    'Invalid at cri.name or cri.containerRuntimes[j].type when the version does not list it.',
+  exceptions:
+    'A pool that keeps both its image and its cri section; a pool whose machine type or image is already refused.',
   source: 'validateContainerRuntimeInterface',
   messages: {
     'V-ADM-08':

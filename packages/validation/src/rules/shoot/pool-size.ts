@@ -2,7 +2,15 @@ import { entriesOf, memberAt } from '../../model/input.js';
 import type { ShootState } from '../../model/shoot-update.js';
 import { allowsSystemComponents, poolsPath, zonesOf, type Pool } from '../../model/shoot.js';
 import { duplicate, forbidden, invalid, type Rule } from '../../rule.js';
-import { collect, inPools, isDnsLabel, numberAt, withinLimits, type Findings, type Limits } from '../field-checks.js';
+import {
+  collect,
+  inPools,
+  isDnsLabel,
+  numberAt,
+  withinLimits,
+  type Findings,
+  type Limits,
+} from '../field-checks.js';
 
 /** Pools are matched by name everywhere: in updates, in status, in operations. */
 export const uniquePoolNames: Rule<ShootState> = {
@@ -23,22 +31,39 @@ export const poolName: Rule<ShootState> = {
   sentence: 'A pool name is a DNS label of at most 15 characters.',
   condition: 'Invalid for other characters and for a longer name.',
   source: 'ValidateWorker',
-  messages: { 'V-SHOOT-40': 'must be 1 to 15 lowercase letters, digits or hyphens, and start and end with a letter or digit' },
+  messages: {
+    'V-SHOOT-40':
+      'must be 1 to 15 lowercase letters, digits or hyphens, and start and end with a letter or digit',
+  },
   check: ({ shoot }) =>
     shoot.pools
-      .filter(({ name, worker }) => (name.length > 15 || !isDnsLabel(name)) && memberAt(worker, 'name') === name)
+      .filter(
+        ({ name, worker }) =>
+          (name.length > 15 || !isDnsLabel(name)) && memberAt(worker, 'name') === name,
+      )
       .map(({ name, path }) => invalid(path.child('name'), name, { pool: name })),
 };
 
-const isBelow = (value: unknown, limit: unknown): boolean => typeof value === 'number' && typeof limit === 'number' && value < limit;
+const isBelow = (value: unknown, limit: unknown): boolean =>
+  typeof value === 'number' && typeof limit === 'number' && value < limit;
 
 const sizeFindings = ({ worker, path }: Pool): Findings => {
   const { minimum, maximum, priority } = worker;
-  if (!(isBelow(minimum, 0) || isBelow(maximum, 0) || isBelow(maximum, minimum) || isBelow(priority, -1))) return [];
+  if (
+    !(
+      isBelow(minimum, 0) ||
+      isBelow(maximum, 0) ||
+      isBelow(maximum, minimum) ||
+      isBelow(priority, -1)
+    )
+  )
+    return [];
   const isReversed = numberAt(worker, 'maximum') < numberAt(worker, 'minimum');
   return [
     ...withinLimits(worker, path, { minimum: [0], maximum: [0], priority: [-1] }),
-    ...(isReversed ? [forbidden(path.child('maximum'), maximum, { problem: 'reversed', minimum })] : []),
+    ...(isReversed
+      ? [forbidden(path.child('maximum'), maximum, { problem: 'reversed', minimum })]
+      : []),
   ];
 };
 
@@ -55,28 +80,38 @@ export const poolSize: Rule<ShootState> = {
   check: ({ shoot }) => collect(shoot.pools, sizeFindings),
 };
 
-const isTooSmall = ({ worker }: Pool): boolean => isBelow(worker['maximum'], entriesOf(worker['zones']).length);
+const isTooSmall = ({ worker }: Pool): boolean =>
+  isBelow(worker['maximum'], entriesOf(worker['zones']).length);
 const zoneSet = (pool: Pool): string => [...new Set(zonesOf(pool))].sort().join();
 
 /** System components are spread over zones, so each set of zones needs one pool that can have a node in all of them. */
 export const roomForSystemComponents: Rule<ShootState> = {
   id: 'V-SHOOT-42',
   sentence: 'System components have a pool to run on, with a node for each of its zones.',
-  condition: 'Forbidden when no pool with a maximum other than 0 allows them, and for such a pool with more zones than its maximum.',
+  condition:
+    'Forbidden when no pool with a maximum other than 0 allows them, and for such a pool with more zones than its maximum.',
   exceptions: 'A small pool beside one that has the same zones and is large enough.',
   source: 'ValidateSystemComponentWorkers',
   messages: {
-    'V-SHOOT-42/none': 'system components have nowhere to run: give a pool systemComponents.allow: true and a maximum above 0',
-    'V-SHOOT-42/zones': 'system components need a node in each zone: raise maximum to {zones}, or set systemComponents.allow: false',
+    'V-SHOOT-42/none':
+      'system components have nowhere to run: give a pool systemComponents.allow: true and a maximum above 0',
+    'V-SHOOT-42/zones':
+      'system components need a node in each zone: raise maximum to {zones}, or set systemComponents.allow: false',
   },
   check: ({ shoot }) => {
-    const hosts = shoot.pools.filter((pool) => pool.worker['maximum'] !== 0 && allowsSystemComponents(pool));
-    if (hosts.length === 0 && shoot.pools.length > 0) return [forbidden(poolsPath, undefined, { problem: 'none' })];
+    const hosts = shoot.pools.filter(
+      (pool) => pool.worker['maximum'] !== 0 && allowsSystemComponents(pool),
+    );
+    if (hosts.length === 0 && shoot.pools.length > 0)
+      return [forbidden(poolsPath, undefined, { problem: 'none' })];
     if (!hosts.some(isTooSmall)) return [];
     const small = new Map(hosts.filter(isTooSmall).map((pool) => [zoneSet(pool), pool]));
     for (const pool of hosts) if (!isTooSmall(pool)) small.delete(zoneSet(pool));
     return [...small.values()].map((pool) =>
-      forbidden(pool.path.child('maximum'), pool.worker['maximum'], { problem: 'zones', zones: zonesOf(pool).length }),
+      forbidden(pool.path.child('maximum'), pool.worker['maximum'], {
+        problem: 'zones',
+        zones: zonesOf(pool).length,
+      }),
     );
   },
 };
@@ -107,7 +142,8 @@ const preservable = (pool: Pool): number => {
 export const controllerSettings: Rule<ShootState> = {
   id: 'V-SHOOT-43',
   sentence: 'The machineControllerManager and clusterAutoscaler settings of a pool are in range.',
-  condition: 'Invalid for a negative duration or count, a threshold outside 0 to 1, and more preserved machines than the pool can spare.',
+  condition:
+    'Invalid for a negative duration or count, a threshold outside 0 to 1, and more preserved machines than the pool can spare.',
   source: 'ValidateMachineControllerManagerSettingsOptions, ValidateClusterAutoscalerOptions',
   messages: {
     'V-SHOOT-43/low': 'must be at least {min}',
@@ -121,6 +157,8 @@ export const controllerSettings: Rule<ShootState> = {
         autoPreserveFailedMachineMax: [0, preservable(pool)],
       }),
     ),
-    ...inPools(shoot, 'clusterAutoscaler', (settings, _, pool) => withinLimits(settings, pool.path.child('autoscaler'), autoscalerLimits)),
+    ...inPools(shoot, 'clusterAutoscaler', (settings, _, pool) =>
+      withinLimits(settings, pool.path.child('autoscaler'), autoscalerLimits),
+    ),
   ],
 };

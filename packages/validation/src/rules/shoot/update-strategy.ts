@@ -1,11 +1,20 @@
 import { parseVersion } from '@gardener-inplace/api';
 import { semanticallyEqual } from '../../model/semantic-equality.js';
-import { existingPairs, type ExistingPair, type ShootState, type ShootUpdate } from '../../model/shoot-update.js';
+import {
+  existingPairs,
+  type ExistingPair,
+  type ShootState,
+  type ShootUpdate,
+} from '../../model/shoot-update.js';
 import { isForced } from '../../model/shoot.js';
 import { fieldPath, forbidden, invalid, notSupported, type Rule } from '../../rule.js';
 
 /** Every strategy a pool may name. */
-const updateStrategies: readonly string[] = ['AutoRollingUpdate', 'AutoInPlaceUpdate', 'ManualInPlaceUpdate'];
+const updateStrategies: readonly string[] = [
+  'AutoRollingUpdate',
+  'AutoInPlaceUpdate',
+  'ManualInPlaceUpdate',
+];
 
 /** An unknown strategy would silently be treated as a rolling one. Letter case matters. */
 export const knownUpdateStrategy: Rule<ShootState> = {
@@ -19,13 +28,19 @@ export const knownUpdateStrategy: Rule<ShootState> = {
   check: ({ shoot }) =>
     shoot.pools
       .filter(({ strategy }) => strategy !== undefined && !updateStrategies.includes(strategy))
-      .map(({ path, strategy }) => notSupported(path.child('updateStrategy'), strategy, { value: strategy, supported: updateStrategies })),
+      .map(({ path, strategy }) =>
+        notSupported(path.child('updateStrategy'), strategy, {
+          value: strategy,
+          supported: updateStrategies,
+        }),
+      ),
 };
 
 /** The feature is alpha. A landscape that has not enabled it could not update such pools. */
 export const featureGateOnCreation: Rule<ShootState> = {
   id: 'V-SHOOT-02',
-  sentence: 'A new Shoot has pools that are updated in place only while the feature gate InPlaceNodeUpdates is on.',
+  sentence:
+    'A new Shoot has pools that are updated in place only while the feature gate InPlaceNodeUpdates is on.',
   condition: 'Invalid on creation for every in-place pool while the gate is off.',
   source: 'ValidateInPlaceUpdateStrategyOnCreation',
   since: '1.113',
@@ -38,14 +53,18 @@ export const featureGateOnCreation: Rule<ShootState> = {
       ? []
       : shoot.pools
           .filter(({ isInPlace }) => isInPlace)
-          .map(({ path, strategy, name }) => invalid(path.child('updateStrategy'), strategy, { pool: name, strategy })),
+          .map(({ path, strategy, name }) =>
+            invalid(path.child('updateStrategy'), strategy, { pool: name, strategy }),
+          ),
 };
 
 /** Switching the gate off must not break pools that exist: only a pool that is new in this update is refused. */
 export const featureGateForNewPools: Rule<ShootUpdate> = {
   id: 'V-SHOOT-03',
-  sentence: 'A pool that is new in an update is updated in place only while the feature gate InPlaceNodeUpdates is on.',
-  condition: 'Invalid when the gate is off, the pool is in-place and the old Shoot has no pool of that name.',
+  sentence:
+    'A pool that is new in an update is updated in place only while the feature gate InPlaceNodeUpdates is on.',
+  condition:
+    'Invalid when the gate is off, the pool is in-place and the old Shoot has no pool of that name.',
   exceptions: 'Pools that exist, also when they switch between automatic and manual.',
   source: 'ValidateProviderUpdate',
   since: '1.113 (every in-place pool until 1.118)',
@@ -58,7 +77,12 @@ export const featureGateForNewPools: Rule<ShootUpdate> = {
       ? []
       : pairs
           .filter(({ pool, before }) => pool.isInPlace && !before)
-          .map(({ pool }) => invalid(pool.path.child('updateStrategy'), pool.strategy, { pool: pool.name, strategy: pool.strategy })),
+          .map(({ pool }) =>
+            invalid(pool.path.child('updateStrategy'), pool.strategy, {
+              pool: pool.name,
+              strategy: pool.strategy,
+            }),
+          ),
 };
 
 /** A node that was updated in place no longer matches what its machine was created from, so it cannot be compared with a fresh one. */
@@ -89,7 +113,8 @@ export const noSwitchToRolling: Rule<ShootUpdate> = {
 export const noSwitchToInPlace: Rule<ShootUpdate> = {
   id: 'V-SHOOT-05',
   sentence: 'A pool that is rolled is not switched to in-place updates.',
-  condition: 'Invalid when the old strategy is not in-place (absent and unknown ones are not) and the new one is.',
+  condition:
+    'Invalid when the old strategy is not in-place (absent and unknown ones are not) and the new one is.',
   exceptions: 'A pool of another name: delete and create instead.',
   source: 'ValidateProviderUpdate',
   since: '1.113',
@@ -101,12 +126,17 @@ export const noSwitchToInPlace: Rule<ShootUpdate> = {
     existingPairs(update)
       .filter(({ pool, before }) => !before.isInPlace && pool.isInPlace)
       .map(({ pool, before }) =>
-        invalid(pool.path.child('updateStrategy'), pool.strategy, { pool: pool.name, from: before.strategy ?? 'none', to: pool.strategy }),
+        invalid(pool.path.child('updateStrategy'), pool.strategy, {
+          pool: pool.name,
+          from: before.strategy ?? 'none',
+          to: pool.strategy,
+        }),
       ),
 };
 
 /** Whether changes to pools are checked against updates that are still running. */
-const isLockActive = ({ shoot }: ShootUpdate): boolean => !shoot.isForced && shoot.pending !== undefined;
+const isLockActive = ({ shoot }: ShootUpdate): boolean =>
+  !shoot.isForced && shoot.pending !== undefined;
 
 /** Pools that are being updated in place and so must stay as they are. */
 function lockedPairs(update: ShootUpdate): readonly ExistingPair[] {
@@ -123,26 +153,35 @@ function isSameVersion(a: string, b: string): boolean {
   const [left, right] = [parseVersion(a), parseVersion(b)];
   if (!left.ok || !right.ok) return false;
   const [one, other] = [left.value, right.value];
-  return one.major === other.major && one.minor === other.minor && one.patch === other.patch && one.prerelease === other.prerelease;
+  return (
+    one.major === other.major &&
+    one.minor === other.minor &&
+    one.patch === other.patch &&
+    one.prerelease === other.prerelease
+  );
 }
 
 /** Pools that inherit an unreadable control plane version cannot be compared. */
 export const pendingLockControlPlaneVersion: Rule<ShootUpdate> = {
   id: 'V-SHOOT-19',
   sentence: 'While pools are being updated in place, the control plane versions are readable.',
-  condition: 'Forbidden for each of the old and the new spec.kubernetes.version that cannot be parsed; pools are not examined then.',
+  condition:
+    'Forbidden for each of the old and the new spec.kubernetes.version that cannot be parsed; pools are not examined then.',
   exceptions: 'The operation exactly force-in-place-update.',
   source: 'ValidateInPlaceUpdates',
   since: '1.118',
   decisive: true,
   messages: {
-    'V-SHOOT-19': '"{version}" is not a version, so pools that are being updated in place cannot be compared: use a version such as 1.34.2',
+    'V-SHOOT-19':
+      '"{version}" is not a version, so pools that are being updated in place cannot be compared: use a version such as 1.34.2',
   },
   check: (update) =>
     isLockActive(update)
       ? [update.old.version, update.shoot.version]
           .filter((version) => !isVersion(version))
-          .map((version) => forbidden(fieldPath('spec', 'kubernetes', 'version'), version, { version }))
+          .map((version) =>
+            forbidden(fieldPath('spec', 'kubernetes', 'version'), version, { version }),
+          )
       : [],
 };
 
@@ -162,11 +201,14 @@ export const pendingLockPoolVersion: Rule<ShootUpdate> = {
   check: (update) =>
     lockedPairs(update).flatMap(({ pool, before }) => {
       const unreadable = [before, pool].find(({ version }) => !isVersion(version));
-      return unreadable ? [forbidden(unreadable.path, undefined, { pool: pool.name, version: unreadable.version })] : [];
+      return unreadable
+        ? [forbidden(unreadable.path, undefined, { pool: pool.name, version: unreadable.version })]
+        : [];
     }),
 };
 
-const ignoredForce = ({ shoot }: ShootUpdate) => (isForced(shoot.object, 'gep') ? { problem: 'vocabulary' } : {});
+const ignoredForce = ({ shoot }: ShootUpdate) =>
+  isForced(shoot.object, 'gep') ? { problem: 'vocabulary' } : {};
 
 /** A second change during an update would leave nodes in three different states. The whole pool is locked, including its size. */
 export const pendingLock: Rule<ShootUpdate> = {
@@ -193,5 +235,7 @@ export const pendingLock: Rule<ShootUpdate> = {
           !isSameVersion(before.version, pool.version) ||
           !semanticallyEqual(before.kubelet, pool.kubelet),
       )
-      .map(({ pool }) => forbidden(pool.path, undefined, { pool: pool.name, ...ignoredForce(update) })),
+      .map(({ pool }) =>
+        forbidden(pool.path, undefined, { pool: pool.name, ...ignoredForce(update) }),
+      ),
 };

@@ -15,14 +15,18 @@ export const noChangeInDeletion: Rule<ShootUpdate> = {
   source: 'ValidateShootSpecUpdate',
   decisive: true,
   messages: { 'V-SHOOT-32': 'cannot change while the Shoot is being deleted' },
-  check: ({ old, shoot }) => (shoot.isInDeletion && !semanticallyEqual(old.spec, shoot.spec) ? [forbidden(fieldPath('spec'))] : []),
+  check: ({ old, shoot }) =>
+    shoot.isInDeletion && !semanticallyEqual(old.spec, shoot.spec)
+      ? [forbidden(fieldPath('spec'))]
+      : [],
 };
 
 /** A workerless Shoot has no node network or system components, and they cannot be added or removed later. */
 export const workersOrWorkerless: Rule<ShootUpdate> = {
   id: 'V-SHOOT-33',
   sentence: 'A Shoot with workers keeps at least one; a Shoot without workers gets none.',
-  condition: 'Forbidden when the last pool is removed or a first pool is added; the rest of the spec comparison is left out.',
+  condition:
+    'Forbidden when the last pool is removed or a first pool is added; the rest of the spec comparison is left out.',
   source: 'validateWorkerUpdate',
   decisive: true,
   messages: {
@@ -31,7 +35,13 @@ export const workersOrWorkerless: Rule<ShootUpdate> = {
   },
   check: ({ old, shoot }) => {
     const [had, has] = [old.pools.length > 0, shoot.pools.length > 0];
-    return had === has ? [] : [forbidden(fieldPath('spec', 'provider', 'workers'), undefined, { problem: had ? 'removed' : 'added' })];
+    return had === has
+      ? []
+      : [
+          forbidden(fieldPath('spec', 'provider', 'workers'), undefined, {
+            problem: had ? 'removed' : 'added',
+          }),
+        ];
   },
 };
 
@@ -62,10 +72,12 @@ export const workerlessFields: Rule<ShootState> = {
       .map((field) => forbidden(fieldPath('spec', field))),
 };
 
-const isEnabled = ({ spec }: ShootView): boolean => memberAt(spec, 'systemComponents', 'nodeLocalDNS', 'enabled') === true;
+const isEnabled = ({ spec }: ShootView): boolean =>
+  memberAt(spec, 'systemComponents', 'nodeLocalDNS', 'enabled') === true;
 
 const usesIpvs = ({ spec }: ShootView): boolean =>
-  memberAt(spec, 'kubernetes', 'kubeProxy', 'enabled') === true && memberAt(spec, 'kubernetes', 'kubeProxy', 'mode') === 'IPVS';
+  memberAt(spec, 'kubernetes', 'kubeProxy', 'enabled') === true &&
+  memberAt(spec, 'kubernetes', 'kubeProxy', 'mode') === 'IPVS';
 
 const path = fieldPath('spec', 'systemComponents', 'nodeLocalDNS');
 
@@ -73,7 +85,13 @@ const path = fieldPath('spec', 'systemComponents', 'nodeLocalDNS');
 const decide = (old: ShootView, from: boolean, to: boolean): readonly Finding[] => {
   for (const pool of old.pools) {
     if (pool.pinnedVersion !== undefined && !parseVersion(pool.pinnedVersion).ok) {
-      return [invalid(pool.path, undefined, { problem: 'unparsable', version: pool.pinnedVersion, pool: pool.name })];
+      return [
+        invalid(pool.path, undefined, {
+          problem: 'unparsable',
+          version: pool.pinnedVersion,
+          pool: pool.name,
+        }),
+      ];
     }
     if (pool.isInPlace && (usesIpvs(old) || isKnownBelow134(pool.version))) {
       return [forbidden(path, undefined, { problem: 'stuck', pool: pool.name, from, to })];
@@ -92,13 +110,20 @@ export const nodeLocalDNS: Rule<ShootUpdate> = {
   source: 'validateNodeLocalDNSUpdate',
   since: '1.113 (relaxed in 1.126)',
   messages: {
-    'V-SHOOT-17/unparsable': '"{version}" is not a version: whether node-local DNS can be switched is unknown',
-    'V-SHOOT-17/stuck': 'cannot be switched while pool {pool} is updated in place: it needs Kubernetes 1.34 or later and no IPVS',
+    'V-SHOOT-17/unparsable':
+      '"{version}" is not a version: whether node-local DNS can be switched is unknown',
+    'V-SHOOT-17/stuck':
+      'cannot be switched while pool {pool} is updated in place: it needs Kubernetes 1.34 or later and no IPVS',
   },
   check: ({ old, shoot }) => {
     const [from, to] = [isEnabled(old), isEnabled(shoot)];
     if (from === to) return [];
     if (parseVersion(old.version).ok) return decide(old, from, to);
-    return [invalid(fieldPath('spec', 'kubernetes', 'version'), old.version, { problem: 'unparsable', version: old.version })];
+    return [
+      invalid(fieldPath('spec', 'kubernetes', 'version'), old.version, {
+        problem: 'unparsable',
+        version: old.version,
+      }),
+    ];
   },
 };

@@ -4,8 +4,13 @@ import { cloudProfile } from '../../builders.js';
 
 const at = 'spec.machineImages[0].versions[0]';
 const ask = (version: object, strict = false) =>
-  validateCloudProfile(cloudProfile([version]), { strict }).map(({ rule, type, field }) => `${rule} ${type} ${field}`);
-const minimum = (minVersionForUpdate: unknown) => ({ version: '2.0.0', inPlaceUpdates: { supported: true, minVersionForUpdate } });
+  validateCloudProfile(cloudProfile([version]), { strict }).map(
+    ({ rule, type, field }) => `${rule} ${type} ${field}`,
+  );
+const minimum = (minVersionForUpdate: unknown) => ({
+  version: '2.0.0',
+  inPlaceUpdates: { supported: true, minVersionForUpdate },
+});
 
 describe('V-CP-01: the minimum of an image version is a version', () => {
   it.each([
@@ -20,12 +25,18 @@ describe('V-CP-01: the minimum of an image version is a version', () => {
     ['1.2.3~1', false],
     ['1.2.3-01', false],
   ])('%s', (given, isFine) => {
-    expect(ask(minimum(given))).toEqual(isFine ? [] : [`V-CP-01 Invalid ${at}.minVersionForInPlaceUpdate`]);
+    expect(ask(minimum(given))).toEqual(
+      isFine ? [] : [`V-CP-01 Invalid ${at}.minVersionForInPlaceUpdate`],
+    );
   });
 
   it('is found in either spelling; the vocabulary spells the path', () => {
-    const gep = cloudProfile([{ version: '2.0.0', inPlaceUpdateConfig: { supported: true, minVersionForUpdate: 'x' } }]);
-    expect(validateCloudProfile(gep).map(({ field }) => field)).toEqual([`${at}.minVersionForInPlaceUpdate`]);
+    const gep = cloudProfile([
+      { version: '2.0.0', inPlaceUpdateConfig: { supported: true, minVersionForUpdate: 'x' } },
+    ]);
+    expect(validateCloudProfile(gep).map(({ field }) => field)).toEqual([
+      `${at}.minVersionForInPlaceUpdate`,
+    ]);
     expect(validateCloudProfile(gep, { vocabulary: 'gep' }).map(({ field }) => field)).toEqual([
       `${at}.inPlaceUpdateConfig.minVersionForUpdate`,
     ]);
@@ -46,7 +57,10 @@ describe('V-CP-02: an image version is a version', () => {
 describe('what an image version says about itself may make no sense', () => {
   it.each([
     ['a minimum above the version', minimum('2.0.1')],
-    ['a minimum without support', { version: '2.0.0', inPlaceUpdates: { supported: false, minVersionForUpdate: '1.0.0' } }],
+    [
+      'a minimum without support',
+      { version: '2.0.0', inPlaceUpdates: { supported: false, minVersionForUpdate: '1.0.0' } },
+    ],
     ['support without a minimum', { version: '2.0.0', inPlaceUpdates: { supported: true } }],
     ['no support any more', { version: '2.0.0', inPlaceUpdates: { supported: false } }],
   ])('%s', (_, given) => {
@@ -67,7 +81,13 @@ describe('STRICT-05: the minimum is not above the version', () => {
 
 describe('VOCABULARY-01: the two spellings do not contradict each other', () => {
   it('names the field in the vocabulary in use', () => {
-    const both = cloudProfile([{ version: '1.0.0', inPlaceUpdates: { supported: true }, inPlaceUpdateConfig: { supported: false } }]);
+    const both = cloudProfile([
+      {
+        version: '1.0.0',
+        inPlaceUpdates: { supported: true },
+        inPlaceUpdateConfig: { supported: false },
+      },
+    ]);
     const fields = (vocabulary: 'gep' | 'shipped') =>
       validateCloudProfile(both, { vocabulary }).map(({ rule, field }) => `${rule} ${field}`);
     expect(fields('shipped')).toEqual([`VOCABULARY-01 ${at}.inPlaceUpdates.supported`]);

@@ -6,15 +6,17 @@ import { cloudProfile } from '../../builders.js';
 const at = 'spec.machineImages[0].versions[0]';
 const parent = cloudProfile([{ version: '1.0.0' }, { version: '1.1.0' }]);
 const now = '2026-01-01T00:00:00Z';
-const namespaced = (version: object): NamespacedCloudProfile => cloudProfile([version]) as unknown as NamespacedCloudProfile;
+const namespaced = (version: object): NamespacedCloudProfile =>
+  cloudProfile([version]) as unknown as NamespacedCloudProfile;
 const cri = [{ name: 'containerd' }];
 const future = { expirationDate: '2099-01-01T00:00:00Z' };
 const past = { expirationDate: '2020-01-01T00:00:00Z' };
 
 const ask = (version: object, old?: object) =>
-  validateNamespacedCloudProfile({ profile: namespaced(version), parent, ...(old ? { old: namespaced(old) } : {}) }, { now }).map(
-    ({ rule, type, field }) => `${rule} ${type} ${field}`,
-  );
+  validateNamespacedCloudProfile(
+    { profile: namespaced(version), parent, ...(old ? { old: namespaced(old) } : {}) },
+    { now },
+  ).map(({ rule, type, field }) => `${rule} ${type} ${field}`);
 
 describe('V-NCP-01: a version of the parent is given another expiration date and nothing else', () => {
   it.each([
@@ -25,8 +27,12 @@ describe('V-NCP-01: a version of the parent is given another expiration date and
     ['capabilityFlavors', { capabilityFlavors: [{}] }],
     ['kubeletVersionConstraint', { kubeletVersionConstraint: '>= 1.30' }],
   ])('%s', (field, part) => {
-    expect(ask({ version: '1.0.0', ...future, ...part })).toEqual([`V-NCP-01 Forbidden ${at}.${field}`]);
-    expect(ask({ version: '1.0.0', ...future, ...part }, { version: '1.0.0', ...future })).toEqual([`V-NCP-01 Forbidden ${at}.${field}`]);
+    expect(ask({ version: '1.0.0', ...future, ...part })).toEqual([
+      `V-NCP-01 Forbidden ${at}.${field}`,
+    ]);
+    expect(ask({ version: '1.0.0', ...future, ...part }, { version: '1.0.0', ...future })).toEqual([
+      `V-NCP-01 Forbidden ${at}.${field}`,
+    ]);
   });
 
   it('takes empty for absent', () => {
@@ -39,7 +45,12 @@ describe('V-NCP-02: an override says when it expires', () => {
     ['missing', { version: '1.0.0' }, undefined, [`V-NCP-02 Invalid ${at}.expirationDate`]],
     ['future', { version: '1.0.0', ...future }, undefined, []],
     ['past, on creation', { version: '1.0.0', ...past }, undefined, []],
-    ['newly past', { version: '1.0.0', ...past }, { version: '1.0.0', ...future }, [`V-NCP-02 Invalid ${at}.expirationDate`]],
+    [
+      'newly past',
+      { version: '1.0.0', ...past },
+      { version: '1.0.0', ...future },
+      [`V-NCP-02 Invalid ${at}.expirationDate`],
+    ],
     [
       'past, new override in an update',
       { version: '1.0.0', ...past },
@@ -61,7 +72,11 @@ describe('V-NCP-02: an override says when it expires', () => {
 
 describe('versions the parent does not have are judged as in a CloudProfile', () => {
   it.each([
-    ['with in-place section', { version: '2.0.0', inPlaceUpdates: { supported: true, minVersionForUpdate: '1.0.0' } }, []],
+    [
+      'with in-place section',
+      { version: '2.0.0', inPlaceUpdates: { supported: true, minVersionForUpdate: '1.0.0' } },
+      [],
+    ],
     [
       'minimum unreadable',
       { version: '2.0.0', inPlaceUpdates: { supported: true, minVersionForUpdate: 'x' } },
@@ -78,14 +93,34 @@ describe('versions the parent does not have are judged as in a CloudProfile', ()
 });
 
 describe('V-NCP-04: a version made here before the parent got it stays as it is', () => {
-  const own = { version: '1.0.0', cri, architectures: ['amd64'], inPlaceUpdates: { supported: true } };
+  const own = {
+    version: '1.0.0',
+    cri,
+    architectures: ['amd64'],
+    inPlaceUpdates: { supported: true },
+  };
   const unreadable = { ...own, inPlaceUpdates: { supported: true, minVersionForUpdate: '-1' } };
   it.each([
     ['the same', own, own, []],
-    ['the same unreadable minimum', unreadable, unreadable, [`V-CP-01 Invalid ${at}.minVersionForInPlaceUpdate`]],
+    [
+      'the same unreadable minimum',
+      unreadable,
+      unreadable,
+      [`V-CP-01 Invalid ${at}.minVersionForInPlaceUpdate`],
+    ],
     ['another expiration date', { ...own, ...future }, { ...own, ...past }, []],
-    ['another in-place section', { ...own, inPlaceUpdates: { supported: false } }, own, [`V-NCP-04 Forbidden ${at}`]],
-    ['a field gone', { version: '1.0.0', cri, architectures: ['amd64'] }, own, [`V-NCP-04 Forbidden ${at}`]],
+    [
+      'another in-place section',
+      { ...own, inPlaceUpdates: { supported: false } },
+      own,
+      [`V-NCP-04 Forbidden ${at}`],
+    ],
+    [
+      'a field gone',
+      { version: '1.0.0', cri, architectures: ['amd64'] },
+      own,
+      [`V-NCP-04 Forbidden ${at}`],
+    ],
   ])('%s', (_, version, old, expected) => {
     expect(ask(version, old)).toEqual(expected);
   });
@@ -103,19 +138,28 @@ describe('an override may have a life cycle instead of an expiration date', () =
     ['moved into the past', earlier, later, [`V-NCP-02 Invalid ${at}.lifecycle`]],
     ['the same past date as before', earlier, { version: '1.0.0', ...past }, []],
     ['on a version that the parent got later', { ...later, cri }, { version: '1.0.0', cri }, []],
-    ['with an unreadable time', until('soon'), undefined, [`SHAPE-01 Invalid ${at}.lifecycle[1].startTime`]],
+    [
+      'with an unreadable time',
+      until('soon'),
+      undefined,
+      [`SHAPE-01 Invalid ${at}.lifecycle[1].startTime`],
+    ],
   ])('%s', (_, version, old, expected) => {
     expect(ask(version, old)).toEqual(expected);
   });
 });
 
 describe("V-NCP-05: a Kubernetes version overrides one of the parent's", () => {
-  const listing = (...versions: readonly object[]) => cloudProfile([], { kubernetes: { versions } }) as never;
+  const listing = (...versions: readonly object[]) =>
+    cloudProfile([], { kubernetes: { versions } }) as never;
   it.each([
     [{ version: '1.33.2', ...future }, []],
     [{ version: '1.33.3', ...future }, ['NotSupported spec.kubernetes.versions[0].version']],
     [{ version: '1.34.1', ...future }, ['Invalid spec.kubernetes.versions[0].expirationDate']],
-    [{ version: '1.33.2', ...future, classification: 'preview' }, ['Forbidden spec.kubernetes.versions[0].classification']],
+    [
+      { version: '1.33.2', ...future, classification: 'preview' },
+      ['Forbidden spec.kubernetes.versions[0].classification'],
+    ],
     [{ version: '1.33.2' }, ['Invalid spec.kubernetes.versions[0].expirationDate']],
   ])('%j', (version, expected) => {
     const errors = validateNamespacedCloudProfile(

@@ -9,7 +9,11 @@ describe('bindings', () => {
     [secret, credentials, []],
     [secret, { ...secret, ...credentials }, ['Forbidden spec.secretBindingName']],
     [secret, {}, ['Invalid spec.secretBindingName']],
-    [credentials, secret, ['Forbidden spec.credentialsBindingName', 'Invalid spec.secretBindingName']],
+    [
+      credentials,
+      secret,
+      ['Forbidden spec.credentialsBindingName', 'Invalid spec.secretBindingName'],
+    ],
   ])('from %j to %j gives %j', (from, to, expected) => {
     expect(errorsOf(shoot({ spec: to }), shoot({ spec: from }))).toEqual(expected);
   });
@@ -44,7 +48,8 @@ describe('rotations', () => {
     ['Preparing', { provider: { type: 'secretbox' } }, ['provider.type']],
   ] as const)('with the etcd key %s, the encryption %j is refused at %j', (phase, to, fields) => {
     const status = { credentials: { rotation: { etcdEncryptionKey: { phase } } } };
-    const encrypted = (encryptionConfig: object) => shoot({ kubernetes: { kubeAPIServer: { encryptionConfig } }, status });
+    const encrypted = (encryptionConfig: object) =>
+      shoot({ kubernetes: { kubeAPIServer: { encryptionConfig } }, status });
     expect(errorsOf(encrypted(to), encrypted({ provider: { type: 'aescbc' } }))).toEqual(
       fields.map((field) => `Forbidden spec.kubernetes.kubeAPIServer.encryptionConfig.${field}`),
     );

@@ -10,7 +10,15 @@ import {
 import type { Rule } from '../../../src/rule.js';
 import type { ShootUpdate } from '../../../src/model/shoot-update.js';
 import { validateShootUpdate } from '../../../src/validate.js';
-import { inPlacePool, machine, manualPool, pool, poolUpdate, shoot, type PoolPart } from '../../builders.js';
+import {
+  inPlacePool,
+  machine,
+  manualPool,
+  pool,
+  poolUpdate,
+  shoot,
+  type PoolPart,
+} from '../../builders.js';
 
 const at = (field: string): string[] => [`Invalid spec.provider.workers[0].${field}`];
 
@@ -18,15 +26,51 @@ const otherImage = machine({ image: { name: 'ubuntu', version: '1.0.0' } });
 const noImage = machine({ image: undefined });
 
 const table: readonly (readonly [string, Rule<ShootUpdate>, PoolPart, PoolPart, string[]])[] = [
-  ['V-SHOOT-06: another machine type', frozenMachineType, {}, machine({ type: 'm5.xlarge' }), at('machine.type')],
+  [
+    'V-SHOOT-06: another machine type',
+    frozenMachineType,
+    {},
+    machine({ type: 'm5.xlarge' }),
+    at('machine.type'),
+  ],
   ['V-SHOOT-06: the same machine type', frozenMachineType, {}, machine({}), []],
   ['V-SHOOT-07: another image name', frozenImageName, {}, otherImage, at('machine.image.name')],
-  ['V-SHOOT-07: an image that was not there is not compared', frozenImageName, noImage, otherImage, []],
+  [
+    'V-SHOOT-07: an image that was not there is not compared',
+    frozenImageName,
+    noImage,
+    otherImage,
+    [],
+  ],
   ['V-SHOOT-07: an image that is gone is not compared', frozenImageName, {}, noImage, []],
-  ['V-SHOOT-08: another runtime', frozenContainerRuntime, { cri: { name: 'containerd' } }, { cri: { name: 'docker' } }, at('cri.name')],
-  ['V-SHOOT-08: a runtime that was not named is not compared', frozenContainerRuntime, {}, { cri: { name: 'docker' } }, []],
-  ['V-SHOOT-08: a runtime that is gone is not compared', frozenContainerRuntime, { cri: { name: 'containerd' } }, {}, []],
-  ['V-SHOOT-09: a larger volume', frozenVolume, { volume: { size: '50Gi' } }, { volume: { size: '51Gi' } }, at('volume')],
+  [
+    'V-SHOOT-08: another runtime',
+    frozenContainerRuntime,
+    { cri: { name: 'containerd' } },
+    { cri: { name: 'docker' } },
+    at('cri.name'),
+  ],
+  [
+    'V-SHOOT-08: a runtime that was not named is not compared',
+    frozenContainerRuntime,
+    {},
+    { cri: { name: 'docker' } },
+    [],
+  ],
+  [
+    'V-SHOOT-08: a runtime that is gone is not compared',
+    frozenContainerRuntime,
+    { cri: { name: 'containerd' } },
+    {},
+    [],
+  ],
+  [
+    'V-SHOOT-09: a larger volume',
+    frozenVolume,
+    { volume: { size: '50Gi' } },
+    { volume: { size: '51Gi' } },
+    at('volume'),
+  ],
   [
     'V-SHOOT-09: another volume type',
     frozenVolume,
@@ -36,8 +80,20 @@ const table: readonly (readonly [string, Rule<ShootUpdate>, PoolPart, PoolPart, 
   ],
   ['V-SHOOT-09: a volume added', frozenVolume, {}, { volume: { size: '50Gi' } }, at('volume')],
   ['V-SHOOT-09: a volume removed', frozenVolume, { volume: { size: '50Gi' } }, {}, at('volume')],
-  ['V-SHOOT-09: the same volume', frozenVolume, { volume: { type: 'gp2', size: '50Gi' } }, { volume: { size: '50Gi', type: 'gp2' } }, []],
-  ['V-SHOOT-09: data volumes are free', frozenVolume, {}, { dataVolumes: [{ name: 'd', size: '1Gi' }] }, []],
+  [
+    'V-SHOOT-09: the same volume',
+    frozenVolume,
+    { volume: { type: 'gp2', size: '50Gi' } },
+    { volume: { size: '50Gi', type: 'gp2' } },
+    [],
+  ],
+  [
+    'V-SHOOT-09: data volumes are free',
+    frozenVolume,
+    {},
+    { dataVolumes: [{ name: 'd', size: '1Gi' }] },
+    [],
+  ],
 ];
 
 describe('V-SHOOT-06 to 09: the machine of a pool that is updated in place is frozen', () => {
@@ -46,21 +102,41 @@ describe('V-SHOOT-06 to 09: the machine of a pool that is updated in place is fr
     expect(poolUpdate(rule, manualPool(old), manualPool(current))).toEqual(expected);
   });
 
-  it.each(table)('%s: free for a rolled pool, a new pool, and (a gap upstream) a pool that switches', (_, rule, old, current) => {
-    expect(poolUpdate(rule, pool(old), pool(current))).toEqual([]);
-    expect(poolUpdate(rule, inPlacePool({ name: 'other', ...old }), inPlacePool(current))).toEqual([]);
-    expect(poolUpdate(rule, inPlacePool(old), manualPool(current))).toEqual([]);
-  });
+  it.each(table)(
+    '%s: free for a rolled pool, a new pool, and (a gap upstream) a pool that switches',
+    (_, rule, old, current) => {
+      expect(poolUpdate(rule, pool(old), pool(current))).toEqual([]);
+      expect(
+        poolUpdate(rule, inPlacePool({ name: 'other', ...old }), inPlacePool(current)),
+      ).toEqual([]);
+      expect(poolUpdate(rule, inPlacePool(old), manualPool(current))).toEqual([]);
+    },
+  );
 });
 
 describe('STRICT-01: switching between automatic and manual does not unfreeze the machine', () => {
-  const changed = { ...machine({ type: 'm5.xlarge', image: { name: 'ubuntu', version: '1.0.0' } }), volume: { size: '50Gi' } };
-  const [old, current] = [shoot({ pools: [inPlacePool()] }), shoot({ pools: [manualPool(changed)] })];
+  const changed = {
+    ...machine({ type: 'm5.xlarge', image: { name: 'ubuntu', version: '1.0.0' } }),
+    volume: { size: '50Gi' },
+  };
+  const [old, current] = [
+    shoot({ pools: [inPlacePool()] }),
+    shoot({ pools: [manualPool(changed)] }),
+  ];
 
   it('names every frozen field', () => {
     expect(
-      poolUpdate(frozenAcrossSwitch, inPlacePool({ cri: { name: 'containerd' } }), manualPool({ ...changed, cri: { name: 'x' } })),
-    ).toEqual([...at('machine.type'), ...at('machine.image.name'), ...at('cri.name'), ...at('volume')]);
+      poolUpdate(
+        frozenAcrossSwitch,
+        inPlacePool({ cri: { name: 'containerd' } }),
+        manualPool({ ...changed, cri: { name: 'x' } }),
+      ),
+    ).toEqual([
+      ...at('machine.type'),
+      ...at('machine.image.name'),
+      ...at('cri.name'),
+      ...at('volume'),
+    ]);
   });
 
   it('lets the bare switch through', () => {
@@ -68,7 +144,8 @@ describe('STRICT-01: switching between automatic and manual does not unfreeze th
   });
 
   it('is asked only under strict; otherwise the update passes as it does upstream', () => {
-    const fields = (strict: boolean) => validateShootUpdate(old, current, { strict }).map(({ rule, field }) => `${rule} ${field}`);
+    const fields = (strict: boolean) =>
+      validateShootUpdate(old, current, { strict }).map(({ rule, field }) => `${rule} ${field}`);
     expect(fields(false)).toEqual([]);
     expect(fields(true)).toEqual([
       'STRICT-01 spec.provider.workers[0].machine.type',

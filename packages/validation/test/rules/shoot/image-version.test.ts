@@ -1,6 +1,17 @@
 import { describe, expect, it } from '@jest/globals';
-import { comparableImageVersion, imageVersionPresent, noImageDowngrade } from '../../../src/rules.js';
-import { imageVersion, inPlacePool, machine, manualPool, pool, poolUpdate } from '../../builders.js';
+import {
+  comparableImageVersion,
+  imageVersionPresent,
+  noImageDowngrade,
+} from '../../../src/rules.js';
+import {
+  imageVersion,
+  inPlacePool,
+  machine,
+  manualPool,
+  pool,
+  poolUpdate,
+} from '../../builders.js';
 
 const field = 'spec.provider.workers[0].machine.image.version';
 const noImage = machine({ image: undefined });
@@ -9,7 +20,12 @@ describe('V-SHOOT-14: a pool that is updated in place names an image version', (
   it.each([
     ['image gone', inPlacePool(), inPlacePool(noImage), [`Invalid ${field}`]],
     ['version empty', inPlacePool(), manualPool(imageVersion('')), [`Invalid ${field}`]],
-    ['a new pool without an image', pool({ name: 'z' }), inPlacePool(noImage), [`Invalid ${field}`]],
+    [
+      'a new pool without an image',
+      pool({ name: 'z' }),
+      inPlacePool(noImage),
+      [`Invalid ${field}`],
+    ],
     ['a rolled pool', pool(), pool(noImage), []],
     ['given', inPlacePool(), inPlacePool(), []],
   ])('%s', (_, old, current, expected) => {
@@ -28,19 +44,29 @@ describe('V-SHOOT-15: the image of a pool that is updated in place never goes do
     ['a leading v', 'v1592.2.1', '1592.2.1', []],
     ['what cannot be compared is another rule', 'x', '1.0.0', []],
   ])('%s: %s to %s', (_, from, to, expected) => {
-    expect(poolUpdate(noImageDowngrade, inPlacePool(imageVersion(from)), manualPool(imageVersion(to)))).toEqual(expected);
+    expect(
+      poolUpdate(noImageDowngrade, inPlacePool(imageVersion(from)), manualPool(imageVersion(to))),
+    ).toEqual(expected);
   });
 
   it('lets rolled pools and new pools be', () => {
-    expect(poolUpdate(noImageDowngrade, pool(imageVersion('2.0.0')), pool(imageVersion('1.0.0')))).toEqual([]);
-    expect(poolUpdate(noImageDowngrade, inPlacePool({ name: 'z', ...imageVersion('2.0.0') }), inPlacePool(imageVersion('1.0.0')))).toEqual(
-      [],
-    );
+    expect(
+      poolUpdate(noImageDowngrade, pool(imageVersion('2.0.0')), pool(imageVersion('1.0.0'))),
+    ).toEqual([]);
+    expect(
+      poolUpdate(
+        noImageDowngrade,
+        inPlacePool({ name: 'z', ...imageVersion('2.0.0') }),
+        inPlacePool(imageVersion('1.0.0')),
+      ),
+    ).toEqual([]);
   });
 
   it('looks at numbers, not at the name of the image', () => {
     const other = machine({ image: { name: 'ubuntu', version: '1.0.0' } });
-    expect(poolUpdate(noImageDowngrade, inPlacePool(imageVersion('2.0.0')), inPlacePool(other))).toEqual([`Forbidden ${field}`]);
+    expect(
+      poolUpdate(noImageDowngrade, inPlacePool(imageVersion('2.0.0')), inPlacePool(other)),
+    ).toEqual([`Forbidden ${field}`]);
   });
 });
 
@@ -53,10 +79,18 @@ describe('V-SHOOT-16: image versions of a pool that is updated in place can be c
     ['new one empty is another rule', '1.0.0', '', []],
     ['both fine', '1.0.0', '1.0', []],
   ])('%s: %s to %s', (_, from, to, expected) => {
-    expect(poolUpdate(comparableImageVersion, inPlacePool(imageVersion(from)), inPlacePool(imageVersion(to)))).toEqual(expected);
+    expect(
+      poolUpdate(
+        comparableImageVersion,
+        inPlacePool(imageVersion(from)),
+        inPlacePool(imageVersion(to)),
+      ),
+    ).toEqual(expected);
   });
 
   it('lets rolled pools be', () => {
-    expect(poolUpdate(comparableImageVersion, pool(imageVersion('x')), pool(imageVersion('y')))).toEqual([]);
+    expect(
+      poolUpdate(comparableImageVersion, pool(imageVersion('x')), pool(imageVersion('y'))),
+    ).toEqual([]);
   });
 });

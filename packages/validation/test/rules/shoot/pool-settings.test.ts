@@ -29,31 +29,55 @@ describe('the settings of a pool', () => {
     [{ maximum: 0 }, ['Forbidden workers']],
     [{ systemComponents: { allow: false } }, ['Forbidden workers']],
     [{ maximum: 1, zones: ['a', 'b'] }, ['Forbidden maximum']],
-    [{ machineControllerManager: { machineDrainTimeout: '-1s' } }, ['Invalid machineControllerManagerSettings.machineDrainTimeout']],
-    [{ machineControllerManager: { machineDrainTimeout: '1d' } }, ['Invalid machineControllerManagerSettings.machineDrainTimeout']],
+    [
+      { machineControllerManager: { machineDrainTimeout: '-1s' } },
+      ['Invalid machineControllerManagerSettings.machineDrainTimeout'],
+    ],
+    [
+      { machineControllerManager: { machineDrainTimeout: '1d' } },
+      ['Invalid machineControllerManagerSettings.machineDrainTimeout'],
+    ],
     [{ maximum: 3, machineControllerManager: { autoPreserveFailedMachineMax: 2 } }, []],
     [
       { maximum: 3, machineControllerManager: { autoPreserveFailedMachineMax: 3 } },
       ['Invalid machineControllerManagerSettings.autoPreserveFailedMachineMax'],
     ],
-    [{ clusterAutoscaler: { scaleDownUtilizationThreshold: 50 } }, ['Invalid autoscaler.scaleDownUtilizationThreshold']],
+    [
+      { clusterAutoscaler: { scaleDownUtilizationThreshold: 50 } },
+      ['Invalid autoscaler.scaleDownUtilizationThreshold'],
+    ],
     [{ labels: { 'example.com/Tier': '' }, annotations: { 'Example.com/note': 'any text' } }, []],
     [{ labels: { 'a/b/c': 'a', tier: 'two words' } }, ['Invalid labels', 'Invalid labels']],
     [{ annotations: { 'a b': '' } }, ['Invalid annotations']],
     [{ taints: [taint, { ...taint, effect: 'NoExecute' }] }, []],
     [{ taints: [taint, taint] }, ['Duplicate taints[1]']],
-    [{ taints: [{ value: '-' }] }, ['Invalid taints[0].key', 'Invalid taints[0].value', 'Required taints[0].effect']],
+    [
+      { taints: [{ value: '-' }] },
+      ['Invalid taints[0].key', 'Invalid taints[0].value', 'Required taints[0].effect'],
+    ],
     [{ taints: [{ ...taint, effect: 'noSchedule' }] }, ['NotSupported taints[0].effect']],
-    [{ taints: [{ ...taint, key: 'node.gardener.cloud/critical-components-not-ready' }] }, ['Forbidden taints[0].key']],
+    [
+      { taints: [{ ...taint, key: 'node.gardener.cloud/critical-components-not-ready' }] },
+      ['Forbidden taints[0].key'],
+    ],
     [{ sysctls: { 'net.ipv4.conf.*.rp_filter': '0' } }, []],
     [{ sysctls: { 'net.*': '' } }, ['Invalid sysctls.net.*', 'Required sysctls.net.*']],
     [machine({ architecture: 'x86_64' }), ['NotSupported machine.architecture']],
-    [{ cri: { name: 'containerd', containerRuntimes: [{}] } }, ['Required cri.containerruntimes[0].type']],
-    [{ cri: { name: 'containerd', containerRuntimes: [{ type: 'a' }, { type: 'a' }] } }, ['Duplicate cri.containerruntimes[1].type']],
+    [
+      { cri: { name: 'containerd', containerRuntimes: [{}] } },
+      ['Required cri.containerruntimes[0].type'],
+    ],
+    [
+      { cri: { name: 'containerd', containerRuntimes: [{ type: 'a' }, { type: 'a' }] } },
+      ['Duplicate cri.containerruntimes[1].type'],
+    ],
     [{ volume, dataVolumes: [volume], kubeletDataVolumeName: 'data' }, []],
     [{ volume: { ...volume, name: 'Root' } }, ['Invalid volume.name']],
     [{ volume, dataVolumes: [volume, volume] }, ['Duplicate dataVolumes[1].name']],
-    [{ volume, dataVolumes: [{ size: '1Ti' }] }, ['Required dataVolumes[0].name', 'Invalid dataVolumes[0].size']],
+    [
+      { volume, dataVolumes: [{ size: '1Ti' }] },
+      ['Required dataVolumes[0].name', 'Invalid dataVolumes[0].size'],
+    ],
     [{ kubeletDataVolumeName: 'data' }, ['Invalid kubeletDataVolumeName']],
   ])('%j gives %j', (part, expected) => {
     expect(errorsOf(shoot({ pools: [pool({ ...part })] }))).toEqual(expected);
@@ -63,7 +87,11 @@ describe('the settings of a pool', () => {
     ['a whole certificate', { caBundle: certificate.join('\n') }, []],
     ['a certificate with Windows line ends', { caBundle: certificate.join('\r\n') }, []],
     ['a certificate on one line', { caBundle: certificate.join(' ') }, ['Invalid caBundle']],
-    ['a certificate that lost a line', { caBundle: certificate.toSpliced(3, 1).join('\n') }, ['Invalid caBundle']],
+    [
+      'a certificate that lost a line',
+      { caBundle: certificate.toSpliced(3, 1).join('\n') },
+      ['Invalid caBundle'],
+    ],
     ['256 KiB of annotations', { annotations: { ab: 'ä'.repeat(131_071) } }, []],
     ['one byte more', { annotations: { abc: 'ä'.repeat(131_071) } }, ['Invalid annotations']],
   ])('%s', (_, part, expected) => {
@@ -74,7 +102,13 @@ describe('the settings of a pool', () => {
     [['b', 'a'], []],
     [['a', 'c'], ['Forbidden maximum']],
   ])('a small pool in zones a and b beside a large one in %j gives %j', (zones, expected) => {
-    expect(errorsOf(shoot({ pools: [pool({ maximum: 1, zones: ['a', 'b'] }), pool({ name: 'b', maximum: 2, zones })] }))).toEqual(expected);
+    expect(
+      errorsOf(
+        shoot({
+          pools: [pool({ maximum: 1, zones: ['a', 'b'] }), pool({ name: 'b', maximum: 2, zones })],
+        }),
+      ),
+    ).toEqual(expected);
   });
 
   it('checks the sysctls for all pools', () => {
@@ -82,10 +116,17 @@ describe('the settings of a pool', () => {
     expect(errorsOf(shoot({ spec: { provider } }))).toEqual(['Required workersSettings.sysctls.a']);
   });
 
-  it.each(['a', 'a.', '1', 'A\n'])('refuses ten million times %j without overflowing the stack', (part) => {
-    const text = `${part.repeat(1e7)}!`;
-    const kubelet = { evictionHard: { memoryAvailable: text } };
-    const caBundle = `${certificate[0]}\nMI${text}\n${certificate.at(-1)}`;
-    expect(errorsOf(shoot({ pools: [pool({ labels: { [text]: text }, caBundle })], kubernetes: { kubelet } }))).toHaveLength(4);
-  });
+  it.each(['a', 'a.', '1', 'A\n'])(
+    'refuses ten million times %j without overflowing the stack',
+    (part) => {
+      const text = `${part.repeat(1e7)}!`;
+      const kubelet = { evictionHard: { memoryAvailable: text } };
+      const caBundle = `${certificate[0]}\nMI${text}\n${certificate.at(-1)}`;
+      expect(
+        errorsOf(
+          shoot({ pools: [pool({ labels: { [text]: text }, caBundle })], kubernetes: { kubelet } }),
+        ),
+      ).toHaveLength(4);
+    },
+  );
 });

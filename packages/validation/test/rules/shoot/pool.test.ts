@@ -11,16 +11,29 @@ import {
   uniquePoolNames,
   volumes,
 } from '../../../src/rules.js';
-import { complaints, imageVersion, inPlacePool, machine, manualPool, pool, shoot } from '../../builders.js';
+import {
+  complaints,
+  imageVersion,
+  inPlacePool,
+  machine,
+  manualPool,
+  pool,
+  shoot,
+} from '../../builders.js';
 
-const at = (type: string, ...fields: string[]): string[] => fields.map((field) => `${type} spec.provider.workers[0].${field}`);
+const at = (type: string, ...fields: string[]): string[] =>
+  fields.map((field) => `${type} spec.provider.workers[0].${field}`);
 const of = (given: unknown) => shoot({ pools: [given] });
 
 describe('V-SHOOT-21: a pool whose nodes are selected by hand sets no bounds', () => {
   it.each([
     ['none', manualPool(), []],
     ['maxSurge 0', manualPool({ maxSurge: 0 }), at('Invalid', 'maxSurge')],
-    ['both', manualPool({ maxSurge: '10%', maxUnavailable: 2 }), at('Invalid', 'maxSurge', 'maxUnavailable')],
+    [
+      'both',
+      manualPool({ maxSurge: '10%', maxUnavailable: 2 }),
+      at('Invalid', 'maxSurge', 'maxUnavailable'),
+    ],
     ['null counts as none', manualPool({ maxSurge: null, maxUnavailable: null }), []],
     ['an automatic pool', inPlacePool(), []],
   ])('%s', (_, given, expected) => {
@@ -33,11 +46,31 @@ describe('V-SHOOT-22: the bounds let something happen', () => {
     ['surge only', { maxSurge: 1, maxUnavailable: 0 }, []],
     ['unavailable only', { maxSurge: 0, maxUnavailable: '1%' }, []],
     ['both zero', { maxSurge: 0, maxUnavailable: 0 }, at('Invalid', 'maxUnavailable')],
-    ['zero and zero percent', { maxSurge: '0%', maxUnavailable: 0 }, at('Invalid', 'maxUnavailable')],
-    ['zero percent with many zeros', { maxSurge: '000%', maxUnavailable: '0%' }, at('Invalid', 'maxUnavailable')],
-    ['both left out', { maxSurge: undefined, maxUnavailable: undefined }, at('Invalid', 'maxUnavailable')],
-    ['one left out, one zero', { maxSurge: 0, maxUnavailable: undefined }, at('Invalid', 'maxUnavailable')],
-    ['a text nobody can read counts as zero', { maxSurge: 0, maxUnavailable: 'some' }, at('Invalid', 'maxUnavailable')],
+    [
+      'zero and zero percent',
+      { maxSurge: '0%', maxUnavailable: 0 },
+      at('Invalid', 'maxUnavailable'),
+    ],
+    [
+      'zero percent with many zeros',
+      { maxSurge: '000%', maxUnavailable: '0%' },
+      at('Invalid', 'maxUnavailable'),
+    ],
+    [
+      'both left out',
+      { maxSurge: undefined, maxUnavailable: undefined },
+      at('Invalid', 'maxUnavailable'),
+    ],
+    [
+      'one left out, one zero',
+      { maxSurge: 0, maxUnavailable: undefined },
+      at('Invalid', 'maxUnavailable'),
+    ],
+    [
+      'a text nobody can read counts as zero',
+      { maxSurge: 0, maxUnavailable: 'some' },
+      at('Invalid', 'maxUnavailable'),
+    ],
     ['a number written as text does not', { maxSurge: 0, maxUnavailable: '5' }, []],
     ['a negative number is not zero', { maxSurge: -1, maxUnavailable: 0 }, []],
   ])('%s', (_, bounds, expected) => {
@@ -54,14 +87,26 @@ describe('V-SHOOT-23: bounds are non-negative integers or percentages', () => {
   it.each([
     ['integers', { maxSurge: 3, maxUnavailable: 0 }, []],
     ['percentages', { maxSurge: '250%', maxUnavailable: '100%' }, []],
-    ['more than everything unavailable', { maxSurge: 1, maxUnavailable: '101%' }, at('Invalid', 'maxUnavailable')],
-    ['a number too long for any integer', { maxSurge: 1, maxUnavailable: `${'9'.repeat(400)}%` }, at('Invalid', 'maxUnavailable')],
+    [
+      'more than everything unavailable',
+      { maxSurge: 1, maxUnavailable: '101%' },
+      at('Invalid', 'maxUnavailable'),
+    ],
+    [
+      'a number too long for any integer',
+      { maxSurge: 1, maxUnavailable: `${'9'.repeat(400)}%` },
+      at('Invalid', 'maxUnavailable'),
+    ],
     ['negative', { maxSurge: -1, maxUnavailable: -2 }, at('Invalid', 'maxSurge', 'maxUnavailable')],
     ['negative percentages', { maxSurge: '-1%', maxUnavailable: 1 }, at('Invalid', 'maxSurge')],
     ['a number as text', { maxSurge: '1', maxUnavailable: 1 }, at('Invalid', 'maxSurge')],
     ['an empty text', { maxSurge: '', maxUnavailable: 1 }, at('Invalid', 'maxSurge')],
     ['a fraction', { maxSurge: 1.5, maxUnavailable: 1 }, at('Invalid', 'maxSurge')],
-    ['neither text nor number', { maxSurge: {}, maxUnavailable: [] }, at('Invalid', 'maxSurge', 'maxUnavailable')],
+    [
+      'neither text nor number',
+      { maxSurge: {}, maxUnavailable: [] },
+      at('Invalid', 'maxSurge', 'maxUnavailable'),
+    ],
     ['left out', { maxSurge: undefined, maxUnavailable: null }, []],
   ])('%s', (_, bounds, expected) => {
     expect(complaints(boundsFormat, of(pool(bounds)))).toEqual(expected);
@@ -91,11 +136,15 @@ describe('V-SHOOT-25: the time limit of an in-place update is not negative', () 
     ['no duration', '20 minutes', field],
     ['no text', 20, field],
   ])('%s: %s', (_, inPlaceUpdateTimeout, expected) => {
-    expect(complaints(inPlaceTimeoutNotNegative, of(manualPool(settings({ inPlaceUpdateTimeout }))))).toEqual(expected);
+    expect(
+      complaints(inPlaceTimeoutNotNegative, of(manualPool(settings({ inPlaceUpdateTimeout })))),
+    ).toEqual(expected);
   });
 
   it('has nothing to say about rolled pools', () => {
-    expect(complaints(inPlaceTimeoutNotNegative, of(pool(settings({ inPlaceUpdateTimeout: '-1s' }))))).toEqual([]);
+    expect(
+      complaints(inPlaceTimeoutNotNegative, of(pool(settings({ inPlaceUpdateTimeout: '-1s' })))),
+    ).toEqual([]);
   });
 });
 
@@ -118,7 +167,11 @@ describe('V-SHOOT-35: a pool names machine type and image', () => {
     ['everything', pool(), []],
     ['no machine', pool({ machine: undefined }), at('Required', 'machine.type', 'machine.image')],
     ['an empty type', pool(machine({ type: '' })), at('Required', 'machine.type')],
-    ['an empty image', pool(machine({ image: {} })), at('Required', 'machine.image.name', 'machine.image.version')],
+    [
+      'an empty image',
+      pool(machine({ image: {} })),
+      at('Required', 'machine.image.name', 'machine.image.version'),
+    ],
     ['no image version', pool(imageVersion('')), at('Required', 'machine.image.version')],
   ])('%s', (_, given, expected) => {
     expect(complaints(machineFields, of(given))).toEqual(expected);

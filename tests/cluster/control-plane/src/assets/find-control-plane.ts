@@ -36,5 +36,8 @@ export const findControlPlane = (env: NodeJS.ProcessEnv = process.env, go = find
   const judged = go();
   return judged.ok
     ? { from: 'go', folder }
-    : { from: 'nowhere', reason: `${judged.reason}, and neither KUBEBUILDER_ASSETS nor KUBECONFIG is set` };
+    : {
+        from: 'nowhere',
+        reason: `${judged.reason}, and neither KUBEBUILDER_ASSETS nor KUBECONFIG is set`,
+      };
 };

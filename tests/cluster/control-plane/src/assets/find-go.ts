@@ -5,7 +5,9 @@ import { tmpdir } from 'node:os';
 const oldest = 21;
 
 /** Whether programs can be built here; `reason` is one line. */
-export type Go = { readonly ok: true; readonly version: string } | { readonly ok: false; readonly reason: string };
+export type Go =
+  | { readonly ok: true; readonly version: string }
+  | { readonly ok: false; readonly reason: string };
 
 /** @param version as `go env GOVERSION` prints it, for example `go1.26.8` */
 export const judgeGo = (version: string | undefined): Go => {
@@ -17,6 +19,10 @@ export const judgeGo = (version: string | undefined): Go => {
 };
 
 export const findGo = (env: NodeJS.ProcessEnv = process.env): Go => {
-  const asked = spawnSync('go', ['env', 'GOVERSION'], { cwd: tmpdir(), encoding: 'utf8', env: { ...env, GOTOOLCHAIN: 'local' } });
+  const asked = spawnSync('go', ['env', 'GOVERSION'], {
+    cwd: tmpdir(),
+    encoding: 'utf8',
+    env: { ...env, GOTOOLCHAIN: 'local' },
+  });
   return judgeGo(asked.status === 0 ? asked.stdout.trim() : undefined);
 };

@@ -34,18 +34,29 @@ export const linkerFlagsOf = (version: string): string => {
   return ['-s -w', ...set].join(' ');
 };
 
-export const readGoModule = (goMod = readFileSync(join(moduleFolder, 'go.mod'), 'utf8')): GoModule => {
+export const readGoModule = (
+  goMod = readFileSync(join(moduleFolder, 'go.mod'), 'utf8'),
+): GoModule => {
   const kubernetes = versionOf(goMod, 'k8s.io/kubernetes');
-  return { kubernetes, etcd: versionOf(goMod, 'go.etcd.io/etcd/server/v3'), linkerFlags: linkerFlagsOf(kubernetes) };
+  return {
+    kubernetes,
+    etcd: versionOf(goMod, 'go.etcd.io/etcd/server/v3'),
+    linkerFlags: linkerFlagsOf(kubernetes),
+  };
 };
 
 /** The project's folder among the caches of this machine. */
-export const cacheHome = (env: NodeJS.ProcessEnv): string => join(env['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'gardener-inplace');
+export const cacheHome = (env: NodeJS.ProcessEnv): string =>
+  join(env['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'gardener-inplace');
 
 /** Where the binaries of this module are kept, for every clone on the machine: another version is another folder. */
 export const cacheFolder = (env: NodeJS.ProcessEnv = process.env): string => {
   const { kubernetes, etcd, linkerFlags } = readGoModule();
   const sums = readFileSync(join(moduleFolder, 'go.sum'));
   const hash = createHash('sha256').update(linkerFlags).update(sums).digest('hex').slice(0, 8);
-  return join(cacheHome(env), 'control-plane', `kubernetes-${kubernetes}-etcd-${etcd}-${process.platform}-${process.arch}-${hash}`);
+  return join(
+    cacheHome(env),
+    'control-plane',
+    `kubernetes-${kubernetes}-etcd-${etcd}-${process.platform}-${process.arch}-${hash}`,
+  );
 };

@@ -10,8 +10,16 @@ const environment = { GOTOOLCHAIN: 'auto', GOFLAGS: '', GOWORK: 'off', CGO_ENABL
  * Runs the go command in the folder of a module; each line that it prints is reported.
  * @throws ControlPlaneProblem with Go's last lines when it fails
  */
-export const runGo = async (folder: string, args: readonly string[], onLine: (line: string) => void): Promise<void> => {
-  const child = spawn('go', args, { cwd: folder, stdio: ['ignore', 'pipe', 'pipe'], env: { ...process.env, ...environment } });
+export const runGo = async (
+  folder: string,
+  args: readonly string[],
+  onLine: (line: string) => void,
+): Promise<void> => {
+  const child = spawn('go', args, {
+    cwd: folder,
+    stdio: ['ignore', 'pipe', 'pipe'],
+    env: { ...process.env, ...environment },
+  });
   const last: string[] = [];
   createInterface({ input: child.stdout }).on('line', onLine);
   createInterface({ input: child.stderr }).on('line', (line) => {

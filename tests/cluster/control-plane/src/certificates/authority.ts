@@ -34,17 +34,28 @@ export interface AskedIdentity {
 }
 
 /** A PEM certificate signing request as kubelets and agents make them, and the key that belongs to it. */
-export async function signingRequest({ user, groups = [], dnsNames = [], ipAddresses = [] }: AskedIdentity): Promise<{
+export async function signingRequest({
+  user,
+  groups = [],
+  dnsNames = [],
+  ipAddresses = [],
+}: AskedIdentity): Promise<{
   readonly request: string;
   readonly key: string;
 }> {
-  const names = [...dnsNames.map((value) => ({ type: 'dns', value })), ...ipAddresses.map((value) => ({ type: 'ip', value }))];
+  const names = [
+    ...dnsNames.map((value) => ({ type: 'dns', value })),
+    ...ipAddresses.map((value) => ({ type: 'ip', value })),
+  ];
   const keys = await newKeys();
   const request = await x509.Pkcs10CertificateRequestGenerator.create({
     name: [...groups.map((group) => ({ O: [group] })), { CN: [user] }],
     keys,
     signingAlgorithm: algorithm,
-    extensions: names.length === 0 ? [] : [new x509.SubjectAlternativeNameExtension(names as x509.JsonGeneralNames)],
+    extensions:
+      names.length === 0
+        ? []
+        : [new x509.SubjectAlternativeNameExtension(names as x509.JsonGeneralNames)],
   });
   return { request: request.toString('pem'), key: await keyText(keys) };
 }
@@ -56,7 +67,10 @@ const daySeconds = 24 * 60 * 60;
 const newKeys = () => subtle.generateKey(algorithm, true, ['sign', 'verify']);
 const keyText = async (keys: webcrypto.CryptoKeyPair): Promise<string> =>
   pemOf('PRIVATE KEY', await subtle.exportKey('pkcs8', keys.privateKey));
-const validity = (seconds: number) => ({ notBefore: new Date(Date.now() - 60_000), notAfter: new Date(Date.now() + seconds * 1_000) });
+const validity = (seconds: number) => ({
+  notBefore: new Date(Date.now() - 60_000),
+  notAfter: new Date(Date.now() + seconds * 1_000),
+});
 
 export async function createAuthority(commonName = 'control-plane'): Promise<Authority> {
   const keys = await newKeys();
@@ -67,11 +81,18 @@ export async function createAuthority(commonName = 'control-plane'): Promise<Aut
     ...validity(daySeconds),
     extensions: [
       new x509.BasicConstraintsExtension(true, undefined, true),
-      new x509.KeyUsagesExtension(x509.KeyUsageFlags.keyCertSign | x509.KeyUsageFlags.digitalSignature, true),
+      new x509.KeyUsagesExtension(
+        x509.KeyUsageFlags.keyCertSign | x509.KeyUsageFlags.digitalSignature,
+        true,
+      ),
       await x509.SubjectKeyIdentifierExtension.create(keys.publicKey),
     ],
   });
-  const sign = async (subject: x509.JsonName, seconds: number, extensions: x509.Extension[]): Promise<KeyPair> => {
+  const sign = async (
+    subject: x509.JsonName,
+    seconds: number,
+    extensions: x509.Extension[],
+  ): Promise<KeyPair> => {
     const own = await newKeys();
     const certificate = await x509.X509CertificateGenerator.create({
       subject,
@@ -105,7 +126,13 @@ export async function createAuthority(commonName = 'control-plane'): Promise<Aut
 }
 
 /** The key that signs service account tokens; the server wants it in both halves. */
-export async function serviceAccountKeys(): Promise<{ readonly publicKey: string; readonly key: string }> {
+export async function serviceAccountKeys(): Promise<{
+  readonly publicKey: string;
+  readonly key: string;
+}> {
   const keys = await newKeys();
-  return { publicKey: pemOf('PUBLIC KEY', await subtle.exportKey('spki', keys.publicKey)), key: await keyText(keys) };
+  return {
+    publicKey: pemOf('PUBLIC KEY', await subtle.exportKey('spki', keys.publicKey)),
+    key: await keyText(keys),
+  };
 }

@@ -33,20 +33,27 @@ export interface Supervised {
 
 /** Starts the supervisor, a process of its own group. */
 export async function startSupervisor(): Promise<Supervised> {
-  const child = fork(supervisor, [logFolder() ?? ''], { detached: true, execArgv: [], stdio: ['ignore', 'ignore', 'ignore', 'ipc'] });
+  const child = fork(supervisor, [logFolder() ?? ''], {
+    detached: true,
+    execArgv: [],
+    stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
+  });
   const waiting = new Map<number, Waiting>();
   const exits = new Map<string, string>();
   let lastId = 0;
 
   const gone = once(child, 'exit');
   void gone.then(() => {
-    waiting.forEach(({ reject }) => reject(new Error('the supervisor of the control plane has ended')));
+    waiting.forEach(({ reject }) =>
+      reject(new Error('the supervisor of the control plane has ended')),
+    );
     waiting.clear();
   });
   const folder = await new Promise<string>((resolve, reject) => {
     child.on('message', (message: Message) => {
       if ('folder' in message) return resolve(message.folder);
-      if ('exited' in message) return void exits.set(message.exited, `${message.signal ?? `code ${message.code}`}`);
+      if ('exited' in message)
+        return void exits.set(message.exited, `${message.signal ?? `code ${message.code}`}`);
       const { resolve: done, reject: failed } = waiting.get(message.id)!;
       waiting.delete(message.id);
       return message.error === undefined ? done() : failed(new Error(message.error));

@@ -85,12 +85,17 @@ export const apiServerArguments = (plan: Plan, more: readonly string[]): readonl
   `--service-account-key-file=${plan.files.accounts}`,
   `--service-account-signing-key-file=${plan.files.accountsKey}`,
   '--profiling=false',
-  ...(plan.isAudited ? [`--audit-policy-file=${plan.files.auditPolicy}`, `--audit-log-path=${plan.folder}/audit.log`] : []),
+  ...(plan.isAudited
+    ? [`--audit-policy-file=${plan.files.auditPolicy}`, `--audit-log-path=${plan.folder}/audit.log`]
+    : []),
   ...gates(plan),
   ...more,
 ];
 
-export const controllerManagerArguments = (plan: Plan, controllers: readonly string[]): readonly string[] => [
+export const controllerManagerArguments = (
+  plan: Plan,
+  controllers: readonly string[],
+): readonly string[] => [
   ...serving(plan, plan.ports.manager),
   `--kubeconfig=${plan.files.kubeconfig}`,
   `--authentication-kubeconfig=${plan.files.kubeconfig}`,

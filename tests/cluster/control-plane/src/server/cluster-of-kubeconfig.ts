@@ -6,8 +6,14 @@ import type { ControlPlane } from './control-plane.js';
 
 interface Kubeconfig {
   readonly 'current-context'?: string;
-  readonly contexts?: readonly { readonly name: string; readonly context: { readonly cluster: string } }[];
-  readonly clusters?: readonly { readonly name: string; readonly cluster: { readonly server: string } }[];
+  readonly contexts?: readonly {
+    readonly name: string;
+    readonly context: { readonly cluster: string };
+  }[];
+  readonly clusters?: readonly {
+    readonly name: string;
+    readonly cluster: { readonly server: string };
+  }[];
 }
 
 /**
@@ -18,9 +24,19 @@ export async function clusterOfFile(file: string): Promise<ControlPlane> {
   const read = readFile(file, 'utf8').catch((cause: NodeJS.ErrnoException) => {
     const isList = file.includes(delimiter);
     const [detail, help] = isList
-      ? ['this is a list of files', 'name one; `kubectl config view --flatten --raw` makes one of several']
-      : [`it can't be read: ${cause.code ?? cause.message}`, 'name a file that can be read, or unset KUBECONFIG'];
-    throw new ControlPlaneProblem('KUBECONFIG_UNREADABLE', { where: `KUBECONFIG=${file}`, detail, help }, { cause });
+      ? [
+          'this is a list of files',
+          'name one; `kubectl config view --flatten --raw` makes one of several',
+        ]
+      : [
+          `it can't be read: ${cause.code ?? cause.message}`,
+          'name a file that can be read, or unset KUBECONFIG',
+        ];
+    throw new ControlPlaneProblem(
+      'KUBECONFIG_UNREADABLE',
+      { where: `KUBECONFIG=${file}`, detail, help },
+      { cause },
+    );
   });
   return clusterOf(file, await read);
 }

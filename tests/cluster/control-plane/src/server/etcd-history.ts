@@ -14,6 +14,8 @@ export async function compactHistory(etcd: string): Promise<void> {
     });
   };
   // Any key will do: the revision stands in the header.
-  const { header } = JSON.parse(await call('/v3/kv/range', { key: 'AA==' })) as { readonly header: { readonly revision: string } };
+  const { header } = JSON.parse(await call('/v3/kv/range', { key: 'AA==' })) as {
+    readonly header: { readonly revision: string };
+  };
   await call('/v3/kv/compaction', { revision: header.revision, physical: true });
 }

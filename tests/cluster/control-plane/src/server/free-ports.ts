@@ -35,7 +35,11 @@ export async function retryTakenPorts<T>(start: () => Promise<T>): Promise<T> {
     try {
       return await start();
     } catch (error) {
-      if (attempt === mostAttempts || !(error instanceof Error && error.message.includes('address already in use'))) throw error;
+      if (
+        attempt === mostAttempts ||
+        !(error instanceof Error && error.message.includes('address already in use'))
+      )
+        throw error;
     }
   }
 }

@@ -11,7 +11,15 @@ export function kubeconfigOf(server: string, authority: string, client: KeyPair)
     kind: 'Config',
     'current-context': name,
     clusters: [{ name, cluster: { server, 'certificate-authority-data': base64(authority) } }],
-    users: [{ name, user: { 'client-certificate-data': base64(client.certificate), 'client-key-data': base64(client.key) } }],
+    users: [
+      {
+        name,
+        user: {
+          'client-certificate-data': base64(client.certificate),
+          'client-key-data': base64(client.key),
+        },
+      },
+    ],
     contexts: [{ name, context: { cluster: name, user: name, namespace: 'default' } }],
   });
 }

@@ -20,14 +20,17 @@ export async function untilReady(
   seconds: number,
   isReady: () => Promise<boolean>,
 ): Promise<void> {
-  const endedOne = (): string | undefined => names.findLast((name) => programs.exitOf(name) !== undefined);
-  const isOver = async (): Promise<boolean> => (await isReady().catch(() => false)) || endedOne() !== undefined;
+  const endedOne = (): string | undefined =>
+    names.findLast((name) => programs.exitOf(name) !== undefined);
+  const isOver = async (): Promise<boolean> =>
+    (await isReady().catch(() => false)) || endedOne() !== undefined;
   const isInTime = await until(names[0], isOver, { seconds }).then(() => true, falseIfLate);
   // If the program has ended, the answer came from the process that took its port.
   const ended = endedOne();
   if (isInTime && ended === undefined) return;
   const where = ended ?? names[0];
-  const what = ended === undefined ? `was not ready within ${seconds} s` : `ended (${programs.exitOf(ended)})`;
+  const what =
+    ended === undefined ? `was not ready within ${seconds} s` : `ended (${programs.exitOf(ended)})`;
   throw new ControlPlaneProblem(ended === undefined ? 'NOT_READY' : 'NOT_STARTED', {
     where,
     detail: `${what}: ${await lastLines(join(programs.folder, `${where}.log`))}`,

@@ -2,7 +2,13 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Binary } from '../assets/binaries.js';
 import { type Supervised, startSupervisor } from '../processes/supervised.js';
-import { apiServerArguments, controllerManagerArguments, defaultControllers, etcdArguments, schedulerArguments } from './arguments.js';
+import {
+  apiServerArguments,
+  controllerManagerArguments,
+  defaultControllers,
+  etcdArguments,
+  schedulerArguments,
+} from './arguments.js';
 import { ask } from './ask.js';
 import type { ControlPlane, ControlPlaneOptions } from './control-plane.js';
 import { compactHistory } from './etcd-history.js';
@@ -15,7 +21,10 @@ import { prepare, type Prepared } from './write-files.js';
  * Starts the programs of a KUBEBUILDER_ASSETS folder, and answers when the last of them is ready.
  * @throws ControlPlaneProblem with a program's last words when one doesn't become ready; nothing is left running then
  */
-export const startComponents = (binaries: string, options: ControlPlaneOptions): Promise<ControlPlane> =>
+export const startComponents = (
+  binaries: string,
+  options: ControlPlaneOptions,
+): Promise<ControlPlane> =>
   retryTakenPorts(async () => {
     const programs = await startSupervisor();
     try {
@@ -26,7 +35,12 @@ export const startComponents = (binaries: string, options: ControlPlaneOptions):
     }
   });
 
-async function startAll(programs: Supervised, binaries: string, options: ControlPlaneOptions, prepared: Prepared): Promise<ControlPlane> {
+async function startAll(
+  programs: Supervised,
+  binaries: string,
+  options: ControlPlaneOptions,
+  prepared: Prepared,
+): Promise<ControlPlane> {
   const { plan, url, authority, kubeconfig } = prepared;
   const {
     controllers = defaultControllers,
@@ -36,21 +50,36 @@ async function startAll(programs: Supervised, binaries: string, options: Control
     readyWithinSeconds = 120,
   } = options;
   const etcdUrl = `http://127.0.0.1:${plan.ports.etcd}`;
-  const { certificate: cert, key } = await authority.client({ user: 'readiness', groups: ['system:masters'] });
+  const { certificate: cert, key } = await authority.client({
+    user: 'readiness',
+    groups: ['system:masters'],
+  });
   const secure = { ca: authority.certificate, cert, key };
 
-  const start = (name: Binary, args: readonly string[]): Promise<void> => programs.start(name, join(binaries, name), args);
+  const start = (name: Binary, args: readonly string[]): Promise<void> =>
+    programs.start(name, join(binaries, name), args);
   const ready = (name: Binary, isReady: () => Promise<boolean>): Promise<void> =>
     untilReady(programs, [name, 'etcd'], readyWithinSeconds, isReady);
-  const answers = async (address: string): Promise<boolean> => (await ask(address, secure)).status === 200;
+  const answers = async (address: string): Promise<boolean> =>
+    (await ask(address, secure)).status === 200;
 
   const startEtcd = (): Promise<void> => start('etcd', etcdArguments(plan));
-  const startApiServer = (): Promise<void> => start('kube-apiserver', apiServerArguments(plan, apiServerFlags));
-  const etcdReady = (): Promise<void> => ready('etcd', async () => (await ask(`${etcdUrl}/health`)).status === 200);
+  const startApiServer = (): Promise<void> =>
+    start('kube-apiserver', apiServerArguments(plan, apiServerFlags));
+  const etcdReady = (): Promise<void> =>
+    ready('etcd', async () => (await ask(`${etcdUrl}/health`)).status === 200);
   // Namespaces are made after the server says that it is ready.
   const apiReady = (): Promise<void> =>
-    ready('kube-apiserver', async () => (await answers(`${url}/readyz`)) && (await answers(`${url}/api/v1/namespaces/default`)));
-  const startHelper = async (name: Binary, port: number, args: readonly string[]): Promise<void> => {
+    ready(
+      'kube-apiserver',
+      async () =>
+        (await answers(`${url}/readyz`)) && (await answers(`${url}/api/v1/namespaces/default`)),
+    );
+  const startHelper = async (
+    name: Binary,
+    port: number,
+    args: readonly string[],
+  ): Promise<void> => {
     await start(name, args);
     await ready(name, () => answers(`https://127.0.0.1:${port}/healthz`));
   };
@@ -74,7 +103,8 @@ async function startAll(programs: Supervised, binaries: string, options: Control
     folder: programs.folder,
     etcd: etcdUrl,
     isOurs: true,
-    kubeconfigFor: async (identity) => kubeconfigOf(url, authority.certificate, await authority.client(identity)),
+    kubeconfigFor: async (identity) =>
+      kubeconfigOf(url, authority.certificate, await authority.client(identity)),
     restartApiServer: async (signal = 'SIGTERM', whileDown) => {
       await programs.kill('kube-apiserver', signal);
       await whileDown?.();

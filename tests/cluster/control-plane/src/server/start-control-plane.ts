@@ -24,7 +24,10 @@ export async function startControlPlane(options: ControlPlaneOptions = {}): Prom
     case 'go':
       throw missing('the binaries are not built yet', 'run `npm run control-plane`');
     case 'nowhere':
-      throw missing(found.reason, 'install Go 1.21 or newer and run `npm run control-plane`, or set KUBEBUILDER_ASSETS');
+      throw missing(
+        found.reason,
+        'install Go 1.21 or newer and run `npm run control-plane`, or set KUBEBUILDER_ASSETS',
+      );
   }
 }
 

@@ -18,13 +18,25 @@ export interface Prepared {
 /** Chooses ports and writes certificates, keys and configurations into the folder. */
 export async function prepare(
   folder: string,
-  { featureGates = {}, scheduler, audit, serviceAccounts = false, authority: given }: ControlPlaneOptions,
+  {
+    featureGates = {},
+    scheduler,
+    audit,
+    serviceAccounts = false,
+    authority: given,
+  }: ControlPlaneOptions,
 ): Promise<Prepared> {
   const [etcd, etcdPeer, api, manager, schedulerPort] = await freePorts(5);
   const inFolder = (name: string): string => join(folder, name);
   const plan: Plan = {
     folder,
-    ports: { etcd: etcd!, etcdPeer: etcdPeer!, api: api!, manager: manager!, scheduler: schedulerPort! },
+    ports: {
+      etcd: etcd!,
+      etcdPeer: etcdPeer!,
+      api: api!,
+      manager: manager!,
+      scheduler: schedulerPort!,
+    },
     files: {
       authority: inFolder('authority.crt'),
       authorityKey: inFolder('authority.key'),
@@ -59,6 +71,10 @@ export async function prepare(
     schedulerConfig: stringify(schedulerConfig(plan, scheduler ?? {})),
     auditPolicy: stringify(auditPolicy(audit ?? [])),
   };
-  await Promise.all(Object.entries(plan.files).map(([name, file]) => writeFile(file, texts[name as keyof Plan['files']], { mode: 0o600 })));
+  await Promise.all(
+    Object.entries(plan.files).map(([name, file]) =>
+      writeFile(file, texts[name as keyof Plan['files']], { mode: 0o600 }),
+    ),
+  );
   return { plan, url, authority, kubeconfig };
 }

@@ -49,18 +49,29 @@ const area = (answers: Answer | Readonly<Record<string, Answer>>): Area => ({
     const answer = typeof answers === 'function' ? answers : answers[question.op ?? question.event];
     return answer?.(question, (release ?? 'latest') as Release);
   },
-  compare: (expected, actual) => compareKeys(withoutNull(expected), actual, { contains: ['error', 'strictError', 'messageContains'] }),
+  compare: (expected, actual) =>
+    compareKeys(withoutNull(expected), actual, {
+      contains: ['error', 'strictError', 'messageContains'],
+    }),
 });
 
 /** A result under the name of a case's field, or its error. */
-const named = (name: string, result: Result<unknown>): object => (result.ok ? { [name]: result.value } : { error: result.error.detail });
+const named = (name: string, result: Result<unknown>): object =>
+  result.ok ? { [name]: result.value } : { error: result.error.detail };
 
 const schedulerOf = (question: Question, release: Release): Scheduler => ({
   release,
   version: question.componentVersion,
-  registry: question.registered === undefined ? registryOf(question.registry, release) : registryOfNames(question.registered, release),
+  registry:
+    question.registered === undefined
+      ? registryOf(question.registry, release)
+      : registryOfNames(question.registered, release),
   isInProfile: question.pluginEnabled ?? true,
-  featureGates: { ...question.gates, ...question.featureGates, NodeDeclaredFeatures: question.gateEnabled ?? true },
+  featureGates: {
+    ...question.gates,
+    ...question.featureGates,
+    NodeDeclaredFeatures: question.gateEnabled ?? true,
+  },
 });
 
 const kubeletOf = (question: Question, release: Release) => ({
@@ -71,11 +82,17 @@ const kubeletOf = (question: Question, release: Release) => ({
   declaredFeatures: question.declaredFeatures,
 });
 
-const serverOf = ({ gateEnabled = true }: Question, release: Release) => ({ release, featureGates: { NodeDeclaredFeatures: gateEnabled } });
+const serverOf = ({ gateEnabled = true }: Question, release: Release) => ({
+  release,
+  featureGates: { NodeDeclaredFeatures: gateEnabled },
+});
 
 const matching: Readonly<Record<string, Answer>> = {
   matchNode: ({ required, node, nodeFeatures }) => {
-    const subject = node === null ? null : (node ?? { status: nodeFeatures === null ? {} : { declaredFeatures: nodeFeatures } });
+    const subject =
+      node === null
+        ? null
+        : (node ?? { status: nodeFeatures === null ? {} : { declaredFeatures: nodeFeatures } });
     const result = matchNode(required, subject);
     return result.ok ? { unsatisfied: [], ...result.value } : { error: result.error.detail };
   },
@@ -91,10 +108,16 @@ const matching: Readonly<Record<string, Answer>> = {
     const [sizeOfA, sizeOfB] = typeof size === 'number' ? [size, size] : size;
     const first = featureSet(sizeOfA, a);
     const second = featureSet(sizeOfB, b);
-    return { ...named('difference', difference(first, second)), ...named('isSubset', isSubset(first, second)) };
+    return {
+      ...named('difference', difference(first, second)),
+      ...named('isSubset', isSubset(first, second)),
+    };
   },
   string: ({ registered, names, size, a }, release) => {
-    const set = registered === undefined ? featureSet(Number(size), a) : featureSetOf(registryOfNames(registered, release), names);
+    const set =
+      registered === undefined
+        ? featureSet(Number(size), a)
+        : featureSetOf(registryOfNames(registered, release), names);
     const text = formatFeatureSet(set);
     return { string: text, text };
   },
@@ -110,16 +133,22 @@ const scheduling: Readonly<Record<string, Answer>> = {
     const result = filter(question.required, question.node ?? {}, schedulerOf(question, release));
     return { reasons: [], ...result };
   },
-  nodeView: (question, release) => ({ known: nodeView(question.node ?? {}, schedulerOf(question, release)) }),
-  feasibleNodes: (question, release) => ({
-    feasible: feasibleNodes(question.pod, question.nodes, schedulerOf(question, release)).map(({ metadata }) => metadata?.name),
+  nodeView: (question, release) => ({
+    known: nodeView(question.node ?? {}, schedulerOf(question, release)),
   }),
-  sign: (question, release) => named('signature', podSignature(question.pod, schedulerOf(question, release))),
+  feasibleNodes: (question, release) => ({
+    feasible: feasibleNodes(question.pod, question.nodes, schedulerOf(question, release)).map(
+      ({ metadata }) => metadata?.name,
+    ),
+  }),
+  sign: (question, release) =>
+    named('signature', podSignature(question.pod, schedulerOf(question, release))),
 };
 
 const hints: Readonly<Record<string, Answer>> = {
   node: ({ oldNode, newNode }) => nodeQueueingHint(oldNode, newNode),
-  pod: (question, release) => podQueueingHint(question.pod, question.oldPod, question.newPod, schedulerOf(question, release)),
+  pod: (question, release) =>
+    podQueueingHint(question.pod, question.oldPod, question.newPod, schedulerOf(question, release)),
   classifyNodeUpdate: (question, release) => ({
     action: classifyNodeUpdate(question.oldNode, question.newNode, schedulerOf(question, release)),
   }),
@@ -129,11 +158,19 @@ const hints: Readonly<Record<string, Answer>> = {
 const kubelet: Readonly<Record<string, Answer>> = {
   admit: (question, release) => admitPod(question.pod, kubeletOf(question, release)),
   podUpdate: (question, release) => {
-    const { event, isDispatched } = updatePod(question.oldPod, question.newPod, kubeletOf(question, release));
+    const { event, isDispatched } = updatePod(
+      question.oldPod,
+      question.newPod,
+      kubeletOf(question, release),
+    );
     return { event, updateDispatched: isDispatched };
   },
   report: (question, release) => ({
-    declaredFeatures: reportedFeatures(question.discovered, question.previousStatus, serverOf(question, release)),
+    declaredFeatures: reportedFeatures(
+      question.discovered,
+      question.previousStatus,
+      serverOf(question, release),
+    ),
   }),
 };
 
@@ -164,7 +201,9 @@ interface ExpectedErrors {
 /** Expected errors only have a part of the message. */
 const compareErrors: Area['compare'] = (expected, actual, input) => {
   const wanted = (expected as ExpectedErrors).errors ?? [];
-  const given = (actual as { readonly errors?: readonly { type: string; field: string; message: string }[] }).errors ?? [];
+  const given =
+    (actual as { readonly errors?: readonly { type: string; field: string; message: string }[] })
+      .errors ?? [];
   const errors = given.map(({ type, field, message }, position) => {
     const phrase = wanted[position]?.messageContains ?? '';
     return { type, field, messageContains: message.includes(phrase) ? phrase : message };
@@ -173,15 +212,25 @@ const compareErrors: Area['compare'] = (expected, actual, input) => {
 };
 
 export const areas: Readonly<Record<string, Area>> = {
-  discover: area(({ featureGates, runtimeFeatures, staticConfig, nodeVersion, registry }, release) => {
-    const configuration = { featureGates, runtimeFeatures, ...staticConfig, ...(nodeVersion && { kubeletVersion: nodeVersion }) };
-    return { declaredFeatures: discover(configuration, registryOf(registry, release)) };
-  }),
+  discover: area(
+    ({ featureGates, runtimeFeatures, staticConfig, nodeVersion, registry }, release) => {
+      const configuration = {
+        featureGates,
+        runtimeFeatures,
+        ...staticConfig,
+        ...(nodeVersion && { kubeletVersion: nodeVersion }),
+      };
+      return { declaredFeatures: discover(configuration, registryOf(registry, release)) };
+    },
+  ),
   'infer-scheduling': area(({ pod, targetVersion, registry }, release) =>
     named('required', requiredForScheduling(pod, targetVersion, registryOf(registry, release))),
   ),
   'infer-update': area(({ oldPod, newPod, targetVersion, registry }, release) =>
-    named('required', requiredForUpdate(oldPod, newPod, targetVersion, registryOf(registry, release))),
+    named(
+      'required',
+      requiredForUpdate(oldPod, newPod, targetVersion, registryOf(registry, release)),
+    ),
   ),
   match: area(matching),
   filter: area(scheduling),

@@ -1,4 +1,11 @@
-import type { CloudProfile, NamespacedCloudProfile, OperatingSystemConfig, Shoot, ShootWorker, Worker } from '@gardener-inplace/api';
+import type {
+  CloudProfile,
+  NamespacedCloudProfile,
+  OperatingSystemConfig,
+  Shoot,
+  ShootWorker,
+  Worker,
+} from '@gardener-inplace/api';
 import {
   admitShoot,
   defaultMachineImages,
@@ -52,7 +59,11 @@ const shoots = (input: CaseInput) => ({
 
 const shoot = area((input) => {
   const { old, shoot: current, isUpdate } = shoots(input);
-  return answer(isUpdate ? validateShootUpdate(old, current, optionsOf(input)) : validateShootCreate(current, optionsOf(input)));
+  return answer(
+    isUpdate
+      ? validateShootUpdate(old, current, optionsOf(input))
+      : validateShootCreate(current, optionsOf(input)),
+  );
 });
 
 const pendingLock = area((input) => {
@@ -69,18 +80,31 @@ const admission = area((input) => {
   return answer(admitShoot(request, optionsOf(input)));
 });
 
-const cloudProfile = area((input) => answer(validateCloudProfile(input['new'] as CloudProfile, optionsOf(input))));
+const cloudProfile = area((input) =>
+  answer(validateCloudProfile(input['new'] as CloudProfile, optionsOf(input))),
+);
 
 const namespacedCloudProfile = area((input) => {
-  const [profile, parent] = [input['new'] as NamespacedCloudProfile, input['cloudProfile'] as CloudProfile];
+  const [profile, parent] = [
+    input['new'] as NamespacedCloudProfile,
+    input['cloudProfile'] as CloudProfile,
+  ];
   const old = input['old'] as NamespacedCloudProfile | undefined;
-  return answer(validateNamespacedCloudProfile(old ? { profile, parent, old } : { profile, parent }, optionsOf(input)));
+  return answer(
+    validateNamespacedCloudProfile(
+      old ? { profile, parent, old } : { profile, parent },
+      optionsOf(input),
+    ),
+  );
 });
 
 const mutation = area((input) => {
   const { old, shoot: current } = shoots(input);
   const request = { shoot: current, cloudProfile: input['cloudProfile'] as CloudProfile };
-  const { shoot: completed, errors } = defaultMachineImages(old ? { ...request, old } : request, optionsOf(input));
+  const { shoot: completed, errors } = defaultMachineImages(
+    old ? { ...request, old } : request,
+    optionsOf(input),
+  );
   const images = (completed.spec.provider.workers ?? []).map(({ name, machine }) => ({
     pool: name,
     name: machine.image?.name,
@@ -95,15 +119,22 @@ const defaulting = area((input) => {
 });
 
 const operatingSystemConfig = area((input) => {
-  const [current, old] = [input['new'] as OperatingSystemConfig, input['old'] as OperatingSystemConfig | undefined];
+  const [current, old] = [
+    input['new'] as OperatingSystemConfig,
+    input['old'] as OperatingSystemConfig | undefined,
+  ];
   return answer(
-    validateOperatingSystemConfig(old ? { operatingSystemConfig: current, old } : { operatingSystemConfig: current }, optionsOf(input)),
+    validateOperatingSystemConfig(
+      old ? { operatingSystemConfig: current, old } : { operatingSystemConfig: current },
+      optionsOf(input),
+    ),
   );
 });
 
 const workerResource = area((input) => {
   const object = (input['new'] ?? {}) as Worker | OperatingSystemConfig;
-  if (object.kind === 'OperatingSystemConfig' || 'purpose' in (object.spec ?? {})) return operatingSystemConfig.run(input) as Answer;
+  if (object.kind === 'OperatingSystemConfig' || 'purpose' in (object.spec ?? {}))
+    return operatingSystemConfig.run(input) as Answer;
   const [worker, old] = [object as Worker, input['old'] as Worker | undefined];
   return answer(validateWorkerResource(old ? { worker, old } : { worker }, optionsOf(input)));
 });

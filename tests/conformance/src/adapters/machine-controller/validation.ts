@@ -10,8 +10,15 @@ const complete = (given: Partial<MachineDeploymentSpec>): MachineDeployment => (
 
 const validation: Area = {
   run: (input) => {
-    const { deployment } = input['input'] as { readonly deployment: Partial<MachineDeploymentSpec> };
-    return { errors: validateMachineDeployment(complete(deployment)).map(({ type, field }) => ({ type, field })) };
+    const { deployment } = input['input'] as {
+      readonly deployment: Partial<MachineDeploymentSpec>;
+    };
+    return {
+      errors: validateMachineDeployment(complete(deployment)).map(({ type, field }) => ({
+        type,
+        field,
+      })),
+    };
   },
   compare: (expected, actual) => compareKeys(expected, actual, { unordered: ['errors'] }),
 };

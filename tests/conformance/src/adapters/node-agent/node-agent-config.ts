@@ -20,7 +20,10 @@ interface Content {
   readonly preexistingUnitFiles?: readonly string[];
 }
 
-const configOf = ({ units = [], files = [] }: Content): OperatingSystemConfig => ({ metadata: { name: 'osc' }, spec: { units, files } });
+const configOf = ({ units = [], files = [] }: Content): OperatingSystemConfig => ({
+  metadata: { name: 'osc' },
+  spec: { units, files },
+});
 const secretOf = (content: Content) => nodeAgentSecretOf(configOf(content), { name: 'osc' });
 
 /** Files, and the folders of drop-ins that they lie in. */
@@ -38,10 +41,16 @@ const unitPath = (unit: string): string => `${paths.units}/${unit}`;
 
 async function diff({ old, new: desired }: { readonly old: Content; readonly new: Content }) {
   const foreign = [...(old.preexistingUnitFiles ?? []), ...(desired.preexistingUnitFiles ?? [])];
-  const files = Object.fromEntries(foreign.map((unit) => [unit.startsWith('/') ? unit : unitPath(unit), '[Unit]']));
+  const files = Object.fromEntries(
+    foreign.map((unit) => [unit.startsWith('/') ? unit : unitPath(unit), '[Unit]']),
+  );
   const memory = createMemoryNode({ node: nodeOf({}), secrets: [secretOf(old)], files });
   await runUntilQuiet(memory);
-  const [jobsBefore, before, contents] = [memory.jobs.length, namesIn(memory), new Map(memory.files)];
+  const [jobsBefore, before, contents] = [
+    memory.jobs.length,
+    namesIn(memory),
+    new Map(memory.files),
+  ];
   memory.setSecret(secretOf(desired));
   await runUntilQuiet(memory);
   const after = namesIn(memory);
@@ -49,7 +58,9 @@ async function diff({ old, new: desired }: { readonly old: Content; readonly new
     systemd: memory.jobs.slice(jobsBefore),
     removed: [...before].filter((name) => !after.has(name)),
     kept: [...after].filter((name) => before.has(name)),
-    written: [...memory.files].filter(([path, file]) => contents.get(path) !== file).map(([path]) => path),
+    written: [...memory.files]
+      .filter(([path, file]) => contents.get(path) !== file)
+      .map(([path]) => path),
   };
 }
 
@@ -59,13 +70,18 @@ type Lists = Readonly<Record<string, readonly string[]>>;
 function compareDiff(expected: unknown, actual: unknown): readonly string[] {
   const [wanted, given] = [expected as Lists, actual as Lists];
   const missing = ['removed', 'kept', 'written'].flatMap((key) =>
-    (wanted[key] ?? []).filter((path) => !given[key]?.includes(path)).map((path) => `${key}: ${path} is missing`),
+    (wanted[key] ?? [])
+      .filter((path) => !given[key]?.includes(path))
+      .map((path) => `${key}: ${path} is missing`),
   );
   return [
     ...missing,
     ...(wanted['systemd'] === undefined
       ? []
-      : compareKeys({ systemd: inPhases(wanted['systemd']) }, { systemd: inPhases(given['systemd'] ?? []) })),
+      : compareKeys(
+          { systemd: inPhases(wanted['systemd']) },
+          { systemd: inPhases(given['systemd'] ?? []) },
+        )),
   ];
 }
 
@@ -77,7 +93,10 @@ const inPhases = (jobs: readonly string[]): readonly string[] => {
 interface ResumeFields {
   readonly changedUnits?: readonly string[];
   readonly restartFails?: readonly string[];
-  readonly changesFile?: { readonly operatingSystemConfigChecksum: string; readonly inPlaceUpdates?: PartialFlags };
+  readonly changesFile?: {
+    readonly operatingSystemConfigChecksum: string;
+    readonly inPlaceUpdates?: PartialFlags;
+  };
   readonly secretChecksum?: string;
   readonly lastApplied?: { readonly inPlaceUpdates?: { readonly kubelet?: string } };
   readonly osc?: string | { readonly inPlaceUpdates?: { readonly kubelet?: string } };
@@ -87,25 +106,37 @@ const ownUnit = 'gardener-node-agent.service';
 
 async function resumeUnits({ changedUnits = [], restartFails = [] }: ResumeFields) {
   const units = changedUnits.map((name) => ({ name, content: '[Unit]' }));
-  const memory = createMemoryNode({ node: nodeOf({}), secrets: [secretOf({ units })], failingUnits: restartFails });
+  const memory = createMemoryNode({
+    node: nodeOf({}),
+    secrets: [secretOf({ units })],
+    failingUnits: restartFails,
+  });
   const end = await runUntilQuiet(memory);
   const { run } = JSON.parse(memory.files.get(paths.journal)?.content ?? '{}') as Journal;
   return {
     selfRestart: end === 'restart',
     changesFile: {
       mustRestartNodeAgent: run?.plan.restartsAgent === true && !run.done.includes('restart-agent'),
-      commandsContainAgentUnit: run?.plan.units.commands.some(({ unit }) => unit === ownUnit) ?? false,
+      commandsContainAgentUnit:
+        run?.plan.units.commands.some(({ unit }) => unit === ownUnit) ?? false,
     },
   };
 }
 
-const kubeletConfig = { path: '/var/lib/kubelet/config/kubelet', content: { inline: { data: '{}' } } };
+const kubeletConfig = {
+  path: '/var/lib/kubelet/config/kubelet',
+  content: { inline: { data: '{}' } },
+};
 
 const inPlace = (kubelet: string): OperatingSystemConfig => ({
   spec: { inPlaceUpdates: { operatingSystemVersion: '1.0.0', kubelet }, files: [kubeletConfig] },
 });
 
-const replan = (applied: string, desired: string, leftovers: Plan | undefined): Plan | PlanProblem =>
+const replan = (
+  applied: string,
+  desired: string,
+  leftovers: Plan | undefined,
+): Plan | PlanProblem =>
   planChange(inPlace(applied), inPlace(desired), {
     osRelease: 'PRETTY_NAME="1.0.0"',
     hostName: 'node',
@@ -122,8 +153,20 @@ function resumePlan({ changesFile, secretChecksum, lastApplied, osc }: ResumeFie
     units: { changed: [], removed: [], removedDropIns: [], commands: [] },
     restartsAgent: false,
   };
-  const run = { id: 'run', checksum: changesFile?.operatingSystemConfigChecksum ?? '', plan, done: [], finished: false };
-  const next = decideNext({ journal: { format: 1, run }, checksum: secretChecksum, node: undefined, isInPlace: true, plan: undefined });
+  const run = {
+    id: 'run',
+    checksum: changesFile?.operatingSystemConfigChecksum ?? '',
+    plan,
+    done: [],
+    finished: false,
+  };
+  const next = decideNext({
+    journal: { format: 1, run },
+    checksum: secretChecksum,
+    node: undefined,
+    isInPlace: true,
+    plan: undefined,
+  });
   if (next.do === 'continue') return { recomputed: false, flags: next.run.plan.flags };
   const desired = typeof osc === 'object' ? osc.inPlaceUpdates?.kubelet : undefined;
   const again = replan(
@@ -140,13 +183,18 @@ function compareResume(expected: unknown, actual: unknown): readonly string[] {
   const given = (actual as { readonly flags?: PartialFlags }).flags ?? {};
   const nested = Object.entries(flags ?? {}).flatMap(([name, wanted]) => {
     const answer = given[name as keyof PartialFlags];
-    return typeof wanted === 'object' ? compareKeys(wanted, answer) : compareKeys({ [name]: wanted }, given);
+    return typeof wanted === 'object'
+      ? compareKeys(wanted, answer)
+      : compareKeys({ [name]: wanted }, given);
   });
   return [...nested, ...compareKeys(rest, actual)];
 }
 
 export const areas: Readonly<Record<string, Area>> = {
-  'osc-diff': { run: (test) => diff(test['input'] as { readonly old: Content; readonly new: Content }), compare: compareDiff },
+  'osc-diff': {
+    run: (test) => diff(test['input'] as { readonly old: Content; readonly new: Content }),
+    compare: compareDiff,
+  },
   'changes-resume': {
     run: (test) => {
       const input = test['input'] as ResumeFields;

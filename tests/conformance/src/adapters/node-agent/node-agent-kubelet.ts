@@ -1,10 +1,27 @@
 import { durationMilliseconds } from '@gardener-inplace/api';
-import { createTokenSync, type MemoryNode, type MemoryNodeOptions, type Plan } from '@gardener-inplace/node-agent';
+import {
+  createTokenSync,
+  type MemoryNode,
+  type MemoryNodeOptions,
+  type Plan,
+} from '@gardener-inplace/node-agent';
 import type { Area } from '../../area.js';
 import { compareAnswer, errorOf, marksOf, remainingFlags } from './agent/answers.js';
-import { flagsOf, inPlaceConfig, nodeOf, order, osReleaseOf, play, type PartialFlags, type Scene } from './agent/scene.js';
+import {
+  flagsOf,
+  inPlaceConfig,
+  nodeOf,
+  order,
+  osReleaseOf,
+  play,
+  type PartialFlags,
+  type Scene,
+} from './agent/scene.js';
 
-const area = <Input>(answer: (input: Input) => unknown, compare: NonNullable<Area['compare']> = compareAnswer): Area => ({
+const area = <Input>(
+  answer: (input: Input) => unknown,
+  compare: NonNullable<Area['compare']> = compareAnswer,
+): Area => ({
   run: (test) => answer((test['input'] ?? {}) as Input),
   compare,
 });
@@ -23,7 +40,8 @@ const playFlags = (flags: PartialFlags, scene: Partial<Scene>) =>
     osRelease: osReleaseOf('1.0.0'),
     node: nodeOf({}),
     run: { plan: planOf(flags), order, done: ['record-attempt'] },
-    until: ({ run }) => run?.done.includes('record-applied') === true || (run?.failure !== undefined && run.finished),
+    until: ({ run }) =>
+      run?.done.includes('record-applied') === true || (run?.failure !== undefined && run.finished),
     ...scene,
   });
 
@@ -54,17 +72,29 @@ async function health({
   flags = { kubelet: { minorVersion: true } },
   nodeExists = true,
 }: HealthFields) {
-  const timeouts = { poll: millisecondsOf(retryInterval, 5_000), kubeletHealth: millisecondsOf(retryTimeout, 300_000) };
+  const timeouts = {
+    poll: millisecondsOf(retryInterval, 5_000),
+    kubeletHealth: millisecondsOf(retryTimeout, 300_000),
+  };
   const { memory, journal } = await playFlags(flags, {
     kubelet: probeOf(endpoint),
     agent: { timeouts },
     ...(nodeExists
       ? {}
-      : { node: undefined, until: ({ run }) => run?.failure !== undefined || run?.done.includes('record-applied') === true }),
+      : {
+          node: undefined,
+          until: ({ run }) =>
+            run?.failure !== undefined || run?.done.includes('record-applied') === true,
+        }),
   });
   const { labels, annotations } = marksOf(memory, '');
   const { 'node-agent.gardener.cloud/updating-operating-system-version': _, ...ours } = annotations;
-  return { error: errorOf(journal), labels, annotations: ours, ...(journal.run && { flagsAfter: remainingFlags(journal.run) }) };
+  return {
+    error: errorOf(journal),
+    labels,
+    annotations: ours,
+    ...(journal.run && { flagsAfter: remainingFlags(journal.run) }),
+  };
 }
 
 interface BootstrapFields {
@@ -85,20 +115,40 @@ const kubeconfigText = JSON.stringify({
 });
 
 const spelledOut = (files: Readonly<Record<string, string>>): Readonly<Record<string, string>> =>
-  Object.fromEntries(Object.entries(files).map(([path, text]) => [path, /^<.*kubeconfig.*>$/.test(text) ? kubeconfigText : text]));
+  Object.fromEntries(
+    Object.entries(files).map(([path, text]) => [
+      path,
+      /^<.*kubeconfig.*>$/.test(text) ? kubeconfigText : text,
+    ]),
+  );
 
 const namedEntries = (list: unknown, key: string): Readonly<Record<string, unknown>> =>
-  Object.fromEntries((list as readonly Readonly<Record<string, unknown>>[]).map((entry) => [entry['name'], entry[key]]));
+  Object.fromEntries(
+    (list as readonly Readonly<Record<string, unknown>>[]).map((entry) => [
+      entry['name'],
+      entry[key],
+    ]),
+  );
 
 function bootstrapIn({ files }: MemoryNode) {
   const file = files.get(bootstrapPath);
   if (file === undefined || !file.content.startsWith('{')) return undefined;
-  const config = JSON.parse(file.content) as { readonly clusters: unknown; readonly users: unknown };
-  const users = Object.entries(namedEntries(config.users, 'user') as Readonly<Record<string, Readonly<Record<string, string>>>>);
+  const config = JSON.parse(file.content) as {
+    readonly clusters: unknown;
+    readonly users: unknown;
+  };
+  const users = Object.entries(
+    namedEntries(config.users, 'user') as Readonly<
+      Record<string, Readonly<Record<string, string>>>
+    >,
+  );
   return {
     clusters: namedEntries(config.clusters, 'cluster'),
     users: Object.fromEntries(
-      users.map(([name, user]) => [name, Object.fromEntries(Object.entries(user).map(([key, data]) => [key, decoded(data)]))]),
+      users.map(([name, user]) => [
+        name,
+        Object.fromEntries(Object.entries(user).map(([key, data]) => [key, decoded(data)])),
+      ]),
     ),
     mode: file.mode.toString(8).padStart(4, '0'),
   };
@@ -115,8 +165,12 @@ async function rebootstrap({ apiServer, files }: BootstrapFields) {
   const { [bootstrapPath]: bootstrap, ...before } = given;
   // The kubelet writes new ones as soon as it was restarted.
   const isGone = (path: string): boolean => {
-    const names = Object.keys(before).filter((name) => name === path || name.startsWith(`${path}/`));
-    return names.length > 0 && names.every((name) => memory.files.get(name)?.content !== given[name]);
+    const names = Object.keys(before).filter(
+      (name) => name === path || name.startsWith(`${path}/`),
+    );
+    return (
+      names.length > 0 && names.every((name) => memory.files.get(name)?.content !== given[name])
+    );
   };
   return {
     error: errorOf(journal),
@@ -139,12 +193,18 @@ interface RotationFields {
   readonly kubeletHealthy?: boolean;
 }
 
-async function rotate({ flags, tokenSyncConfigs = [], files = {}, kubeletHealthy = true }: RotationFields) {
+async function rotate({
+  flags,
+  tokenSyncConfigs = [],
+  files = {},
+  kubeletHealthy = true,
+}: RotationFields) {
   const asked: { readonly namespace: string; readonly name: string }[] = [];
   const { memory, journal, end } = await playFlags(flags, {
     files: { [agentKubeconfig]: kubeconfigText, ...spelledOut(files) },
     kubelet: probeOf({ status: kubeletHealthy ? 200 : 500 }),
-    until: ({ run }) => (run?.failure !== undefined && run.finished) || run?.done.includes('list-pods') === true,
+    until: ({ run }) =>
+      (run?.failure !== undefined && run.finished) || run?.done.includes('list-pods') === true,
     ports: ({ api, files: disk }) => ({
       tokens: createTokenSync(
         tokenSyncConfigs.map((secretName) => ({ secretName, path: `/tokens/${secretName}` })),
@@ -176,6 +236,9 @@ export const areas: Readonly<Record<string, Area>> = {
   'credentials-rotation-perform': area<RotationFields>(rotate, (expected, actual) => {
     // Its content depends on who signs; that it was written anew is what counts.
     const { agentKubeconfig: content, ...rest } = expected as Readonly<Record<string, unknown>>;
-    return compareAnswer({ ...rest, ...(content !== undefined && { agentKubeconfig: content !== null }) }, actual);
+    return compareAnswer(
+      { ...rest, ...(content !== undefined && { agentKubeconfig: content !== null }) },
+      actual,
+    );
   }),
 };

@@ -25,7 +25,10 @@ import {
   type PartialFlags,
 } from './agent/scene.js';
 
-const area = <Input>(answer: (input: Input) => unknown, compare: NonNullable<Area['compare']> = compareAnswer): Area => ({
+const area = <Input>(
+  answer: (input: Input) => unknown,
+  compare: NonNullable<Area['compare']> = compareAnswer,
+): Area => ({
   run: (test) => answer((test['input'] ?? {}) as Input),
   compare,
 });
@@ -38,7 +41,14 @@ const planOf = (flags: PartialFlags): Plan => ({
 });
 
 const next = (facts: Partial<Facts>) =>
-  decideNext({ journal: { format: 1 }, checksum: 'checksum', node: undefined, isInPlace: true, plan: undefined, ...facts });
+  decideNext({
+    journal: { format: 1 },
+    checksum: 'checksum',
+    node: undefined,
+    isInPlace: true,
+    plan: undefined,
+    ...facts,
+  });
 
 interface WatchFields {
   readonly event: 'create' | 'update' | 'delete';
@@ -48,10 +58,14 @@ interface WatchFields {
 
 /** Every event makes the agent look again; one that matters makes it begin what was held back. */
 const startsBy = (conditions: readonly Condition[]): boolean =>
-  next({ node: nodeOf({ conditions }), plan: planOf({ kubelet: { minorVersion: true } }) }).do === 'start';
+  next({ node: nodeOf({ conditions }), plan: planOf({ kubelet: { minorVersion: true } }) }).do ===
+  'start';
 
 const watch = ({ event, oldConditions, newConditions }: WatchFields) => ({
-  enqueue: event !== 'delete' && startsBy(newConditions) && !(event === 'update' && startsBy(oldConditions ?? [])),
+  enqueue:
+    event !== 'delete' &&
+    startsBy(newConditions) &&
+    !(event === 'update' && startsBy(oldConditions ?? [])),
 });
 
 interface GateFields extends NodeFields {
@@ -66,7 +80,10 @@ function gate({ flags, osVersion, desiredVersion, ...node }: GateFields) {
     flags.operatingSystem === true && osVersion !== undefined && desiredVersion !== undefined
       ? isReachedBy(osVersion, desiredVersion)
       : undefined;
-  const plan = planOf({ ...flags, ...(isReached === undefined ? {} : { operatingSystem: !isReached }) });
+  const plan = planOf({
+    ...flags,
+    ...(isReached === undefined ? {} : { operatingSystem: !isReached }),
+  });
   return {
     error: null,
     proceed: next({ node: nodeOf(node), plan }).do === 'start',
@@ -115,28 +132,41 @@ async function runCommand(input: CommandFields) {
   const version = input.desiredVersion ?? '';
   const config = inPlaceConfig(version, command, args ?? []);
   const problem = osUpdateFlag ? problemOf(planChangeTo(config)) : undefined;
-  if (problem !== undefined) return { error: problem.code, executions: 0, labels: {}, annotations: {} };
+  if (problem !== undefined)
+    return { error: problem.code, executions: 0, labels: {}, annotations: {} };
   let at = 0;
   const pause = millisecondsOf(input.retryInterval);
   const window = millisecondsOf(input.retryTimeout);
-  const timeouts = { ...(pause && { osRetryPause: pause, poll: pause }), ...(window && { osRetryWindow: window }) };
+  const timeouts = {
+    ...(pause && { osRetryPause: pause, poll: pause }),
+    ...(window && { osRetryWindow: window }),
+  };
   const { memory, journal } = await play({
     agent: { timeouts },
     config,
     osRelease: osReleaseOf(oldVersion),
     node: nodeOf({}),
-    ...(osUpdateFlag && { run: { plan: planOf({ operatingSystem: true }), order, done: ['record-attempt'] } }),
+    ...(osUpdateFlag && {
+      run: { plan: planOf({ operatingSystem: true }), order, done: ['record-attempt'] },
+    }),
     command: () => resultOf(runs[at++] ?? runsForever ?? { exit: 0 }),
     until: ({ run }) => run?.osUpdate?.state === 'installed',
   });
   const error = errorOf(journal);
-  return { error: error === 'AWAITING_REBOOT' ? null : error, executions: memory.commands.length, ...marksOf(memory, version) };
+  return {
+    error: error === 'AWAITING_REBOOT' ? null : error,
+    executions: memory.commands.length,
+    ...marksOf(memory, version),
+  };
 }
 
 /** From an applied config of another version of the operating system, with its update pending. */
 const planChangeTo = (config: ReturnType<typeof inPlaceConfig>): Plan | PlanProblem => {
   const kubelet = { path: '/var/lib/kubelet/config/kubelet', content: { inline: { data: '{}' } } };
-  const withKubelet = (osc: typeof config): typeof config => ({ ...osc, spec: { ...osc.spec, files: [kubelet] } });
+  const withKubelet = (osc: typeof config): typeof config => ({
+    ...osc,
+    spec: { ...osc.spec, files: [kubelet] },
+  });
   return planChange(withKubelet(inPlaceConfig(oldVersion)), withKubelet(config), {
     osRelease: osReleaseOf(oldVersion),
     hostName: 'node',
@@ -146,7 +176,8 @@ const planChangeTo = (config: ReturnType<typeof inPlaceConfig>): Plan | PlanProb
   });
 };
 
-const problemOf = (plan: Plan | PlanProblem): PlanProblem | undefined => ('code' in plan ? plan : undefined);
+const problemOf = (plan: Plan | PlanProblem): PlanProblem | undefined =>
+  'code' in plan ? plan : undefined;
 
 interface PerformFields {
   readonly specInPlaceUpdates: boolean;
@@ -175,17 +206,39 @@ function pastOf({ flags, node, desiredVersion, specInPlaceUpdates }: PerformFiel
   const plan = planOf(flags);
   const isFlagged = JSON.stringify(plan.flags) !== JSON.stringify(flagsOf());
   if (!isFlagged && labels[marks.updateResult] !== 'failed') return {};
-  const run = { id: 'run', checksum: '', plan, order, done: ['record-attempt' as const], finished: false };
+  const run = {
+    id: 'run',
+    checksum: '',
+    plan,
+    order,
+    done: ['record-attempt' as const],
+    finished: false,
+  };
   const attempted = annotations[attemptKey];
-  if (!plan.flags.operatingSystem || attempted === undefined || !isReachedBy(attempted, desiredVersion)) return { run };
+  if (
+    !plan.flags.operatingSystem ||
+    attempted === undefined ||
+    !isReachedBy(attempted, desiredVersion)
+  )
+    return { run };
   const failure = { code: 'OS_UPDATE_FAILED' as const, detail: '' };
-  if (annotations[marks.updateFailedReason] !== undefined) return { run: { ...run, done: [], failure, finished: true }, answered: claim };
-  return { run: { ...run, osUpdate: { state: 'installed', bootID: 'boot-0', runs: 1, firstRun: 0, since: 0 } } };
+  if (annotations[marks.updateFailedReason] !== undefined)
+    return { run: { ...run, done: [], failure, finished: true }, answered: claim };
+  return {
+    run: {
+      ...run,
+      osUpdate: { state: 'installed', bootID: 'boot-0', runs: 1, firstRun: 0, since: 0 },
+    },
+  };
 }
 
 async function perform(input: PerformFields) {
-  const { node, desiredVersion, osVersion, osVersionAfterCommand, commandResult, podsOnNode } = input;
-  const config = inPlaceConfig(desiredVersion, input.command === undefined ? '/update' : input.command);
+  const { node, desiredVersion, osVersion, osVersionAfterCommand, commandResult, podsOnNode } =
+    input;
+  const config = inPlaceConfig(
+    desiredVersion,
+    input.command === undefined ? '/update' : input.command,
+  );
   const { run, ...past } = pastOf(input);
   const command: MemoryNodeOptions['command'] = (_, memory) => {
     if (osVersionAfterCommand) memory.setOsRelease(osReleaseOf(osVersionAfterCommand));
@@ -201,14 +254,22 @@ async function perform(input: PerformFields) {
     command,
     ...(run && { run: ours as typeof run }),
     ...past,
-    until: ({ run: now }) => now?.osUpdate?.state === 'installed' && now.osUpdate.bootID === 'boot-1' && !isReached,
+    until: ({ run: now }) =>
+      now?.osUpdate?.state === 'installed' && now.osUpdate.bootID === 'boot-1' && !isReached,
   });
   // Told before, and nothing new was tried.
-  const error = past.answered !== undefined && memory.commands.length === 0 ? 'OS_FAILED_EARLIER' : errorOf(journal);
+  const error =
+    past.answered !== undefined && memory.commands.length === 0
+      ? 'OS_FAILED_EARLIER'
+      : errorOf(journal);
   const seen = marksOf(memory, desiredVersion);
   return {
     ...seen,
-    annotations: withForeign(seen.annotations, memory.node()?.metadata?.annotations?.[attemptKey], seen.labels),
+    annotations: withForeign(
+      seen.annotations,
+      memory.node()?.metadata?.annotations?.[attemptKey],
+      seen.labels,
+    ),
     error,
     terminal: error !== null && !looksAgain.includes(error),
     commandExecuted: memory.commands.length > 0,
@@ -224,15 +285,24 @@ const withForeign = (
   annotations: Readonly<Record<string, string>>,
   foreign: string | undefined,
   labels: Readonly<Record<string, string>>,
-) => (foreign === undefined || labels[marks.updateResult] === 'successful' ? annotations : { [attemptKey]: foreign, ...annotations });
+) =>
+  foreign === undefined || labels[marks.updateResult] === 'successful'
+    ? annotations
+    : { [attemptKey]: foreign, ...annotations };
 
 /** No time to come back is none, however it is written. */
 const withoutZero = (expected: object): object =>
-  Object.fromEntries(Object.entries(expected).filter(([key, value]) => key !== 'requeueAfter' || !['0s', 0, false].includes(value)));
+  Object.fromEntries(
+    Object.entries(expected).filter(
+      ([key, value]) => key !== 'requeueAfter' || !['0s', 0, false].includes(value),
+    ),
+  );
 
 export const areas: Readonly<Record<string, Area>> = {
   'node-watch': area<WatchFields>(watch),
-  'reconcile-gate': area<GateFields>(gate, (expected, actual) => compareAnswer(withoutZero(expected as object), actual)),
+  'reconcile-gate': area<GateFields>(gate, (expected, actual) =>
+    compareAnswer(withoutZero(expected as object), actual),
+  ),
   'os-update-command': area<CommandFields>(runCommand),
   'perform-in-place-update': area<PerformFields>(perform),
   'delete-pods': area<{
@@ -247,7 +317,10 @@ export const areas: Readonly<Record<string, Area>> = {
     const { memory } = await play({
       config: inPlaceConfig('1.0.0'),
       osRelease: osReleaseOf('1.0.0'),
-      node: nodeOf({ conditions: [{ type: 'InPlaceUpdate', status: 'True', reason: 'ReadyForUpdate' }] }, node),
+      node: nodeOf(
+        { conditions: [{ type: 'InPlaceUpdate', status: 'True', reason: 'ReadyForUpdate' }] },
+        node,
+      ),
       pods: pods.map(({ name, nodeName, mirror, annotations }) =>
         podOf(name, nodeName, mirror ? { 'kubernetes.io/config.mirror': 'hash' } : annotations),
       ),

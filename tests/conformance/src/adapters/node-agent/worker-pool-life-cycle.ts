@@ -14,7 +14,12 @@ import {
   type Vocabulary,
   type Worker,
 } from '@gardener-inplace/api';
-import { addPendingPools, releaseManualPools, rolloutAnswer, type DeploymentRollout } from '@gardener-inplace/worker-pool';
+import {
+  addPendingPools,
+  releaseManualPools,
+  rolloutAnswer,
+  type DeploymentRollout,
+} from '@gardener-inplace/worker-pool';
 import type { Area } from '../../area.js';
 import { compareKeys } from '../../compare.js';
 
@@ -32,20 +37,35 @@ type HashMap = Readonly<Record<string, string>>;
 interface PendingFields {
   readonly workers: readonly PoolFields[];
   /** Flow start; null without a Worker. */
-  readonly workerResource?: { readonly pools: readonly string[]; readonly workerPoolToHashMap?: HashMap } | null;
+  readonly workerResource?: {
+    readonly pools: readonly string[];
+    readonly workerPoolToHashMap?: HashMap;
+  } | null;
   /** Status controller. */
   readonly workerPoolToHashMap?: HashMap | null;
-  readonly pending?: { readonly autoInPlaceUpdate?: readonly string[]; readonly manualInPlaceUpdate?: readonly string[] } | null;
+  readonly pending?: {
+    readonly autoInPlaceUpdate?: readonly string[];
+    readonly manualInPlaceUpdate?: readonly string[];
+  } | null;
   readonly annotations?: HashMap;
   /** Phase or whole rotation per credential; the keys may be short (`ca`, `sa`). */
   readonly rotationPhases?: Readonly<Record<string, RotationPhase | CredentialRotation>>;
 }
 
-const poolOf = ({ name, updateStrategy, kubernetesVersion, imageVersion, kubeletConfig }: PoolFields): ShootWorker => ({
+const poolOf = ({
+  name,
+  updateStrategy,
+  kubernetesVersion,
+  imageVersion,
+  kubeletConfig,
+}: PoolFields): ShootWorker => ({
   name,
   updateStrategy,
   machine: { type: '', image: { name: 'image', version: imageVersion ?? '' } },
-  kubernetes: { ...(kubernetesVersion && { version: kubernetesVersion }), ...(kubeletConfig && { kubelet: kubeletConfig }) },
+  kubernetes: {
+    ...(kubernetesVersion && { version: kubernetesVersion }),
+    ...(kubeletConfig && { kubelet: kubeletConfig }),
+  },
 });
 
 const rotationOf = (phases: NonNullable<PendingFields['rotationPhases']>) =>
@@ -56,7 +76,12 @@ const rotationOf = (phases: NonNullable<PendingFields['rotationPhases']>) =>
     ]),
   );
 
-const shootOf = ({ workers, pending, annotations = {}, rotationPhases = {} }: PendingFields): Shoot => ({
+const shootOf = ({
+  workers,
+  pending,
+  annotations = {},
+  rotationPhases = {},
+}: PendingFields): Shoot => ({
   metadata: { annotations },
   spec: { kubernetes: { version: '1.32.0' }, provider: { workers: workers.map(poolOf) } },
   status: {
@@ -66,9 +91,16 @@ const shootOf = ({ workers, pending, annotations = {}, rotationPhases = {} }: Pe
 });
 
 const spelled = (shoot: Shoot, vocabulary: Vocabulary): Shoot =>
-  writePendingWorkers(writeForce(shoot, isUpdateForced(shoot).value, vocabulary), pendingWorkersOf(shoot).value, vocabulary);
+  writePendingWorkers(
+    writeForce(shoot, isUpdateForced(shoot).value, vocabulary),
+    pendingWorkersOf(shoot).value,
+    vocabulary,
+  );
 
-const workerOf = (pools: readonly string[], workerPoolToHashMap: HashMap | null | undefined): Worker => ({
+const workerOf = (
+  pools: readonly string[],
+  workerPoolToHashMap: HashMap | null | undefined,
+): Worker => ({
   spec: {
     type: '',
     region: '',
@@ -92,15 +124,28 @@ const pendingPools = (input: PendingFields, vocabulary: Vocabulary) => {
   // The case expects the shipped spelling.
   const told = (answer: Shoot) => (vocabulary === 'gep' ? spelled(answer, 'shipped') : answer);
   if (workerResource !== undefined) {
-    const worker = workerResource === null ? undefined : workerOf(workerResource.pools, workerResource.workerPoolToHashMap);
+    const worker =
+      workerResource === null
+        ? undefined
+        : workerOf(workerResource.pools, workerResource.workerPoolToHashMap);
     const added = addPendingPools(shoot, worker, vocabulary);
-    return { inPlaceUpdates: added.ok ? (told(added.value).status?.inPlaceUpdates ?? null) : added.error };
+    return {
+      inPlaceUpdates: added.ok ? (told(added.value).status?.inPlaceUpdates ?? null) : added.error,
+    };
   }
-  const desiredHashes = Object.fromEntries(workers.flatMap(({ name, desiredHash }) => (desiredHash ? [[name, desiredHash]] : [])));
-  const released = releaseManualPools(shoot, workerOf([], input.workerPoolToHashMap), { desiredHashes, vocabulary });
+  const desiredHashes = Object.fromEntries(
+    workers.flatMap(({ name, desiredHash }) => (desiredHash ? [[name, desiredHash]] : [])),
+  );
+  const released = releaseManualPools(shoot, workerOf([], input.workerPoolToHashMap), {
+    desiredHashes,
+    vocabulary,
+  });
   if (!released.ok) return released.error;
   const { status, metadata } = told(released.value);
-  return { pending: status?.inPlaceUpdates?.pendingWorkerUpdates ?? null, annotations: metadata?.annotations };
+  return {
+    pending: status?.inPlaceUpdates?.pendingWorkerUpdates ?? null,
+    annotations: metadata?.annotations,
+  };
 };
 
 interface RolloutFields {
@@ -111,7 +156,10 @@ interface RolloutFields {
   readonly available: number;
   readonly unavailable: number;
   readonly preservedFailed: number;
-  readonly oldMachineSets?: readonly { readonly statusReplicas: number; readonly machines?: readonly (string | null)[] }[];
+  readonly oldMachineSets?: readonly {
+    readonly statusReplicas: number;
+    readonly machines?: readonly (string | null)[];
+  }[];
 }
 
 const setOf = (name: string, replicas: number): MachineSet => ({
@@ -121,14 +169,18 @@ const setOf = (name: string, replicas: number): MachineSet => ({
 
 const machineOf = (reason: string | null): Machine => ({
   spec: { class: {} },
-  status: reason === null ? {} : { conditions: [{ type: 'InPlaceUpdate', status: 'True', reason }] },
+  status:
+    reason === null ? {} : { conditions: [{ type: 'InPlaceUpdate', status: 'True', reason }] },
 });
 
 const rolloutOf = (input: RolloutFields): DeploymentRollout => ({
   machineDeployment: {
     spec: {
       template: { spec: { class: { name: 'wanted' } } },
-      strategy: { type: 'InPlaceUpdate', inPlaceUpdate: { orchestrationType: input.strategy.endsWith('Manual') ? 'Manual' : 'Auto' } },
+      strategy: {
+        type: 'InPlaceUpdate',
+        inPlaceUpdate: { orchestrationType: input.strategy.endsWith('Manual') ? 'Manual' : 'Auto' },
+      },
     },
     status: {
       replicas: input.replicas,
@@ -139,15 +191,21 @@ const rolloutOf = (input: RolloutFields): DeploymentRollout => ({
       conditions: [{ type: 'Available', status: input.healthy ? 'True' : 'False' }],
     },
   },
-  machineSets: [setOf('wanted', input.updated), ...(input.oldMachineSets ?? []).map(({ statusReplicas }) => setOf('old', statusReplicas))],
+  machineSets: [
+    setOf('wanted', input.updated),
+    ...(input.oldMachineSets ?? []).map(({ statusReplicas }) => setOf('old', statusReplicas)),
+  ],
   oldMachines: (input.oldMachineSets ?? []).flatMap(({ machines = [] }) => machines.map(machineOf)),
 });
 
 export const areas: Readonly<Record<string, Area>> = {
-  'shoot-pending-workers': { run: (test) => pendingPools(test['input'] as PendingFields, test.vocabulary ?? 'shipped') },
+  'shoot-pending-workers': {
+    run: (test) => pendingPools(test['input'] as PendingFields, test.vocabulary ?? 'shipped'),
+  },
   'wait-machine-deployments': {
     run: (test) => ({ done: rolloutAnswer([rolloutOf(test['input'] as RolloutFields)]).done }),
     // Upstream says in a sentence what it waits for; our answer is data and has no such sentence.
-    compare: (expected, actual) => compareKeys({ done: (expected as { readonly done: boolean }).done }, actual),
+    compare: (expected, actual) =>
+      compareKeys({ done: (expected as { readonly done: boolean }).done }, actual),
   },
 };

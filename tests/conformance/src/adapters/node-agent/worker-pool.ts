@@ -50,15 +50,23 @@ const phrases: Readonly<Record<string, string>> = {
   NO_AGENT_SECRET_NAME: 'missing node-agent secret name for worker pool',
 };
 
-const errorOf = (error: { readonly code: string } | undefined) => ({ errorContains: error ? (phrases[error.code] ?? error.code) : null });
+const errorOf = (error: { readonly code: string } | undefined) => ({
+  errorContains: error ? (phrases[error.code] ?? error.code) : null,
+});
 const failureOf = (result: Result<unknown>) => errorOf(result.ok ? undefined : result.error);
 
 /** The case's phrase may go on where ours ends. */
 const byPhrase: NonNullable<Area['compare']> = (expected, actual) => {
-  const { errorContains: wanted = null, ...rest } = expected as { readonly errorContains?: string | null };
+  const { errorContains: wanted = null, ...rest } = expected as {
+    readonly errorContains?: string | null;
+  };
   const { errorContains: given } = actual as { readonly errorContains: string | null };
-  const isSaid = wanted === given || (wanted !== null && given !== null && wanted.startsWith(given));
-  return [...(isSaid ? [] : [`errorContains: expected ${wanted}, got ${given}`]), ...compareKeys(rest, actual)];
+  const isSaid =
+    wanted === given || (wanted !== null && given !== null && wanted.startsWith(given));
+  return [
+    ...(isSaid ? [] : [`errorContains: expected ${wanted}, got ${given}`]),
+    ...compareKeys(rest, actual),
+  ];
 };
 
 /** One input, or two of which it is asked whether they give the same. */
@@ -67,21 +75,34 @@ const hashArea = <Input>(key: 'hash' | 'key', ask: (input: Input) => Result<stri
     const first = ask(input.base ?? input);
     if (input.variant === undefined) return { [key]: valueOf(first), ...failureOf(first) };
     const second = ask(input.variant);
-    return { equal: valueOf(first) === valueOf(second), baseHash: valueOf(first), variantHash: valueOf(second), ...failureOf(first) };
+    return {
+      equal: valueOf(first) === valueOf(second),
+      baseHash: valueOf(first),
+      variantHash: valueOf(second),
+      ...failureOf(first),
+    };
   }, byPhrase);
 
 interface HashFields extends Omit<WorkerPoolHashInput, 'kubelet'> {
   readonly kubeletConfig?: KubeletConfig | null;
 }
 
-const hashInput = ({ kubeletConfig: kubelet, poolName, kubernetesVersion, ...fields }: HashFields): WorkerPoolHashInput => ({
+const hashInput = ({
+  kubeletConfig: kubelet,
+  poolName,
+  kubernetesVersion,
+  ...fields
+}: HashFields): WorkerPoolHashInput => ({
   ...fields,
   poolName,
   kubernetesVersion,
   kubelet,
 });
 
-interface KeyFields extends Omit<OperatingSystemConfigKeyInput, 'poolName' | 'kubelet' | 'machineImage'> {
+interface KeyFields extends Omit<
+  OperatingSystemConfigKeyInput,
+  'poolName' | 'kubelet' | 'machineImage'
+> {
   readonly pool: string;
   readonly image?: OperatingSystemConfigKeyInput['machineImage'];
   readonly cri?: { readonly name?: string };
@@ -90,7 +111,15 @@ interface KeyFields extends Omit<OperatingSystemConfigKeyInput, 'poolName' | 'ku
   readonly rotation?: Credentials['rotation'];
 }
 
-const keyOf = ({ pool, image, cri, kubeProxyMode: mode, kubeletConfig, rotation, ...fields }: KeyFields) =>
+const keyOf = ({
+  pool,
+  image,
+  cri,
+  kubeProxyMode: mode,
+  kubeletConfig,
+  rotation,
+  ...fields
+}: KeyFields) =>
   operatingSystemConfigKey({
     criName: cri?.name,
     credentials: { rotation },
@@ -107,10 +136,20 @@ interface SectionFields {
   readonly purpose: 'provision' | 'reconcile';
   readonly kubernetesVersion: string;
   readonly imageVersion?: string | null;
-  readonly rotation?: { readonly certificateAuthorities?: CredentialRotation; readonly serviceAccountKey?: CredentialRotation } | null;
+  readonly rotation?: {
+    readonly certificateAuthorities?: CredentialRotation;
+    readonly serviceAccountKey?: CredentialRotation;
+  } | null;
 }
 
-const sectionOf = ({ pool, updateStrategy, purpose, kubernetesVersion: version, imageVersion, rotation }: SectionFields) => {
+const sectionOf = ({
+  pool,
+  updateStrategy,
+  purpose,
+  kubernetesVersion: version,
+  imageVersion,
+  rotation,
+}: SectionFields) => {
   const worker: ShootWorker = {
     name: pool,
     updateStrategy,
@@ -142,47 +181,72 @@ export const areas: Readonly<Record<string, Area>> = {
   'worker-pool-hash': hashArea<HashFields>('hash', (input) => workerPoolHash(hashInput(input))),
   'osc-key': hashArea<KeyFields>('key', keyOf),
   'osc-spec-in-place': area<SectionFields>(sectionOf),
-  'machinedeployment-health': area<{ readonly machineDeployment: MachineDeployment }>(({ machineDeployment }) => ({
-    healthy: machineDeploymentHealth(machineDeployment).healthy,
-  })),
+  'machinedeployment-health': area<{ readonly machineDeployment: MachineDeployment }>(
+    ({ machineDeployment }) => ({
+      healthy: machineDeploymentHealth(machineDeployment).healthy,
+    }),
+  ),
   'worker-status-hash-map': area<{
     readonly pools: readonly WorkerPool[];
     readonly machineDeployments: readonly Counts[];
     readonly current?: Readonly<Record<string, string>>;
     readonly credentials?: Credentials;
   }>(({ machineDeployments, ...input }) => ({
-    workerPoolToHashMap: valueOf(recordedHashes({ ...input, machineDeployments: machineDeployments.map(deploymentOf) })),
+    workerPoolToHashMap: valueOf(
+      recordedHashes({ ...input, machineDeployments: machineDeployments.map(deploymentOf) }),
+    ),
   })),
-  'os-version-compare': area<{ readonly currentVersion: string | null; readonly desiredVersion: string }>(
-    ({ currentVersion, desiredVersion }) => {
-      const answer = isSameOsVersion(currentVersion, desiredVersion);
-      return { upToDate: valueOf(answer) ?? false, ...failureOf(answer) };
-    },
-    byPhrase,
-  ),
-  'os-version-detect': area<{ readonly inPlaceUpdatesInSpec: boolean; readonly osRelease: string | null }>(
-    ({ inPlaceUpdatesInSpec, osRelease }) => {
-      const osc = { spec: inPlaceUpdatesInSpec ? { inPlaceUpdates: { operatingSystemVersion: '', kubelet: '' } } : {} };
-      const answer = runningOsVersionFor(osc, osRelease);
-      return { version: valueOf(answer) ?? null, ...failureOf(answer) };
-    },
-    byPhrase,
-  ),
-  'kubelet-minor-version': area<{ readonly oldVersion: string; readonly newVersion: string }>(({ oldVersion, newVersion }) => {
-    const answer = isMinorUpdate(oldVersion, newVersion);
-    return { minorUpdate: valueOf(answer) ?? false, ...failureOf(answer) };
+  'os-version-compare': area<{
+    readonly currentVersion: string | null;
+    readonly desiredVersion: string;
+  }>(({ currentVersion, desiredVersion }) => {
+    const answer = isSameOsVersion(currentVersion, desiredVersion);
+    return { upToDate: valueOf(answer) ?? false, ...failureOf(answer) };
   }, byPhrase),
-  'kubelet-config-change': area<{ readonly old: KubeletConfiguration; readonly new: KubeletConfiguration }>((input) => {
+  'os-version-detect': area<{
+    readonly inPlaceUpdatesInSpec: boolean;
+    readonly osRelease: string | null;
+  }>(({ inPlaceUpdatesInSpec, osRelease }) => {
+    const osc = {
+      spec: inPlaceUpdatesInSpec
+        ? { inPlaceUpdates: { operatingSystemVersion: '', kubelet: '' } }
+        : {},
+    };
+    const answer = runningOsVersionFor(osc, osRelease);
+    return { version: valueOf(answer) ?? null, ...failureOf(answer) };
+  }, byPhrase),
+  'kubelet-minor-version': area<{ readonly oldVersion: string; readonly newVersion: string }>(
+    ({ oldVersion, newVersion }) => {
+      const answer = isMinorUpdate(oldVersion, newVersion);
+      return { minorUpdate: valueOf(answer) ?? false, ...failureOf(answer) };
+    },
+    byPhrase,
+  ),
+  'kubelet-config-change': area<{
+    readonly old: KubeletConfiguration;
+    readonly new: KubeletConfiguration;
+  }>((input) => {
     const { error, ...change } = compareKubeletConfig(input.old, input.new);
     return { ...change, ...errorOf(error) };
   }, byPhrase),
-  'credentials-rotation-change': area<{ readonly old: Rotation; readonly new: Rotation }>((input) => {
-    const changes = rotationChanges(input.old ?? undefined, input.new ?? undefined);
-    return { caRotation: changes.certificateAuthorities, serviceAccountKeyRotation: changes.serviceAccountKey };
-  }),
-  'collect-files': area<{ readonly hostName?: string; readonly specFiles?: readonly File[]; readonly extensionFiles?: readonly File[] }>(
+  'credentials-rotation-change': area<{ readonly old: Rotation; readonly new: Rotation }>(
+    (input) => {
+      const changes = rotationChanges(input.old ?? undefined, input.new ?? undefined);
+      return {
+        caRotation: changes.certificateAuthorities,
+        serviceAccountKeyRotation: changes.serviceAccountKey,
+      };
+    },
+  ),
+  'collect-files': area<{
+    readonly hostName?: string;
+    readonly specFiles?: readonly File[];
+    readonly extensionFiles?: readonly File[];
+  }>(
     ({ hostName, specFiles = [], extensionFiles = [] }) => ({
-      paths: collectFiles({ spec: { files: specFiles }, status: { extensionFiles } }, hostName).map(({ path }) => path),
+      paths: collectFiles({ spec: { files: specFiles }, status: { extensionFiles } }, hostName).map(
+        ({ path }) => path,
+      ),
     }),
     (expected, actual) => compareKeys(expected, actual, { unordered: ['paths'] }),
   ),

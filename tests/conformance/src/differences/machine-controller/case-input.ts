@@ -11,7 +11,10 @@ export interface Sets {
   readonly nodesWithSelectedLabel?: number;
   readonly desiredReplicasAnnotation?: string;
   readonly uid?: string;
-  readonly spec?: { readonly replicas?: number; readonly selector?: { readonly matchLabels: Readonly<Record<string, string>> } };
+  readonly spec?: {
+    readonly replicas?: number;
+    readonly selector?: { readonly matchLabels: Readonly<Record<string, string>> };
+  };
 }
 
 export interface Conditions {
@@ -56,7 +59,11 @@ export interface Fields {
     readonly replicas: number;
     readonly paused?: boolean;
     readonly strategy?: {
-      readonly inPlaceUpdate?: { readonly maxSurge?: Limit; readonly maxUnavailable?: Limit; readonly orchestrationType?: string };
+      readonly inPlaceUpdate?: {
+        readonly maxSurge?: Limit;
+        readonly maxUnavailable?: Limit;
+        readonly orchestrationType?: string;
+      };
     };
   };
   readonly machineSets?: readonly Sets[];
@@ -70,7 +77,10 @@ export interface Fields {
   readonly machineSet?: Sets;
   readonly transferableMachines?: number;
   readonly target?: string;
-  readonly timeouts?: { readonly healthTimeoutSeconds: number; readonly inPlaceUpdateTimeoutSeconds?: number };
+  readonly timeouts?: {
+    readonly healthTimeoutSeconds: number;
+    readonly inPlaceUpdateTimeoutSeconds?: number;
+  };
   readonly pods?: readonly {
     readonly name: string;
     readonly phase?: string;
@@ -84,18 +94,30 @@ export interface Fields {
 export const fieldsOf = (test: CaseInput): Fields => (test['input'] ?? {}) as Fields;
 
 export const limit = (value: Limit | undefined, total: number, round: 'floor' | 'ceil'): number =>
-  Math.max(0, typeof value === 'string' ? Math[round]((Number.parseInt(value, 10) * total) / 100) : (value ?? 0));
+  Math.max(
+    0,
+    typeof value === 'string'
+      ? Math[round]((Number.parseInt(value, 10) * total) / 100)
+      : (value ?? 0),
+  );
 
 /** What a rollout may take away and add. */
-export function limitsOf({ deployment }: Fields): { readonly surge: number; readonly unavailable: number } {
+export function limitsOf({ deployment }: Fields): {
+  readonly surge: number;
+  readonly unavailable: number;
+} {
   const { maxSurge, maxUnavailable, orchestrationType } = deployment?.strategy?.inPlaceUpdate ?? {};
   const replicas = deployment?.replicas ?? 0;
   const surge = orchestrationType === 'Manual' ? 0 : limit(maxSurge, replicas, 'ceil');
   const unavailable = limit(maxUnavailable, replicas, 'floor');
-  return { surge, unavailable: Math.min(surge === 0 && unavailable === 0 ? 1 : unavailable, replicas) };
+  return {
+    surge,
+    unavailable: Math.min(surge === 0 && unavailable === 0 ? 1 : unavailable, replicas),
+  };
 }
 
-export const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
+export const sum = (values: readonly number[]): number =>
+  values.reduce((total, value) => total + value, 0);
 
 export const inPlaceReason = (conditions: readonly Conditions[] | undefined): string | undefined =>
   conditions?.find(({ type }) => type === 'InPlaceUpdate')?.reason;

@@ -11,22 +11,30 @@ interface Judged {
 function judged(test: CaseInput): Judged | undefined {
   const { machines = [], nodes = [], target, timeouts } = fieldsOf(test);
   const machine = machines.find(({ name }) => target === undefined || name === target);
-  if ((test.area !== 'machine-health' && test.area !== 'replacement-guard') || machine === undefined) return undefined;
+  if (
+    (test.area !== 'machine-health' && test.area !== 'replacement-guard') ||
+    machine === undefined
+  )
+    return undefined;
   return {
     machine,
     node: nodes.find(({ name }) => name === machine.labels?.['node']),
     others: machines.filter((other) => other !== machine),
     isOver:
       machine.spec?.disableHealthTimeout !== true &&
-      (machine.status?.phaseAgeSeconds ?? 0) > (timeouts?.healthTimeoutSeconds ?? Number.POSITIVE_INFINITY),
+      (machine.status?.phaseAgeSeconds ?? 0) >
+        (timeouts?.healthTimeoutSeconds ?? Number.POSITIVE_INFINITY),
   };
 }
 
-const resultOf = (node: Nodes | undefined): string | undefined => node?.labels?.['node.machine.sapcloud.io/update-result'];
+const resultOf = (node: Nodes | undefined): string | undefined =>
+  node?.labels?.['node.machine.sapcloud.io/update-result'];
 
 const isHealthy = (node: Nodes | undefined): boolean =>
-  node?.status?.conditions?.every(({ type, status }) => status === (type === 'Ready' ? 'True' : 'False') || type === 'InPlaceUpdate') ===
-  true;
+  node?.status?.conditions?.every(
+    ({ type, status }) =>
+      status === (type === 'Ready' ? 'True' : 'False') || type === 'InPlaceUpdate',
+  ) === true;
 
 const key = (conditions: readonly Conditions[] = []): string =>
   conditions
@@ -35,7 +43,8 @@ const key = (conditions: readonly Conditions[] = []): string =>
     .join();
 
 const inPlace = ['InPlaceUpdating', 'InPlaceUpdateSuccessful', 'InPlaceUpdateFailed'];
-const holdsUpUpstream = ({ status }: Machines): boolean => status?.phase !== 'Unknown' && status?.phase !== 'Running';
+const holdsUpUpstream = ({ status }: Machines): boolean =>
+  status?.phase !== 'Unknown' && status?.phase !== 'Running';
 
 export const healthDifferences: readonly Difference[] = [
   {
@@ -69,7 +78,8 @@ export const healthDifferences: readonly Difference[] = [
     },
     expected: (test) => {
       const { phase, phaseAgeSeconds = 0 } = judged(test)?.machine.status ?? {};
-      const { inPlaceUpdateTimeoutSeconds = Number.POSITIVE_INFINITY } = fieldsOf(test).timeouts ?? {};
+      const { inPlaceUpdateTimeoutSeconds = Number.POSITIVE_INFINITY } =
+        fieldsOf(test).timeouts ?? {};
       const isLate = phase === 'InPlaceUpdating' && phaseAgeSeconds > inPlaceUpdateTimeoutSeconds;
       return { phase: isLate ? 'InPlaceUpdateFailed' : phase, machineConditionsCopied: false };
     },
@@ -78,7 +88,11 @@ export const healthDifferences: readonly Difference[] = [
     mark: 'success-needs-a-healthy-node',
     when: (test) => {
       const found = judged(test);
-      return found?.machine.status?.phase === 'InPlaceUpdateSuccessful' && found.isOver && !isHealthy(found.node);
+      return (
+        found?.machine.status?.phase === 'InPlaceUpdateSuccessful' &&
+        found.isOver &&
+        !isHealthy(found.node)
+      );
     },
     expected: () => ({ phase: 'Unknown', lastOperation: { type: 'HealthCheck', state: 'Failed' } }),
   },
@@ -87,11 +101,14 @@ export const healthDifferences: readonly Difference[] = [
     when: (test) => {
       const found = judged(test);
       const phase = found?.machine.status?.phase;
-      const isFailing = phase === 'InPlaceUpdateFailed' || (phase === 'Unknown' && !isHealthy(found?.node));
+      const isFailing =
+        phase === 'InPlaceUpdateFailed' || (phase === 'Unknown' && !isHealthy(found?.node));
       return (
         isFailing &&
         found?.isOver === true &&
-        found.others.filter(holdsUpUpstream).every(({ status }) => inPlace.includes(status?.phase ?? ''))
+        found.others
+          .filter(holdsUpUpstream)
+          .every(({ status }) => inPlace.includes(status?.phase ?? ''))
       );
     },
     expected: () => ({ phase: 'Failed', error: false }),

@@ -3,10 +3,13 @@ import { fieldsOf, type Fields } from './case-input.js';
 
 type Pods = NonNullable<Fields['pods']>;
 
-const podsIn = (test: CaseInput): Pods => (test.area === 'drain-run' ? (fieldsOf(test).pods ?? []) : []);
+const podsIn = (test: CaseInput): Pods =>
+  test.area === 'drain-run' ? (fieldsOf(test).pods ?? []) : [];
 
-const isFinished = ({ phase }: Pods[number]): boolean => phase === 'Succeeded' || phase === 'Failed';
-const isTerminating = ({ deletionTimestamp }: Pods[number]): boolean => deletionTimestamp !== undefined;
+const isFinished = ({ phase }: Pods[number]): boolean =>
+  phase === 'Succeeded' || phase === 'Failed';
+const isTerminating = ({ deletionTimestamp }: Pods[number]): boolean =>
+  deletionTimestamp !== undefined;
 
 /** Pods that are asked to leave. */
 const asked = (test: CaseInput): object => ({
@@ -14,7 +17,9 @@ const asked = (test: CaseInput): object => ({
   touched: podsIn(test)
     .filter(
       ({ node, controllerKind, annotations = {} }) =>
-        node === undefined && controllerKind !== 'DaemonSet' && !('kubernetes.io/config.mirror' in annotations),
+        node === undefined &&
+        controllerKind !== 'DaemonSet' &&
+        !('kubernetes.io/config.mirror' in annotations),
     )
     .filter((pod) => !isFinished(pod) && !isTerminating(pod))
     .map(({ name }) => name),
@@ -22,13 +27,18 @@ const asked = (test: CaseInput): object => ({
 
 /** The evictions that fit into the drain's timeout, one every 20 seconds, if nothing else limits them. */
 function evictionsInTime(test: CaseInput): number {
-  const { drainTimeoutSeconds = 0, maxEvictRetries } = test.area === 'drain-run' ? fieldsOf(test) : {};
+  const { drainTimeoutSeconds = 0, maxEvictRetries } =
+    test.area === 'drain-run' ? fieldsOf(test) : {};
   return maxEvictRetries === undefined ? drainTimeoutSeconds / 20 : 0;
 }
 
 export const podDifferences: readonly Difference[] = [
   { mark: 'finished-pods-stay', when: (test) => podsIn(test).some(isFinished), expected: asked },
-  { mark: 'terminating-pods-are-waited-for', when: (test) => podsIn(test).some(isTerminating), expected: asked },
+  {
+    mark: 'terminating-pods-are-waited-for',
+    when: (test) => podsIn(test).some(isTerminating),
+    expected: asked,
+  },
   {
     mark: 'a-drain-timeout-holds',
     when: (test) => evictionsInTime(test) > 360,

@@ -1,12 +1,22 @@
 import type { Difference } from '../../area.js';
-import { fieldsOf, type Fields, inPlaceReason, limitsOf, type Machines, type Nodes, type Sets, sum } from './case-input.js';
+import {
+  fieldsOf,
+  type Fields,
+  inPlaceReason,
+  limitsOf,
+  type Machines,
+  type Nodes,
+  type Sets,
+  sum,
+} from './case-input.js';
 
 const updateResult = 'node.machine.sapcloud.io/update-result';
 
 const ownedBy = ({ machines = [] }: Fields, name: string | undefined): number =>
   machines.filter(({ ownerSet }) => ownerSet === name).length;
 
-const nodeOf = ({ nodes = [] }: Fields, { labels }: Machines): Nodes | undefined => nodes.find(({ name }) => name === labels?.['node']);
+const nodeOf = ({ nodes = [] }: Fields, { labels }: Machines): Nodes | undefined =>
+  nodes.find(({ name }) => name === labels?.['node']);
 
 const isGoing = ({ deletionTimestamp }: Machines): boolean => deletionTimestamp !== undefined;
 
@@ -15,30 +25,48 @@ const isMovable = (fields: Fields, machine: Machines): boolean =>
   !isGoing(machine) &&
   nodeOf(fields, machine)?.labels?.[updateResult] === 'successful' &&
   machine.status?.phase !== 'InPlaceUpdating' &&
-  fields.machineSets?.some(({ name, role }) => role === 'old' && name === machine.ownerSet) === true;
+  fields.machineSets?.some(({ name, role }) => role === 'old' && name === machine.ownerSet) ===
+    true;
 
-const movable = (fields: Fields): readonly Machines[] => (fields.machines ?? []).filter((machine) => isMovable(fields, machine));
+const movable = (fields: Fields): readonly Machines[] =>
+  (fields.machines ?? []).filter((machine) => isMovable(fields, machine));
 
 function afterMove(fields: Fields): object {
   const moved = movable(fields);
   const target = fields.machineSets?.find(({ role }) => role === 'new');
-  const former = (machine: Machines) => fields.machineSets?.find(({ name }) => name === machine.ownerSet);
+  const former = (machine: Machines) =>
+    fields.machineSets?.find(({ name }) => name === machine.ownerSet);
   const labels = (machine: Machines) => ({
     ...Object.fromEntries(
-      Object.entries(machine.labels ?? {}).filter(([key]) => !(key in (former(machine)?.spec?.selector?.matchLabels ?? {}))),
+      Object.entries(machine.labels ?? {}).filter(
+        ([key]) => !(key in (former(machine)?.spec?.selector?.matchLabels ?? {})),
+      ),
     ),
     ...target?.spec?.selector?.matchLabels,
   });
   const { name = '', uid = '' } = target ?? {};
-  const owner = { apiVersion: 'machine.sapcloud.io/v1alpha1', kind: 'MachineSet', name, uid, controller: true, blockOwnerDeletion: true };
+  const owner = {
+    apiVersion: 'machine.sapcloud.io/v1alpha1',
+    kind: 'MachineSet',
+    name,
+    uid,
+    controller: true,
+    blockOwnerDeletion: true,
+  };
   return {
     error: false,
     moved: moved.length,
     machines: Object.fromEntries(
-      moved.map((machine) => [machine.name, { labels: labels(machine), ownerReferences: [owner], unchanged: ['metadata.name'] }]),
+      moved.map((machine) => [
+        machine.name,
+        { labels: labels(machine), ownerReferences: [owner], unchanged: ['metadata.name'] },
+      ]),
     ),
     nodes: Object.fromEntries(
-      moved.map((machine) => [nodeOf(fields, machine)!.name, { spec: { unschedulable: true }, labels: nodeOf(fields, machine)!.labels }]),
+      moved.map((machine) => [
+        nodeOf(fields, machine)!.name,
+        { spec: { unschedulable: true }, labels: nodeOf(fields, machine)!.labels },
+      ]),
     ),
     machineSets: Object.fromEntries(
       (fields.machineSets ?? []).map((set) => {
@@ -47,7 +75,9 @@ function afterMove(fields: Fields): object {
           set.name,
           {
             replicas:
-              set === target ? size + moved.length : Math.max(0, size - moved.filter(({ ownerSet }) => ownerSet === set.name).length),
+              set === target
+                ? size + moved.length
+                : Math.max(0, size - moved.filter(({ ownerSet }) => ownerSet === set.name).length),
           },
         ];
       }),
@@ -56,7 +86,16 @@ function afterMove(fields: Fields): object {
 }
 
 const inPlacePhases = ['InPlaceUpdating', 'InPlaceUpdateSuccessful', 'InPlaceUpdateFailed'];
-const ranks = ['Terminating', 'Failed', 'CrashLoopBackOff', 'Unknown', 'Pending', 'Available', 'Running', ...inPlacePhases];
+const ranks = [
+  'Terminating',
+  'Failed',
+  'CrashLoopBackOff',
+  'Unknown',
+  'Pending',
+  'Available',
+  'Running',
+  ...inPlacePhases,
+];
 
 /** Kept ones last, then priority, then the mark for deletion, then how little it works. */
 const place = ({ annotations = {}, status }: Machines): readonly number[] => [
@@ -77,19 +116,31 @@ function isSizedOtherwise(fields: Fields, { name, role, spec }: Sets): boolean {
   const [size, owned] = [spec?.replicas ?? 0, ownedBy(fields, name)];
   const marked = (fields.machines ?? []).filter(
     ({ ownerSet, labels, status }) =>
-      ownerSet === name && labels?.[updateResult] === 'successful' && inPlaceReason(status?.conditions) === 'UpdateSuccessful',
+      ownerSet === name &&
+      labels?.[updateResult] === 'successful' &&
+      inPlaceReason(status?.conditions) === 'UpdateSuccessful',
   );
-  return owned !== (role === 'old' ? Math.min(size, owned) : size + Math.max(0, Math.min(marked.length, owned - size)));
+  return (
+    owned !==
+    (role === 'old'
+      ? Math.min(size, owned)
+      : size + Math.max(0, Math.min(marked.length, owned - size)))
+  );
 }
 
 const sizesOwned = (fields: Fields): object =>
-  Object.fromEntries((fields.machineSets ?? []).map(({ name }) => [name, { replicas: ownedBy(fields, name) }]));
+  Object.fromEntries(
+    (fields.machineSets ?? []).map(({ name }) => [name, { replicas: ownedBy(fields, name) }]),
+  );
 
 /** Replicas changed while an old set has machines. */
 const isScaledMidRollout = ({ deployment, machineSets = [] }: Fields): boolean =>
   deployment?.paused !== true &&
   machineSets.some(({ role, replicas = 0 }) => role === 'old' && replicas > 0) &&
-  machineSets.some(({ desiredReplicasAnnotation: desired }) => desired !== undefined && Number(desired) !== deployment?.replicas);
+  machineSets.some(
+    ({ desiredReplicasAnnotation: desired }) =>
+      desired !== undefined && Number(desired) !== deployment?.replicas,
+  );
 
 /** Missing machines are made in the new set, surplus ones taken from the old; what is not up yet uses the budget. */
 function afterScaling(fields: Fields): object {
@@ -103,7 +154,9 @@ function afterScaling(fields: Fields): object {
     0,
     Math.min(
       unavailable - missing,
-      wanted - sum(machineSets.filter(({ role }) => role === 'new').map(({ replicas = 0 }) => replicas)) - missing,
+      wanted -
+        sum(machineSets.filter(({ role }) => role === 'new').map(({ replicas = 0 }) => replicas)) -
+        missing,
     ),
   );
   const sets = machineSets.map(({ role, replicas = 0, desiredReplicasAnnotation }) => {
@@ -111,7 +164,8 @@ function afterScaling(fields: Fields): object {
     if (role === 'old') surplus -= gone;
     const made = role === 'new' ? missing : 0;
     missing -= made;
-    const desired = made - gone === 0 && replicas === 0 ? desiredReplicasAnnotation : String(wanted);
+    const desired =
+      made - gone === 0 && replicas === 0 ? desiredReplicasAnnotation : String(wanted);
     return {
       role,
       replicas: replicas + made - gone,
@@ -130,7 +184,9 @@ export const setDifferences: readonly Difference[] = [
         fields.machineSets?.some(({ name, role }) => role === 'new' && name === ownerSet) === true;
       return (
         test.area === 'sync-machine-sets' &&
-        (fields.machines ?? []).some((machine) => isNew(machine) && nodeOf(fields, machine) === undefined)
+        (fields.machines ?? []).some(
+          (machine) => isNew(machine) && nodeOf(fields, machine) === undefined,
+        )
       );
     },
     expected: (test) => {
@@ -149,7 +205,10 @@ export const setDifferences: readonly Difference[] = [
   {
     mark: 'a-result-counts-at-once',
     when: (test) =>
-      test.area === 'transfer' && movable(fieldsOf(test)).some(({ status }) => inPlaceReason(status?.conditions) !== 'UpdateSuccessful'),
+      test.area === 'transfer' &&
+      movable(fieldsOf(test)).some(
+        ({ status }) => inPlaceReason(status?.conditions) !== 'UpdateSuccessful',
+      ),
     expected: (test) => afterMove(fieldsOf(test)),
   },
   {
@@ -165,20 +224,27 @@ export const setDifferences: readonly Difference[] = [
       const [newReplicas, oldReplicasTotal] = (['new', 'old'] as const).map((role) =>
         sum(machineSets.map((set) => (set.role === role ? (set.replicas ?? 0) : 0))),
       );
-      return { scaled: true, newReplicas: newReplicas! + moved, oldReplicasTotal: oldReplicasTotal! - moved };
+      return {
+        scaled: true,
+        newReplicas: newReplicas! + moved,
+        oldReplicasTotal: oldReplicasTotal! - moved,
+      };
     },
   },
   {
     mark: 'sizes-follow-machines',
     when: (test) =>
-      test.area === 'sync-machine-sets' && (fieldsOf(test).machineSets ?? []).some((set) => isSizedOtherwise(fieldsOf(test), set)),
+      test.area === 'sync-machine-sets' &&
+      (fieldsOf(test).machineSets ?? []).some((set) => isSizedOtherwise(fieldsOf(test), set)),
     expected: (test) => ({ error: false, machineSets: sizesOwned(fieldsOf(test)) }),
   },
   {
     mark: 'updating-machines-go-last',
     when: (test) =>
       ['deletion-order', 'machine-set-replicas'].includes(test.area) &&
-      (fieldsOf(test).machines ?? []).some(({ status }) => inPlacePhases.includes(status?.phase ?? '')),
+      (fieldsOf(test).machines ?? []).some(({ status }) =>
+        inPlacePhases.includes(status?.phase ?? ''),
+      ),
     expected: (test) => {
       const { machines = [], machineSet, deleteCount } = fieldsOf(test);
       const removable = machines.filter(({ labels }) => labels?.[updateResult] !== 'successful');
@@ -187,7 +253,9 @@ export const setDifferences: readonly Difference[] = [
         .sort(byPlace)
         .slice(0, machineSet === undefined ? deleteCount : surplus)
         .map(({ name }) => name);
-      return machineSet === undefined ? { order } : { create: 0, delete: order, deleteCount: order.length };
+      return machineSet === undefined
+        ? { order }
+        : { create: 0, delete: order, deleteCount: order.length };
     },
   },
   {

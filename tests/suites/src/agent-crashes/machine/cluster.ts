@@ -10,12 +10,17 @@ export const signedPrefix = 'signed request ';
 const namespace = 'kube-system';
 
 export const newNode: Node = {
-  metadata: { name: nodeName, uid: 'node-uid', labels: { [marks.nodeAgentSecretName]: secretName, foreign: 'label' } },
+  metadata: {
+    name: nodeName,
+    uid: 'node-uid',
+    labels: { [marks.nodeAgentSecretName]: secretName, foreign: 'label' },
+  },
   spec: {},
   status: {},
 };
 
-export const resultOf = (node: Node | undefined): string | undefined => node?.metadata?.labels?.[marks.updateResult];
+export const resultOf = (node: Node | undefined): string | undefined =>
+  node?.metadata?.labels?.[marks.updateResult];
 
 /** Stand-ins for the other users of the API server: gardenlet, the orchestrator, the signer and a DaemonSet controller. */
 export class Cluster {
@@ -33,8 +38,14 @@ export class Cluster {
     for (const name of ['network', 'logs']) this.#createPod(name);
     server.onWrite(({ verb, resource, name, after }) => {
       if (verb === 'create' && resource.plural === 'certificatesigningrequests') {
-        const request = atob((after as { spec?: { request?: string } }).spec?.request ?? '').replaceAll(/-----.+-----|\n/g, '');
-        store.put(resource, { metadata: {}, ...after, status: { certificate: btoa(signedPrefix + request) } });
+        const request = atob(
+          (after as { spec?: { request?: string } }).spec?.request ?? '',
+        ).replaceAll(/-----.+-----|\n/g, '');
+        store.put(resource, {
+          metadata: {},
+          ...after,
+          status: { certificate: btoa(signedPrefix + request) },
+        });
       }
       if (verb === 'delete' && resource.plural === 'pods') {
         this.deletedPods.push(name);
@@ -55,13 +66,20 @@ export class Cluster {
   }
 
   setToken(token: string): void {
-    this.#store.put(resources.secrets, { metadata: { name: tokenSecret, namespace }, data: { token: btoa(token) } });
+    this.#store.put(resources.secrets, {
+      metadata: { name: tokenSecret, namespace },
+      data: { token: btoa(token) },
+    });
   }
 
   /** Asks the agent to stage the config in the Secret at once. */
   requestStaging(): void {
     const { node } = this;
-    const request = JSON.stringify({ owner: 'test', checksum: this.checksum, since: '2026-01-01T00:00:00Z' });
+    const request = JSON.stringify({
+      owner: 'test',
+      checksum: this.checksum,
+      since: '2026-01-01T00:00:00Z',
+    });
     const annotations = { ...node.metadata?.annotations, [marks.stagingRequest]: request };
     this.#store.put(resources.nodes, { ...node, metadata: { ...node.metadata, annotations } });
   }
@@ -73,16 +91,31 @@ export class Cluster {
     const since = new Date(Date.UTC(2026, 0, this.orders)).toISOString().replace('.000', '');
     const { metadata, status } = this.node;
     const { [marks.updateResult]: _result, ...labels } = metadata?.labels ?? {};
-    const { [marks.updateFailedReason]: _reason, [marks.attempt]: _attempt, ...annotations } = metadata?.annotations ?? {};
+    const {
+      [marks.updateFailedReason]: _reason,
+      [marks.attempt]: _attempt,
+      ...annotations
+    } = metadata?.annotations ?? {};
     const others = status?.conditions?.filter(({ type }) => type !== 'InPlaceUpdate') ?? [];
     this.#store.put(resources.nodes, {
       metadata: {
         ...metadata,
         labels: { ...labels, [marks.candidate]: 'true', [marks.selected]: 'true' },
-        annotations: { ...annotations, [marks.target]: 'hash', [marks.selectedSince]: since, [marks.readyFor]: `hash@${since}` },
+        annotations: {
+          ...annotations,
+          [marks.target]: 'hash',
+          [marks.selectedSince]: since,
+          [marks.readyFor]: `hash@${since}`,
+        },
       },
       spec: { unschedulable: true },
-      status: { ...status, conditions: [...others, { type: 'InPlaceUpdate', status: 'True', reason: 'ReadyForUpdate' }] },
+      status: {
+        ...status,
+        conditions: [
+          ...others,
+          { type: 'InPlaceUpdate', status: 'True', reason: 'ReadyForUpdate' },
+        ],
+      },
     });
   }
 
@@ -91,11 +124,15 @@ export class Cluster {
     const { node } = this;
     const nodeInfo = { kubeletVersion: `v${kubelet}`, osImage: `Test Linux ${system}` };
     const shown = node.status?.nodeInfo;
-    if (shown?.kubeletVersion === nodeInfo.kubeletVersion && shown.osImage === nodeInfo.osImage) return;
+    if (shown?.kubeletVersion === nodeInfo.kubeletVersion && shown.osImage === nodeInfo.osImage)
+      return;
     this.#store.put(resources.nodes, { ...node, status: { ...node.status, nodeInfo } });
   }
 
   #createPod(name: string): void {
-    this.#store.put(resources.pods, { metadata: { name, namespace }, spec: { nodeName, containers: [{ name, image: name }] } });
+    this.#store.put(resources.pods, {
+      metadata: { name, namespace },
+      spec: { nodeName, containers: [{ name, image: name }] },
+    });
   }
 }

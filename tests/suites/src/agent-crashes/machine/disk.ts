@@ -1,4 +1,12 @@
-import { chmodSync, lstatSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  lstatSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 
 /** A file, or a directory if it has no content. */
@@ -18,7 +26,10 @@ const directory: Entry = { mode: 0o755 };
 
 const inodeOf = (entry: Entry): Inode => ({
   visible: { entry, names: new Map() },
-  synced: { entry: entry.content === undefined ? entry : { ...entry, content: '' }, names: new Map() },
+  synced: {
+    entry: entry.content === undefined ? entry : { ...entry, content: '' },
+    names: new Map(),
+  },
 });
 
 /**
@@ -36,12 +47,16 @@ export class Disk {
 
   /** Records an operation that a process has just performed on the real folder. */
   record(verb: string, [path = '', target = '']: readonly string[]): void {
-    if (['create', 'write', 'chmod', 'mkdir'].includes(verb)) this.#adopt(path).visible.entry = this.#entryAt(path);
+    if (['create', 'write', 'chmod', 'mkdir'].includes(verb))
+      this.#adopt(path).visible.entry = this.#entryAt(path);
     const inode = this.#find(path);
     if (inode === undefined) return;
-    if (verb === 'fsync') inode.synced = { entry: inode.visible.entry, names: new Map(inode.visible.names) };
-    if (verb === 'rename' || verb === 'link') this.#find(dirname(target))?.visible.names.set(basename(target), inode);
-    if (verb === 'rename' || verb === 'remove') this.#find(dirname(path))?.visible.names.delete(basename(path));
+    if (verb === 'fsync')
+      inode.synced = { entry: inode.visible.entry, names: new Map(inode.visible.names) };
+    if (verb === 'rename' || verb === 'link')
+      this.#find(dirname(target))?.visible.names.set(basename(target), inode);
+    if (verb === 'rename' || verb === 'remove')
+      this.#find(dirname(path))?.visible.names.delete(basename(path));
   }
 
   cutPower(): void {
@@ -60,20 +75,25 @@ export class Disk {
     chmodSync(join(this.root, path), entry.mode);
     const inode = inodeOf(entry);
     inode.synced.entry = entry;
-    for (const view of ['visible', 'synced'] as const) this.#find(dirname(path))?.[view].names.set(basename(path), inode);
+    for (const view of ['visible', 'synced'] as const)
+      this.#find(dirname(path))?.[view].names.set(basename(path), inode);
   }
 
   /** Removes a file or directory for another program. */
   remove(path: string): void {
     rmSync(join(this.root, path), { recursive: true, force: true });
-    for (const view of ['visible', 'synced'] as const) this.#find(dirname(path))?.[view].names.delete(basename(path));
+    for (const view of ['visible', 'synced'] as const)
+      this.#find(dirname(path))?.[view].names.delete(basename(path));
   }
 
   tree(view: View): Tree {
     const below = (inode: Inode, parent: string): [string, Entry][] =>
       [...inode[view].names]
         .sort(([a], [b]) => (a < b ? -1 : 1))
-        .flatMap(([name, child]) => [[`${parent}/${name}`, child[view].entry], ...below(child, `${parent}/${name}`)]);
+        .flatMap(([name, child]) => [
+          [`${parent}/${name}`, child[view].entry],
+          ...below(child, `${parent}/${name}`),
+        ]);
     return new Map(below(this.#top, ''));
   }
 
@@ -106,6 +126,8 @@ export class Disk {
   #entryAt(path: string): Entry {
     const stats = lstatSync(join(this.root, path));
     const mode = stats.mode & 0o7777;
-    return stats.isDirectory() ? { mode } : { mode, content: readFileSync(join(this.root, path), 'utf8') };
+    return stats.isDirectory()
+      ? { mode }
+      : { mode, content: readFileSync(join(this.root, path), 'utf8') };
   }
 }

@@ -57,11 +57,14 @@ export class Host {
   }
 
   run([program, ...args]: readonly string[]): Reply {
-    const words = args.filter((word) => !word.startsWith('-') && word !== 'k8s.io' && word !== 'images');
+    const words = args.filter(
+      (word) => !word.startsWith('-') && word !== 'k8s.io' && word !== 'images',
+    );
     if (program === 'test-systemctl') return this.#systemctl(words);
     if (program === 'test-up-to-date') return { exitCode: this.system === firstSystem ? 1 : 0 };
     if (program === 'test-ctr') return this.#ctr(words);
-    if (program === 'test-containerd') return { output: words[0] === 'config' ? 'version = 2\n' : 'containerd 1.7.20\n' };
+    if (program === 'test-containerd')
+      return { output: words[0] === 'config' ? 'version = 2\n' : 'containerd 1.7.20\n' };
     throw new Error(`there is no stand-in for ${program}`);
   }
 
@@ -76,9 +79,13 @@ export class Host {
     const [unit = ''] = units;
     this.jobs.push(`${verb} ${unit}`.trim());
     // systemd loads a unit that it does not know yet on demand. A changed one needs a reload.
-    this.#loaded = new Map([...this.#unitsOnDisk(), ...(verb === 'daemon-reload' ? [] : this.#loaded)]);
+    this.#loaded = new Map([
+      ...this.#unitsOnDisk(),
+      ...(verb === 'daemon-reload' ? [] : this.#loaded),
+    ]);
     if (verb === 'daemon-reload' || verb === 'reboot') return {};
-    if (!this.#loaded.has(unit) && !this.running.has(unit)) return failure(`Unit ${unit} not found.`);
+    if (!this.#loaded.has(unit) && !this.running.has(unit))
+      return failure(`Unit ${unit} not found.`);
     if (verb === 'enable') this.enabled.add(unit);
     else if (verb === 'disable') this.enabled.delete(unit);
     else if (verb === 'restart') this.#start(unit);
@@ -89,7 +96,9 @@ export class Host {
   }
 
   #show(unit: string): string {
-    const state = this.running.has(unit) ? 'ActiveState=active\nSubState=running\nMainPID=1' : 'ActiveState=inactive\nMainPID=0';
+    const state = this.running.has(unit)
+      ? 'ActiveState=active\nSubState=running\nMainPID=1'
+      : 'ActiveState=inactive\nMainPID=0';
     return `Id=${unit}\nLoadState=${this.#loaded.has(unit) ? 'loaded' : 'not-found'}\n${state}\nRestartUSec=100ms\n`;
   }
 
@@ -105,7 +114,10 @@ export class Host {
       this.images.add(target);
       this.onPull(target);
     } else if (verb === 'remove') this.images.delete(target);
-    else if (verb === 'list') return { output: [...this.images].filter((image) => target === `name=="${image}"`).join('\n') };
+    else if (verb === 'list')
+      return {
+        output: [...this.images].filter((image) => target === `name=="${image}"`).join('\n'),
+      };
     else if (verb !== 'version') throw new Error(`there is no stand-in for ctr ${verb}`);
     return {};
   }
@@ -114,8 +126,10 @@ export class Host {
   #unitsOnDisk(): Map<string, string> {
     const units = new Map([[containerd, `ExecStart=containerd ${containerdConfig}`]]);
     for (const [path, { content }] of this.#disk.tree('visible')) {
-      const [, unit, dropIn] = /^\/etc\/systemd\/system\/([\w-]+\.service)(\.d\/[\w-]+\.conf)?$/.exec(path) ?? [];
-      if (unit !== undefined && (dropIn === undefined || units.has(unit))) units.set(unit, `${units.get(unit) ?? ''}\n${content}`);
+      const [, unit, dropIn] =
+        /^\/etc\/systemd\/system\/([\w-]+\.service)(\.d\/[\w-]+\.conf)?$/.exec(path) ?? [];
+      if (unit !== undefined && (dropIn === undefined || units.has(unit)))
+        units.set(unit, `${units.get(unit) ?? ''}\n${content}`);
     }
     return units;
   }
@@ -134,7 +148,10 @@ export class Host {
     if (!disk.read(paths.kubeletKubeconfig) || !disk.read(paths.kubeletClientCertificate)) {
       const bootstrap = disk.read(paths.kubeletBootstrapKubeconfig);
       if (!bootstrap) return undefined;
-      this.#write(paths.kubeletKubeconfig, bootstrap.replaceAll(/("client-\w+-data": )"[^"]*"/g, '$1""'));
+      this.#write(
+        paths.kubeletKubeconfig,
+        bootstrap.replaceAll(/("client-\w+-data": )"[^"]*"/g, '$1""'),
+      );
       this.#write(paths.kubeletClientCertificate, `signed by ${disk.read(clusterCA)}`);
     }
     const policy = disk.read(kubeletConfig)?.includes('static') === true ? 'static' : 'none';

@@ -69,7 +69,9 @@ export async function createMachine(parent: string, image: Image): Promise<Machi
   const disk = new Disk(join(folder, 'root'), replaced(image.files, anyServer, server.url));
   const host = new Host(disk, image.enabled);
   const cluster = new Cluster(server, image.node);
-  const health = createServer((_, response) => response.writeHead(host.kubeletVersion === undefined ? 500 : 200).end());
+  const health = createServer((_, response) =>
+    response.writeHead(host.kubeletVersion === undefined ? 500 : 200).end(),
+  );
   await once(health.listen(0, '127.0.0.1'), 'listening');
   const { port } = health.address() as AddressInfo;
   const configFile = join(folder, 'agent.json');
@@ -81,7 +83,11 @@ export async function createMachine(parent: string, image: Image): Promise<Machi
     server,
     configFile,
     ports: [port, Number(new URL(server.url).port)],
-    image: () => ({ files: replaced(disk.scan(), server.url, anyServer), enabled: [...host.enabled].sort(), node: cluster.node }),
+    image: () => ({
+      files: replaced(disk.scan(), server.url, anyServer),
+      enabled: [...host.enabled].sort(),
+      node: cluster.node,
+    }),
     remove: async () => {
       health.close().closeAllConnections();
       await server.stop();
@@ -105,4 +111,9 @@ const agentConfig = (root: string, healthPort: number): object => ({
 });
 
 const replaced = (tree: Tree, from: string, to: string): Tree =>
-  new Map([...tree].map(([path, entry]) => [path, entry.content ? { ...entry, content: entry.content.replaceAll(from, to) } : entry]));
+  new Map(
+    [...tree].map(([path, entry]) => [
+      path,
+      entry.content ? { ...entry, content: entry.content.replaceAll(from, to) } : entry,
+    ]),
+  );

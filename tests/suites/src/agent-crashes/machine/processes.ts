@@ -3,7 +3,14 @@ import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import type { Duplex } from 'node:stream';
 import { until } from '@gardener-inplace-tests/cluster/until';
-import { ownChannel, type ProbeSettings, type Reply, type Report, settingsVariable, supervisorChannel } from '../protocol.js';
+import {
+  ownChannel,
+  type ProbeSettings,
+  type Reply,
+  type Report,
+  settingsVariable,
+  supervisorChannel,
+} from '../protocol.js';
 
 interface Channel {
   /** The next report; undefined once the process has ended. */
@@ -28,17 +35,28 @@ export interface Supervisor extends Channel {
 /** The only limit in real time. It ends a case whose process hangs. */
 const silenceSeconds = 90;
 
-export function startAgent(bundle: string, configFile: string, settings: ProbeSettings, log: (text: string) => void): AgentProcess {
+export function startAgent(
+  bundle: string,
+  configFile: string,
+  settings: ProbeSettings,
+  log: (text: string) => void,
+): AgentProcess {
   const child = spawn(process.execPath, [settings.probeFile, bundle, '--config', configFile], {
     stdio: ['ignore', 'ignore', 'pipe', 'pipe', 'pipe'],
-    env: { PATH: '/usr/bin:/bin', TMPDIR: `${settings.root}/tmp`, [settingsVariable]: JSON.stringify(settings) },
+    env: {
+      PATH: '/usr/bin:/bin',
+      TMPDIR: `${settings.root}/tmp`,
+      [settingsVariable]: JSON.stringify(settings),
+    },
   });
   child.stderr?.setEncoding('utf8').on('data', log);
   return {
     ...channelOf(child.stdio[ownChannel] as Duplex),
     supervisorChannel: channelOf(child.stdio[supervisorChannel] as Duplex),
     signal: (signal) => void child.kill(signal),
-    ended: new Promise((resolve) => child.once('exit', (code, signal) => resolve(code ?? String(signal)))),
+    ended: new Promise((resolve) =>
+      child.once('exit', (code, signal) => resolve(code ?? String(signal))),
+    ),
   };
 }
 
@@ -50,10 +68,15 @@ function channelOf(socket: Duplex): Channel {
     reply: (reply) => void socket.write(`${JSON.stringify(reply)}\n`),
     next: () =>
       new Promise((resolve, reject) => {
-        const timer = setTimeout(() => reject(new Error(`a process reported nothing for ${silenceSeconds} s`)), silenceSeconds * 1000);
+        const timer = setTimeout(
+          () => reject(new Error(`a process reported nothing for ${silenceSeconds} s`)),
+          silenceSeconds * 1000,
+        );
         void lines
           .next()
-          .then((line) => resolve(line.done === true ? undefined : (JSON.parse(line.value) as Report)))
+          .then((line) =>
+            resolve(line.done === true ? undefined : (JSON.parse(line.value) as Report)),
+          )
           .catch(reject)
           .finally(() => clearTimeout(timer));
       }),
@@ -66,7 +89,8 @@ export async function killSupervisor({ pid }: Supervisor): Promise<void> {
   await untilGone(pid);
 }
 
-export const untilGone = (pid: number): Promise<void> => until(`the end of process ${pid}`, () => !isAlive(pid), { pauseMilliseconds: 2 });
+export const untilGone = (pid: number): Promise<void> =>
+  until(`the end of process ${pid}`, () => !isAlive(pid), { pauseMilliseconds: 2 });
 
 function isAlive(pid: number): boolean {
   try {

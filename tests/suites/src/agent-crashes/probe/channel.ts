@@ -1,5 +1,12 @@
 import { readSync, writeSync } from 'node:fs';
-import { type OperationReport, ownChannel, type ProbeSettings, type Reply, type Report, settingsVariable } from '../protocol.js';
+import {
+  type OperationReport,
+  ownChannel,
+  type ProbeSettings,
+  type Reply,
+  type Report,
+  settingsVariable,
+} from '../protocol.js';
 
 export const settings = JSON.parse(process.env[settingsVariable] ?? '') as ProbeSettings;
 
@@ -9,7 +16,10 @@ const buffer = Buffer.alloc(64 * 1024);
 
 /** Blocks until the harness replies. At a crash point it sends SIGKILL instead. */
 export function ask(report: Report): Reply {
-  write(ownChannel, `${JSON.stringify(report).replaceAll(`${settings.root}/`, '/').replaceAll(settings.root, '/')}\n`);
+  write(
+    ownChannel,
+    `${JSON.stringify(report).replaceAll(`${settings.root}/`, '/').replaceAll(settings.root, '/')}\n`,
+  );
   let reply = '';
   while (!reply.endsWith('\n')) {
     const length = readSync(ownChannel, buffer);
@@ -20,7 +30,8 @@ export function ask(report: Report): Reply {
 }
 
 export function announce(report: OperationReport): void {
-  if (settings.reportsAll || (report.when === 'after' && report.changesNothing !== true)) ask(report);
+  if (settings.reportsAll || (report.when === 'after' && report.changesNothing !== true))
+    ask(report);
 }
 
 /** Performs a file operation between its two crash points. */
@@ -35,7 +46,12 @@ export function operation<T>(verb: string, args: readonly string[], perform: () 
     announce({ when: 'after', verb, args, changesNothing: verb === 'read' });
     return result;
   } catch (error) {
-    announce({ when: 'after', verb: verb === 'read' ? verb : `failed-${verb}`, args, changesNothing: true });
+    announce({
+      when: 'after',
+      verb: verb === 'read' ? verb : `failed-${verb}`,
+      args,
+      changesNothing: true,
+    });
     throw error;
   }
 }

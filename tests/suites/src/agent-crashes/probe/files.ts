@@ -23,15 +23,23 @@ export function observeAgentFiles(processes: () => readonly number[]): void {
     rename: observed('rename', fs.renameSync, 2),
     link: observed('link', fs.linkSync, 2),
     // Cases run side by side with the same attempt ids, so each sees only its own processes.
-    readdir: async (path: string) => (path === '/proc' ? processes().map(String) : operation('read', [path], () => fs.readdirSync(path))),
+    readdir: async (path: string) =>
+      path === '/proc'
+        ? processes().map(String)
+        : operation('read', [path], () => fs.readdirSync(path)),
     // Part of resolving a path, and not an operation of its own.
     readlink: async (path: string) => {
       if (fs.lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() !== true) throw notALink;
       return fs.readlinkSync(path);
     },
     open: async (path: string, flags: fs.OpenMode, mode?: number) => open(path, flags, mode),
-    writeFile: async (target: string | ReturnType<typeof open>, content: Content, options?: { flag?: string; mode?: number }) => {
-      const file = typeof target === 'string' ? open(target, options?.flag ?? 'w', options?.mode) : target;
+    writeFile: async (
+      target: string | ReturnType<typeof open>,
+      content: Content,
+      options?: { flag?: string; mode?: number },
+    ) => {
+      const file =
+        typeof target === 'string' ? open(target, options?.flag ?? 'w', options?.mode) : target;
       await file.writeFile(content);
       if (file !== target) await file.close();
     },
@@ -44,19 +52,25 @@ const observed =
     operation(verb, args.slice(0, paths).map(String), () => perform(...args));
 
 const verbOfOpen = (flags: fs.OpenMode): string =>
-  (typeof flags === 'number' ? (flags & fs.constants.O_CREAT) === 0 : flags === 'r') ? 'read' : 'create';
+  (typeof flags === 'number' ? (flags & fs.constants.O_CREAT) === 0 : flags === 'r')
+    ? 'read'
+    : 'create';
 
 /** The part of a FileHandle that the agent uses. */
 function open(path: string, flags: fs.OpenMode, mode?: number) {
   const fd = operation(verbOfOpen(flags), [path], () => fs.openSync(path, flags, mode));
   return {
     fd,
-    writeFile: async (content: Content) => operation('write', [path], () => fs.writeFileSync(fd, content)),
+    writeFile: async (content: Content) =>
+      operation('write', [path], () => fs.writeFileSync(fd, content)),
     truncate: async () => operation('write', [path], () => fs.ftruncateSync(fd)),
     chmod: async (wanted: number) => operation('chmod', [path], () => fs.fchmodSync(fd, wanted)),
     sync: async () => operation('fsync', [path], () => undefined),
     stat: async () => fs.fstatSync(fd),
-    read: async (buffer: Buffer, ...range: [number, number, number]) => ({ buffer, bytesRead: fs.readSync(fd, buffer, ...range) }),
+    read: async (buffer: Buffer, ...range: [number, number, number]) => ({
+      buffer,
+      bytesRead: fs.readSync(fd, buffer, ...range),
+    }),
     // The agent only hands the stream to writeFile.
     createReadStream: () => fs.readFileSync(fd),
     close: async () => fs.closeSync(fd),
@@ -67,7 +81,8 @@ function open(path: string, flags: fs.OpenMode, mode?: number) {
 export function observeSupervisorFiles(): void {
   const { openSync, writeSync, renameSync } = fs;
   const opened = new Map<number, string>();
-  const on = <T>(verb: string, fd: number, perform: () => T): T => operation(verb, [opened.get(fd) ?? `descriptor ${fd}`], perform);
+  const on = <T>(verb: string, fd: number, perform: () => T): T =>
+    operation(verb, [opened.get(fd) ?? `descriptor ${fd}`], perform);
   Object.assign(fs, {
     openSync: (path: string, flags: fs.OpenMode, mode?: number) => {
       const fd = operation(verbOfOpen(flags), [path], () => openSync(path, flags, mode));
@@ -76,6 +91,7 @@ export function observeSupervisorFiles(): void {
     },
     writeSync: (fd: number, text: string) => on('write', fd, () => writeSync(fd, text)),
     fsyncSync: (fd: number) => on('fsync', fd, () => undefined),
-    renameSync: (from: string, to: string) => operation('rename', [from, to], () => renameSync(from, to)),
+    renameSync: (from: string, to: string) =>
+      operation('rename', [from, to], () => renameSync(from, to)),
   });
 }

@@ -25,15 +25,24 @@ if (process.argv[1] === settings.probeFile) {
   observeSupervisorFiles();
   // Through its interpreter, because the folder may be mounted noexec.
   Object.assign(childProcess, {
-    spawn: (command: string, args: string[]) => spawn('/bin/sh', [command, ...args], { stdio: [0, 1, 2, ownChannel] }),
+    spawn: (command: string, args: string[]) =>
+      spawn('/bin/sh', [command, ...args], { stdio: [0, 1, 2, ownChannel] }),
     // Without the named pipe, the output goes straight to its file.
-    spawnSync: (command: string) => (command === 'sync' ? (ask({ when: 'after', verb: 'sync', args: [] }), { status: 0 }) : { status: 1 }),
+    spawnSync: (command: string) =>
+      command === 'sync'
+        ? (ask({ when: 'after', verb: 'sync', args: [] }), { status: 0 })
+        : { status: 1 },
   });
   process.on('exit', () => ask({ when: 'after', verb: 'exit', args: ['supervisor'] }));
 }
 
 /** The harness answers for systemctl, ctr and containerd. */
-function runStandIn(command: string, rest: string[], _: unknown, done: (error: object | null, out: string, err: string) => void): object {
+function runStandIn(
+  command: string,
+  rest: string[],
+  _: unknown,
+  done: (error: object | null, out: string, err: string) => void,
+): object {
   const args = [command, ...rest];
   announce({ when: 'before', verb: 'run', args });
   const { exitCode = 0, output = '' } = ask({ when: 'after', verb: 'run', args });
@@ -53,10 +62,18 @@ function spawnProgram(command: string, args: string[], options: SpawnOptions): E
   return standIn;
 }
 
-function spawnSupervisor(command: string, args: string[], options: SpawnOptions): childProcess.ChildProcess {
-  if (command !== process.execPath || !Array.isArray(options.stdio)) throw new Error(`${command} is not the supervisor`);
+function spawnSupervisor(
+  command: string,
+  args: string[],
+  options: SpawnOptions,
+): childProcess.ChildProcess {
+  if (command !== process.execPath || !Array.isArray(options.stdio))
+    throw new Error(`${command} is not the supervisor`);
   announce({ when: 'before', verb: 'spawn', args: ['supervisor'] });
-  const started = spawn(command, ['--require', settings.probeFile, ...args], { ...options, stdio: [...options.stdio, supervisorChannel] });
+  const started = spawn(command, ['--require', settings.probeFile, ...args], {
+    ...options,
+    stdio: [...options.stdio, supervisorChannel],
+  });
   if (started.pid !== undefined) processes.push(started.pid);
   announce({ when: 'after', verb: 'spawn', args: ['supervisor'], pid: started.pid });
   child.state = 'started';
@@ -70,7 +87,10 @@ function spawnSupervisor(command: string, args: string[], options: SpawnOptions)
 /** The code cache is saved at exit, when it also holds the functions that were compiled on first use. */
 function runBundle(file: string): void {
   const cache = `${file}.cache`;
-  const script = new Script(readFileSync(file, 'utf8'), { filename: file, ...(existsSync(cache) && { cachedData: readFileSync(cache) }) });
+  const script = new Script(readFileSync(file, 'utf8'), {
+    filename: file,
+    ...(existsSync(cache) && { cachedData: readFileSync(cache) }),
+  });
   process.on('exit', () => {
     if (!settings.savesCodeCache) return;
     writeFileSync(`${cache}.${process.pid}`, script.createCachedData());

@@ -21,7 +21,12 @@ export function observeRequests(): void {
     const args = [outgoing.path.replace(/\?.*/, '')];
     outgoing.prependOnceListener('response', ({ statusCode = 0 }) => {
       const isRefused = statusCode >= 300;
-      announce({ when: 'after', verb: isRefused ? `failed-${verb}` : verb, args, changesNothing: isRefused || outgoing.method === 'GET' });
+      announce({
+        when: 'after',
+        verb: isRefused ? `failed-${verb}` : verb,
+        args,
+        changesNothing: isRefused || outgoing.method === 'GET',
+      });
     });
     const turn = previous;
     previous = new Promise<void>((resolve) => {
@@ -41,7 +46,10 @@ export function observeRequests(): void {
     request: observed,
     get: (url: string, options: Http.RequestOptions, listener: Listener) => {
       const { hostname, port, pathname } = new URL(url);
-      return observed({ ...options, host: hostname, port, path: pathname, timeout: undefined }, listener).end();
+      return observed(
+        { ...options, host: hostname, port, path: pathname, timeout: undefined },
+        listener,
+      ).end();
     },
   });
 }

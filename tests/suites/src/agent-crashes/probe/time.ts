@@ -24,7 +24,9 @@ export function useVirtualTime(): void {
   const { subtle } = crypto;
   for (const name of ['generateKey', 'exportKey', 'importKey', 'sign', 'digest'] as const) {
     const original = subtle[name].bind(subtle) as (...args: unknown[]) => Promise<unknown>;
-    Object.assign(subtle, { [name]: (...args: unknown[]) => original(...args).finally(holdTime()) });
+    Object.assign(subtle, {
+      [name]: (...args: unknown[]) => original(...args).finally(holdTime()),
+    });
   }
 }
 
@@ -49,16 +51,25 @@ export function checkSoon(): void {
 export const child: { state: 'none' | 'started' | 'awaited' } = { state: 'none' };
 
 function reportIfIdle(): void {
-  if (pending > 0 || child.state === 'awaited' || (sleepers.size === 0 && child.state === 'none')) return;
+  if (pending > 0 || child.state === 'awaited' || (sleepers.size === 0 && child.state === 'none'))
+    return;
   const all = [...sleepers];
-  const reply = ask({ when: 'idle', wakesAt: Math.min(...all.map(({ until }) => until)), isPolling: all.some(({ isPoll }) => isPoll) });
+  const reply = ask({
+    when: 'idle',
+    wakesAt: Math.min(...all.map(({ until }) => until)),
+    isPolling: all.some(({ isPoll }) => isPoll),
+  });
   if (child.state === 'started') child.state = 'awaited';
   if (reply.now === undefined) return;
   now = reply.now;
   for (const sleeper of all) if (sleeper.until <= now) sleeper.wake();
 }
 
-const sleep = (milliseconds: number, value: unknown, { signal }: { readonly signal?: AbortSignal } = {}): Promise<unknown> =>
+const sleep = (
+  milliseconds: number,
+  value: unknown,
+  { signal }: { readonly signal?: AbortSignal } = {},
+): Promise<unknown> =>
   new Promise((resolve, reject) => {
     signal?.throwIfAborted();
     const wake = (): void => {
@@ -68,7 +79,11 @@ const sleep = (milliseconds: number, value: unknown, { signal }: { readonly sign
       if (signal?.aborted === true) reject(new Error('aborted'));
       else resolve(value);
     };
-    const sleeper = { until: now + Math.ceil(milliseconds), isPoll: milliseconds <= longestPoll, wake };
+    const sleeper = {
+      until: now + Math.ceil(milliseconds),
+      isPoll: milliseconds <= longestPoll,
+      wake,
+    };
     sleepers.add(sleeper);
     signal?.addEventListener('abort', wake);
     checkSoon();

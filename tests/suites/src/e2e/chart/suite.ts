@@ -12,8 +12,16 @@ import { run } from '../real-node/parts/run.js';
 import { chart, firstChart } from './charts.js';
 import { renderChecks } from './renders.js';
 
-const [kind, key] = [resources.validatingWebhookConfigurations, { name: 'gardener-inplace-pools-self-signed' }];
-const rule = { apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['secrets'] };
+const [kind, key] = [
+  resources.validatingWebhookConfigurations,
+  { name: 'gardener-inplace-pools-self-signed' },
+];
+const rule = {
+  apiGroups: [''],
+  apiVersions: ['v1'],
+  operations: ['CREATE'],
+  resources: ['secrets'],
+};
 
 /**
  * Includes Helm's part of docs/upgrading.md, and of "Uninstall" in docs/without-gardener/install.md:
@@ -22,7 +30,11 @@ const rule = { apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], res
  *       --namespace inplace --reuse-values --set image=IMAGE
  *     helm uninstall gardener-inplace --namespace inplace
  */
-async function* releases({ controlPlane, client }: Cluster, helm: string, folder: string): AsyncIterable<Check> {
+async function* releases(
+  { controlPlane, client }: Cluster,
+  helm: string,
+  folder: string,
+): AsyncIterable<Check> {
   const env = { HOME: folder, KUBECONFIG: join(folder, 'kubeconfig') };
   await writeFile(env.KUBECONFIG, controlPlane.kubeconfig(), { mode: 0o600 });
   const passes = async (title: string, ...args: string[]): Promise<Check> => ({
@@ -32,8 +44,19 @@ async function* releases({ controlPlane, client }: Cluster, helm: string, folder
       (error: unknown) => [String(error)],
     ),
   });
-  const values = ['--set=image=images.test/inplace:1', '--set=imagePullPolicy=Never', '--set=controller.config.logLevel=debug'];
-  yield await passes('the first chart installs', 'install', 'inplace', await firstChart(folder), '--create-namespace', ...values);
+  const values = [
+    '--set=image=images.test/inplace:1',
+    '--set=imagePullPolicy=Never',
+    '--set=controller.config.logLevel=debug',
+  ];
+  yield await passes(
+    'the first chart installs',
+    'install',
+    'inplace',
+    await firstChart(folder),
+    '--create-namespace',
+    ...values,
+  );
   yield await passes(
     "it upgrades with that chart's values",
     'upgrade',
@@ -43,33 +66,85 @@ async function* releases({ controlPlane, client }: Cluster, helm: string, folder
     '--set=image=images.test/inplace:2',
     '--set=controller.resources.limits.memory=2Gi',
   );
-  const controller = JSON.stringify(await client.get(resources.deployments, { namespace: 'inplace', name: 'gardener-inplace-controller' }));
-  yield { title: 'the upgrade changes the image', problems: unless(controller.includes('images.test/inplace:2'), controller) };
-  yield { title: 'a new limit leaves the default request', problems: unless(controller.includes('"memory":"160Mi"'), controller) };
+  const controller = JSON.stringify(
+    await client.get(resources.deployments, {
+      namespace: 'inplace',
+      name: 'gardener-inplace-controller',
+    }),
+  );
+  yield {
+    title: 'the upgrade changes the image',
+    problems: unless(controller.includes('images.test/inplace:2'), controller),
+  };
+  yield {
+    title: 'a new limit leaves the default request',
+    problems: unless(controller.includes('"memory":"160Mi"'), controller),
+  };
 
   const user = { user: 'system:serviceaccount:inplace:gardener-inplace-admission', groups: [] };
-  const webhook = await createKubeClient({ kubeconfig: await controlPlane.kubeconfigFor(user), userAgent: 'webhook' });
+  const webhook = await createKubeClient({
+    kubeconfig: await controlPlane.kubeconfigFor(user),
+    userAgent: 'webhook',
+  });
   const write = (path: string, value: unknown, dryRun = true): Promise<string> =>
-    webhook.patch(kind, key, { type: 'json', body: [{ op: 'add', path, value }] }, { dryRun }).then(() => 'allowed', String);
+    webhook
+      .patch(kind, key, { type: 'json', body: [{ op: 'add', path, value }] }, { dryRun })
+      .then(() => 'allowed', String);
   const clientConfig = { url: 'https://192.0.2.1' };
-  const other = { name: 'other.inplace.gardener.cloud', clientConfig, rules: [rule], sideEffects: 'None', admissionReviewVersions: ['v1'] };
+  const other = {
+    name: 'other.inplace.gardener.cloud',
+    clientConfig,
+    rules: [rule],
+    sideEffects: 'None',
+    admissionReviewVersions: ['v1'],
+  };
   try {
-    yield await eventually('the webhook can add its certificate, but cannot have other objects sent to it', async () => {
-      const changes = [write('/webhooks/0/rules/-', rule), write('/webhooks/-', other), write('/webhooks/0/clientConfig', clientConfig)];
-      const [added, refusals] = [await write('/webhooks/0/clientConfig/caBundle', btoa('trusted'), false), await Promise.all(changes)];
-      return {
-        problems: [...unless(added === 'allowed', added), ...refusals.filter((answer) => !answer.includes('only add its certificate'))],
-      };
-    });
+    yield await eventually(
+      'the webhook can add its certificate, but cannot have other objects sent to it',
+      async () => {
+        const changes = [
+          write('/webhooks/0/rules/-', rule),
+          write('/webhooks/-', other),
+          write('/webhooks/0/clientConfig', clientConfig),
+        ];
+        const [added, refusals] = [
+          await write('/webhooks/0/clientConfig/caBundle', btoa('trusted'), false),
+          await Promise.all(changes),
+        ];
+        return {
+          problems: [
+            ...unless(added === 'allowed', added),
+            ...refusals.filter((answer) => !answer.includes('only add its certificate')),
+          ],
+        };
+      },
+    );
   } finally {
     await webhook.close();
   }
 
-  yield await passes('it upgrades with the new defaults', 'upgrade', 'inplace', chart, ...values, '--set=commonLabels.team=a');
+  yield await passes(
+    'it upgrades with the new defaults',
+    'upgrade',
+    'inplace',
+    chart,
+    ...values,
+    '--set=commonLabels.team=a',
+  );
   const stored = JSON.stringify(await client.get<KubeObject>(kind, key));
-  yield { title: 'an upgrade keeps the certificates', problems: unless(stored.includes(btoa('trusted')), stored) };
+  yield {
+    title: 'an upgrade keeps the certificates',
+    problems: unless(stored.includes(btoa('trusted')), stored),
+  };
   yield await passes('it rolls back to the first chart', 'rollback', 'inplace', '1');
-  yield await passes('it accepts the removal of the agents', 'upgrade', 'inplace', chart, '--reuse-values', '--set=agent.uninstall=true');
+  yield await passes(
+    'it accepts the removal of the agents',
+    'upgrade',
+    'inplace',
+    chart,
+    '--reuse-values',
+    '--set=agent.uninstall=true',
+  );
   yield await passes('it uninstalls', 'uninstall', 'inplace');
 }
 

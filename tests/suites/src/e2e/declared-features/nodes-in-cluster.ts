@@ -7,8 +7,16 @@ export const register = async ({ client }: Cluster, node: Node): Promise<void> =
   const { status, ...rest } = node;
   const reference = { name: node.metadata?.name ?? '' };
   await client.create(resources.nodes, rest);
-  await client.patch(resources.nodes, reference, { type: 'merge', body: { spec: { taints: null } } });
-  await client.patch(resources.nodes, reference, { type: 'merge', body: { status } }, { subresource: 'status' });
+  await client.patch(resources.nodes, reference, {
+    type: 'merge',
+    body: { spec: { taints: null } },
+  });
+  await client.patch(
+    resources.nodes,
+    reference,
+    { type: 'merge', body: { status } },
+    { subresource: 'status' },
+  );
 };
 
 /**
@@ -18,13 +26,21 @@ export const register = async ({ client }: Cluster, node: Node): Promise<void> =
  */
 export const untilScheduledOn = async ({ client }: Cluster, node: Node): Promise<void> => {
   const probe = { name: 'probe', namespace: 'default' };
-  const spec = { nodeSelector: node.metadata?.labels ?? {}, containers: [{ name: 'app', image: 'registry.example/app:1' }] };
+  const spec = {
+    nodeSelector: node.metadata?.labels ?? {},
+    containers: [{ name: 'app', image: 'registry.example/app:1' }],
+  };
   await client.create<Pod>(resources.pods, { metadata: probe, spec });
   const { problems } = await eventually(
     'the scheduler knows the nodes',
     async () => {
       const pod = await client.get<Pod>(resources.pods, probe);
-      return { problems: unless(Boolean(pod.spec?.nodeName), `the first pod is not scheduled: ${JSON.stringify(pod.status?.conditions)}`) };
+      return {
+        problems: unless(
+          Boolean(pod.spec?.nodeName),
+          `the first pod is not scheduled: ${JSON.stringify(pod.status?.conditions)}`,
+        ),
+      };
     },
     120,
   );

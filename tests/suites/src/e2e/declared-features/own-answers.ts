@@ -1,7 +1,13 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type AdmissionServer, type Route, startAdmissionServer, startWebhook, webhookConfiguration } from '@gardener-inplace/admission';
+import {
+  type AdmissionServer,
+  type Route,
+  startAdmissionServer,
+  startWebhook,
+  webhookConfiguration,
+} from '@gardener-inplace/admission';
 import { createLogger, type KubeClient } from '@gardener-inplace/kube-runtime';
 import { createAuthority } from '@gardener-inplace-tests/cluster/control-plane';
 import { featureGates, version } from './features.js';
@@ -34,7 +40,13 @@ export const startOwnAnswers = async (): Promise<OwnAnswers> => {
   const log = createLogger({ level: 'error' });
   // The scheduler wants to know where its extender is before the cluster is there that the extender looks at.
   const routes: Record<string, Route> = {};
-  const server: AdmissionServer = await startAdmissionServer({ routes, tls: files, port: 0, host: '127.0.0.1', log });
+  const server: AdmissionServer = await startAdmissionServer({
+    routes,
+    tls: files,
+    port: 0,
+    host: '127.0.0.1',
+    log,
+  });
   const ending = new AbortController();
   let stopped: Promise<void> = Promise.resolve();
   return {
@@ -47,9 +59,16 @@ export const startOwnAnswers = async (): Promise<OwnAnswers> => {
         tlsConfig: { caData: Buffer.from(authority).toString('base64') },
       },
     ],
-    webhook: webhookConfiguration({ at: { url: server.url }, authority, questions: ['declared-features'] }),
+    webhook: webhookConfiguration({
+      at: { url: server.url },
+      authority,
+      questions: ['declared-features'],
+    }),
     connect: (client) => {
-      const webhook = startWebhook({ client, log, server: { version, featureGates } }, ending.signal);
+      const webhook = startWebhook(
+        { client, log, server: { version, featureGates } },
+        ending.signal,
+      );
       stopped = webhook.stopped;
       Object.assign(routes, webhook.routes);
     },

@@ -12,7 +12,9 @@ const limitSeconds = 120;
 
 const placementOf = ({ spec, status }: Pod): Placement | undefined => {
   if (spec?.nodeName) return { node: spec.nodeName };
-  const condition = status?.conditions?.find(({ type, status: answer }) => type === 'PodScheduled' && answer === 'False');
+  const condition = status?.conditions?.find(
+    ({ type, status: answer }) => type === 'PodScheduled' && answer === 'False',
+  );
   return condition && { message: condition.message ?? '' };
 };
 
@@ -20,8 +22,13 @@ const placementOf = ({ spec, status }: Pod): Placement | undefined => {
  * Creates the pods and waits until the scheduler has decided on each.
  * @throws Error naming the pods that it never decided on.
  */
-export const place = async ({ client }: Cluster, pods: readonly Pod[]): Promise<ReadonlyMap<string, Placement>> => {
-  await Promise.all(pods.map((pod) => client.create(resources.pods, pod, { fieldValidation: 'Strict' })));
+export const place = async (
+  { client }: Cluster,
+  pods: readonly Pod[],
+): Promise<ReadonlyMap<string, Placement>> => {
+  await Promise.all(
+    pods.map((pod) => client.create(resources.pods, pod, { fieldValidation: 'Strict' })),
+  );
   const names = pods.map(({ metadata }) => metadata?.name ?? '');
   const placed = new Map<string, Placement>();
   const areDecided = async (): Promise<boolean> => {
@@ -31,7 +38,14 @@ export const place = async ({ client }: Cluster, pods: readonly Pod[]): Promise<
     }
     return placed.size === pods.length;
   };
-  if (await until('the scheduler', areDecided, { seconds: limitSeconds, pauseMilliseconds: 200 }).then(() => true, falseIfLate))
+  if (
+    await until('the scheduler', areDecided, {
+      seconds: limitSeconds,
+      pauseMilliseconds: 200,
+    }).then(() => true, falseIfLate)
+  )
     return placed;
-  throw new Error(`not scheduled within ${limitSeconds} s: ${names.filter((name) => !placed.has(name)).join(', ')}`);
+  throw new Error(
+    `not scheduled within ${limitSeconds} s: ${names.filter((name) => !placed.has(name)).join(', ')}`,
+  );
 };

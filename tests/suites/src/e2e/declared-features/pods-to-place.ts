@@ -20,7 +20,9 @@ const container = (name: string, random: Random): Container => ({
     {
       name: 'data',
       mountPath: '/data',
-      ...random.maybe(0.7, 'bindMountOptions', () => random.pick([[], ['noexec'], ['nosuid', 'noexec']])),
+      ...random.maybe(0.7, 'bindMountOptions', () =>
+        random.pick([[], ['noexec'], ['nosuid', 'noexec']]),
+      ),
     },
   ]),
 });
@@ -34,7 +36,9 @@ const shuffled = (names: readonly string[], random: Random): readonly string[] =
 const preferences = (wanted: readonly string[]): readonly object[] =>
   wanted.map((name, position) => ({
     weight: (wanted.length - position) * Math.floor(100 / wanted.length),
-    preference: { matchExpressions: [{ key: 'kubernetes.io/hostname', operator: 'In', values: [name] }] },
+    preference: {
+      matchExpressions: [{ key: 'kubernetes.io/hostname', operator: 'In', values: [name] }],
+    },
   }));
 
 /** A pod that needs some features to run, or nearly: where it goes tells which nodes were ruled out. */
@@ -44,12 +48,20 @@ export const podToPlace = (name: string, nodes: readonly Node[], random: Random)
     random,
   );
   const spec: PodSpec & { readonly affinity: object } = {
-    containers: [container('app', random), ...(random.chance(0.3) ? [container('helper', random)] : [])],
+    containers: [
+      container('app', random),
+      ...(random.chance(0.3) ? [container('helper', random)] : []),
+    ],
     ...random.maybe(0.3, 'initContainers', () => [container('prepare', random)]),
     ...random.maybe(0.4, 'hostNetwork', () => random.chance(0.8)),
     ...random.maybe(0.5, 'hostUsers', () => random.chance(0.4)),
     volumes: [{ name: 'data', emptyDir: {} }],
-    affinity: { nodeAffinity: { preferredDuringSchedulingIgnoredDuringExecution: preferences(wanted) } },
+    affinity: {
+      nodeAffinity: { preferredDuringSchedulingIgnoredDuringExecution: preferences(wanted) },
+    },
   };
-  return { pod: { apiVersion: 'v1', kind: 'Pod', metadata: { name, namespace: 'default' }, spec }, wanted };
+  return {
+    pod: { apiVersion: 'v1', kind: 'Pod', metadata: { name, namespace: 'default' }, spec },
+    wanted,
+  };
 };

@@ -15,10 +15,20 @@ export interface AskedResize {
 
 type Who = 'upstream' | 'own';
 
-const expectedAnswer = ({ resize, stored }: AskedResize, nodes: readonly Node[], who: Who): string => {
+const expectedAnswer = (
+  { resize, stored }: AskedResize,
+  nodes: readonly Node[],
+  who: Who,
+): string => {
   const byName = new Map(nodes.map((node) => [node.metadata?.name ?? '', node]));
   const object = resized(stored, resize, who === 'upstream' ? 'sent' : 'written');
-  const request = { operation: 'UPDATE', resource: 'pods', subresource: 'resize', object, oldObject: stored };
+  const request = {
+    operation: 'UPDATE',
+    resource: 'pods',
+    subresource: 'resize',
+    object,
+    oldObject: stored,
+  };
   const verdict = admit(request, { nodes: byName }, { version, featureGates });
   return verdict.allowed ? 'allowed' : verdict.message;
 };
@@ -26,10 +36,16 @@ const expectedAnswer = ({ resize, stored }: AskedResize, nodes: readonly Node[],
 const describe = ({ pod, changes }: Resize): string =>
   `${pod.metadata?.name} on ${pod.spec?.nodeName}, ${changes.map(({ path, value }) => `${path} to ${value}`).join(', ')}`;
 
-const judge = (asked: readonly AskedResize[], nodes: readonly Node[], who: Who): readonly string[] =>
+const judge = (
+  asked: readonly AskedResize[],
+  nodes: readonly Node[],
+  who: Who,
+): readonly string[] =>
   asked.flatMap((entry) => {
     const expected = expectedAnswer(entry, nodes, who);
-    return expected.endsWith(entry[who]) ? [] : [`${describe(entry.resize)}: ${entry[who]}; expected ${expected}`];
+    return expected.endsWith(entry[who])
+      ? []
+      : [`${describe(entry.resize)}: ${entry[who]}; expected ${expected}`];
   });
 
 const figures = (asked: readonly AskedResize[], who: Who): string => {
@@ -37,7 +53,10 @@ const figures = (asked: readonly AskedResize[], who: Who): string => {
   return `${asked.length} resizes, ${allowed} allowed, ${asked.length - allowed} refused`;
 };
 
-export function* resizeChecks(asked: readonly AskedResize[], nodes: readonly Node[]): Generator<Check> {
+export function* resizeChecks(
+  asked: readonly AskedResize[],
+  nodes: readonly Node[],
+): Generator<Check> {
   yield {
     title: 'admit says what the plugin of kube-apiserver says to a resize',
     figures: figures(asked, 'upstream'),
@@ -45,7 +64,8 @@ export function* resizeChecks(asked: readonly AskedResize[], nodes: readonly Nod
   };
   const others = asked.filter(({ upstream, own }) => upstream !== own).length;
   yield {
-    title: 'without the plugin our webhook answers alike, but where only the spelling of an amount would need a feature',
+    title:
+      'without the plugin our webhook answers alike, but where only the spelling of an amount would need a feature',
     figures: `${figures(asked, 'own')}, ${others} otherwise than the plugin`,
     problems: judge(asked, nodes, 'own'),
   };

@@ -22,7 +22,11 @@ const resources = (cpu: string, memory: string): ResourceRequirements => ({
   limits: { cpu: '2', memory: '2Gi' },
 });
 
-const container = (name: string): Container => ({ name, image: 'registry.example/app:1', resources: resources('100m', '64Mi') });
+const container = (name: string): Container => ({
+  name,
+  image: 'registry.example/app:1',
+  resources: resources('100m', '64Mi'),
+});
 
 /** A running pod that has something to resize. */
 export const podToResize = (name: string, nodes: readonly Node[], random: Random): Pod => {
@@ -30,8 +34,14 @@ export const podToResize = (name: string, nodes: readonly Node[], random: Random
   const spec: PodSpec = {
     nodeName: random.pick(nodes).metadata?.name ?? '',
     containers: [container('app')],
-    ...random.maybe(0.8, 'initContainers', () => [container('prepare'), ...(random.chance(0.5) ? [sidecar] : [])]),
-    ...random.maybe(0.6, 'resources', () => ({ requests: { cpu: '1', memory: '1Gi' }, limits: { cpu: '8', memory: '8Gi' } })),
+    ...random.maybe(0.8, 'initContainers', () => [
+      container('prepare'),
+      ...(random.chance(0.5) ? [sidecar] : []),
+    ]),
+    ...random.maybe(0.6, 'resources', () => ({
+      requests: { cpu: '1', memory: '1Gi' },
+      limits: { cpu: '8', memory: '8Gi' },
+    })),
     volumes: [
       { name: 'cache', emptyDir: { medium: 'Memory', sizeLimit: '64Mi' } },
       { name: 'scratch', emptyDir: { sizeLimit: '1Gi' } },
@@ -40,7 +50,10 @@ export const podToResize = (name: string, nodes: readonly Node[], random: Random
   return { apiVersion: 'v1', kind: 'Pod', metadata: { name, namespace: 'default' }, spec };
 };
 
-type Target = readonly [path: string, amounts: readonly (readonly [value: string, stored: string])[]];
+type Target = readonly [
+  path: string,
+  amounts: readonly (readonly [value: string, stored: string])[],
+];
 
 const cpu = [
   ['200m', '200m'],
@@ -55,8 +68,15 @@ const memory = [
 ] as const;
 
 /** Everything of a pod that a resize may change, with other amounts and other spellings of the same. */
-const targets = ({ containers = [], initContainers = [], resources: ofPod }: PodSpec): readonly Target[] => [
-  ...[...containers.keys()].map((index): Target => [`/spec/containers/${index}/resources/requests/cpu`, cpu]),
+const targets = ({
+  containers = [],
+  initContainers = [],
+  resources: ofPod,
+}: PodSpec): readonly Target[] => [
+  ...[...containers.keys()].map((index): Target => [
+    `/spec/containers/${index}/resources/requests/cpu`,
+    cpu,
+  ]),
   ...[...initContainers.keys()].flatMap((index): readonly Target[] => [
     [`/spec/initContainers/${index}/resources/requests/cpu`, cpu],
     [`/spec/initContainers/${index}/resources/requests/memory`, memory],
@@ -106,7 +126,10 @@ export const resized = (before: Pod, { changes }: Resize, amounts: 'sent' | 'wri
   for (const { path, value, stored } of changes) {
     const names = path.split('/').slice(1);
     const last = names.pop() ?? '';
-    const parent = names.reduce<Record<string, unknown>>((at, name) => at[name] as Record<string, unknown>, pod as Record<string, unknown>);
+    const parent = names.reduce<Record<string, unknown>>(
+      (at, name) => at[name] as Record<string, unknown>,
+      pod as Record<string, unknown>,
+    );
     isChanged ||= parent[last] !== stored;
     parent[last] = amounts === 'sent' ? value : stored;
   }

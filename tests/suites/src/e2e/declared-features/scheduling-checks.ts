@@ -11,7 +11,9 @@ type Placements = ReadonlyMap<string, Placement>;
 
 /** Where our functions say a pod goes. */
 const expectedNode = ({ pod, wanted }: PodToPlace, nodes: readonly Node[]): string | undefined => {
-  const feasible = new Set(feasibleNodes(pod, nodes, scheduler).map(({ metadata }) => metadata?.name));
+  const feasible = new Set(
+    feasibleNodes(pod, nodes, scheduler).map(({ metadata }) => metadata?.name),
+  );
   return wanted.find((name) => feasible.has(name));
 };
 
@@ -23,9 +25,15 @@ const judge = (
 ): readonly string[] =>
   pods.flatMap((entry) => {
     const name = entry.pod.metadata?.name ?? '';
-    const [expected, { node, message = '' }] = [expectedNode(entry, nodes), placements.get(name) ?? {}];
-    if (node !== expected) return [`${name}: on ${node ?? `no node (${message})`}, expected ${expected ?? 'none'}`];
-    return node === undefined && !isRightReason(entry, message) ? [`${name}: another reason than expected: ${message}`] : [];
+    const [expected, { node, message = '' }] = [
+      expectedNode(entry, nodes),
+      placements.get(name) ?? {},
+    ];
+    if (node !== expected)
+      return [`${name}: on ${node ?? `no node (${message})`}, expected ${expected ?? 'none'}`];
+    return node === undefined && !isRightReason(entry, message)
+      ? [`${name}: another reason than expected: ${message}`]
+      : [];
   });
 
 /** In the words of upstream's plugin: every node was ruled out for its features alone. */
@@ -38,9 +46,14 @@ const isOfPlugin =
     return message.startsWith(`0/${nodes.length} nodes are available: ${nodes.length} ${reason}`);
   };
 
-const isOfExtender = (_: PodToPlace, message: string): boolean => message.includes('node does not declare ');
+const isOfExtender = (_: PodToPlace, message: string): boolean =>
+  message.includes('node does not declare ');
 
-const figures = (pods: readonly PodToPlace[], placements: Placements, nodes: readonly Node[]): string => {
+const figures = (
+  pods: readonly PodToPlace[],
+  placements: Placements,
+  nodes: readonly Node[],
+): string => {
   const nowhere = [...placements.values()].filter(({ node }) => node === undefined).length;
   const free = pods.filter(({ pod }) => preFilter(pod, scheduler).status === 'Skip').length;
   return `${pods.length} pods, ${free} of them need nothing, ${nowhere} fit none of ${nodes.length} nodes`;

@@ -28,12 +28,18 @@ interface Plan {
 const makePlan = (): Plan => {
   const random = createRandom(seed);
   const nodes = randomNodes(random);
-  const bound = Array.from({ length: podsToResize }, (_, position) => podToResize(`running-${position}`, nodes, random));
+  const bound = Array.from({ length: podsToResize }, (_, position) =>
+    podToResize(`running-${position}`, nodes, random),
+  );
   return {
     nodes,
-    pods: Array.from({ length: podsToPlace }, (_, position) => podToPlace(`new-${position}`, nodes, random)),
+    pods: Array.from({ length: podsToPlace }, (_, position) =>
+      podToPlace(`new-${position}`, nodes, random),
+    ),
     bound,
-    resizes: bound.flatMap((pod) => Array.from({ length: resizesOfEach }, () => resizeOf(pod, random))),
+    resizes: bound.flatMap((pod) =>
+      Array.from({ length: resizesOfEach }, () => resizeOf(pod, random)),
+    ),
   };
 };
 
@@ -51,7 +57,9 @@ const ask = async (cluster: Cluster, { nodes, pods, bound, resizes }: Plan): Pro
     cluster,
     pods.map(({ pod }) => pod),
   );
-  const running = await Promise.all(bound.map((pod) => cluster.client.create(resources.pods, pod, { fieldValidation: 'Strict' })));
+  const running = await Promise.all(
+    bound.map((pod) => cluster.client.create(resources.pods, pod, { fieldValidation: 'Strict' })),
+  );
   return {
     placements,
     stored: new Map(running.map((pod) => [pod.metadata?.name ?? '', pod])),
@@ -63,7 +71,10 @@ const ask = async (cluster: Cluster, { nodes, pods, bound, resizes }: Plan): Pro
 const scoring = { disabled: [{ name: '*' }], enabled: [{ name: 'NodeAffinity' }] };
 
 const upstreamAnswers = async (plan: Plan): Promise<Answers> =>
-  inCluster({ featureGates, scheduler: { profiles: [{ plugins: { score: scoring } }] } }, async (cluster) => ask(cluster, plan));
+  inCluster(
+    { featureGates, scheduler: { profiles: [{ plugins: { score: scoring } }] } },
+    async (cluster) => ask(cluster, plan),
+  );
 
 const validatingWebhooks = {
   group: 'admissionregistration.k8s.io',
@@ -78,7 +89,11 @@ const ownAnswers = async (plan: Plan): Promise<Answers> => {
   const withoutPlugins = {
     featureGates,
     scheduler: {
-      profiles: [{ plugins: { score: scoring, multiPoint: { disabled: [{ name: 'NodeDeclaredFeatures' }] } } }],
+      profiles: [
+        {
+          plugins: { score: scoring, multiPoint: { disabled: [{ name: 'NodeDeclaredFeatures' }] } },
+        },
+      ],
       extenders: own.extenders,
     },
     apiServerFlags: ['--disable-admission-plugins=ServiceAccount,NodeDeclaredFeatureValidator'],
@@ -102,10 +117,18 @@ export async function* declaredFeatures(): AsyncGenerator<Check> {
   const plan = makePlan();
   const upstream = await upstreamAnswers(plan);
   const own = await ownAnswers(plan);
-  yield* schedulingChecks(plan.pods, plan.nodes, { upstream: upstream.placements, own: own.placements });
+  yield* schedulingChecks(plan.pods, plan.nodes, {
+    upstream: upstream.placements,
+    own: own.placements,
+  });
   const asked = plan.resizes.map((resize, position): AskedResize => {
     const stored = upstream.stored.get(resize.pod.metadata?.name ?? '') ?? resize.pod;
-    return { resize, stored, upstream: upstream.resizes[position] ?? 'no answer', own: own.resizes[position] ?? 'no answer' };
+    return {
+      resize,
+      stored,
+      upstream: upstream.resizes[position] ?? 'no answer',
+      own: own.resizes[position] ?? 'no answer',
+    };
   });
   yield* resizeChecks(asked, plan.nodes);
 }

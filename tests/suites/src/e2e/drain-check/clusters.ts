@@ -26,33 +26,59 @@ const gpu = 'nvidia.com/gpu';
 
 function nodeOf(cluster: string, index: number, zones: number, cpus: number, gpus = 0): Node {
   const name = `${cluster}-${index}`;
-  const capacity = { cpu: String(cpus), memory: `${cpus * 4}Gi`, pods: '110', ...(gpus > 0 && { [gpu]: String(gpus) }) };
+  const capacity = {
+    cpu: String(cpus),
+    memory: `${cpus * 4}Gi`,
+    pods: '110',
+    ...(gpus > 0 && { [gpu]: String(gpus) }),
+  };
   return {
-    metadata: { name, labels: { cluster, [hostname]: name, [marks.zone]: `zone-${index % zones}` } },
+    metadata: {
+      name,
+      labels: { cluster, [hostname]: name, [marks.zone]: `zone-${index % zones}` },
+    },
     status: { capacity, allocatable: capacity, conditions: [{ type: 'Ready', status: 'True' }] },
   };
 }
 
 const spreadOver = (topologyKey: string, app: string, more: object = {}) => ({
   topologySpreadConstraints: [
-    { topologyKey, maxSkew: 1, whenUnsatisfiable: 'DoNotSchedule', labelSelector: { matchLabels: { app } }, ...more },
+    {
+      topologyKey,
+      maxSkew: 1,
+      whenUnsatisfiable: 'DoNotSchedule',
+      labelSelector: { matchLabels: { app } },
+      ...more,
+    },
   ],
 });
 
 const awayFrom = (topologyKey: string, app: string) => ({
   affinity: {
-    podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey, labelSelector: { matchLabels: { app } } }] },
+    podAntiAffinity: {
+      requiredDuringSchedulingIgnoredDuringExecution: [
+        { topologyKey, labelSelector: { matchLabels: { app } } },
+      ],
+    },
   },
 });
 
-function randomWorkload(random: Random, index: number, nodes: readonly Node[], replicas: number, milliCpus: number): Workload {
+function randomWorkload(
+  random: Random,
+  index: number,
+  nodes: readonly Node[],
+  replicas: number,
+  milliCpus: number,
+): Workload {
   const name = `app-${index}`;
   const topologyKey = random.pick([hostname, marks.zone]);
   const resources = {
     requests: { cpu: `${milliCpus}m`, memory: `${milliCpus * random.pick([1, 2, 4, 6])}Mi` },
     ...random.maybe(0.15, 'limits', () => ({ [gpu]: '1' })),
   };
-  const ports = random.maybe(0.1, 'ports', () => [{ containerPort: 80, hostPort: random.pick([80, 443]) }]);
+  const ports = random.maybe(0.1, 'ports', () => [
+    { containerPort: 80, hostPort: random.pick([80, 443]) },
+  ]);
   const initContainer = { name: 'init', image: 'app', resources: { requests: { cpu: '500m' } } };
   const spread = {
     ...random.maybe(0.3, 'nodeTaintsPolicy', () => 'Honor'),
@@ -61,11 +87,17 @@ function randomWorkload(random: Random, index: number, nodes: readonly Node[], r
   };
   const spec = {
     containers: [{ name: 'app', image: 'app', resources, ...ports }],
-    ...random.maybe(0.1, 'initContainers', () => [{ ...initContainer, ...random.maybe(0.5, 'restartPolicy', () => 'Always') }]),
+    ...random.maybe(0.1, 'initContainers', () => [
+      { ...initContainer, ...random.maybe(0.5, 'restartPolicy', () => 'Always') },
+    ]),
     ...(random.chance(0.25) && spreadOver(topologyKey, name, spread)),
-    ...(random.chance(0.2) && awayFrom(random.pick([hostname, topologyKey]), `app-${random.below(index + 1)}`)),
+    ...(random.chance(0.2) &&
+      awayFrom(random.pick([hostname, topologyKey]), `app-${random.below(index + 1)}`)),
   };
-  const volume = () => ({ key: topologyKey, value: random.pick(nodes).metadata!.labels![topologyKey]! });
+  const volume = () => ({
+    key: topologyKey,
+    value: random.pick(nodes).metadata!.labels![topologyKey]!,
+  });
   return {
     name,
     replicas,
@@ -81,12 +113,19 @@ export function randomCluster(seed: number): SmallCluster {
   const name = `seed-${seed}`;
   const zones = 1 + random.below(3);
   const sizes = Array.from({ length: 3 + random.below(6) }, () => random.pick([4, 4, 8]));
-  const nodes = sizes.map((cpus, index) => nodeOf(name, index, zones, cpus, random.pick([0, 2, 4])));
+  const nodes = sizes.map((cpus, index) =>
+    nodeOf(name, index, zones, cpus, random.pick([0, 2, 4])),
+  );
   const workloads: Workload[] = [];
   let milliCpusLeft = sizes.reduce((sum, cpus) => sum + cpus) * (500 + random.below(501));
   while (milliCpusLeft >= 1000) {
-    const milliCpus = random.pick([250, 500, 750, 1000, 1500, 2000, 3000].filter((each) => 2 * each <= milliCpusLeft));
-    const replicas = Math.min(2 + random.below(3 * nodes.length), Math.floor(milliCpusLeft / milliCpus));
+    const milliCpus = random.pick(
+      [250, 500, 750, 1000, 1500, 2000, 3000].filter((each) => 2 * each <= milliCpusLeft),
+    );
+    const replicas = Math.min(
+      2 + random.below(3 * nodes.length),
+      Math.floor(milliCpusLeft / milliCpus),
+    );
     workloads.push(randomWorkload(random, workloads.length, nodes, replicas, milliCpus));
     milliCpusLeft -= replicas * milliCpus;
   }

@@ -14,7 +14,10 @@ export interface RealDrain {
 }
 
 /** One drain for each seed, all on one new control plane. */
-export async function playDrains(seeds: readonly number[], undo: Undo): Promise<readonly RealDrain[]> {
+export async function playDrains(
+  seeds: readonly number[],
+  undo: Undo,
+): Promise<readonly RealDrain[]> {
   const clusters = seeds.map(randomCluster);
   const stage = await raiseStage(undo);
   await install(stage, clusters);

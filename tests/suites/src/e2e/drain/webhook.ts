@@ -18,10 +18,18 @@ const configurations = {
 };
 
 /** Refuses to evict the pods that are in the set. It answers 429, as KubeVirt does: `kubectl drain` gives up on any other code. */
-export async function startEvictionWebhook(client: KubeClient, guarded: ReadonlySet<string>, undo: StoryContext['undo']): Promise<void> {
+export async function startEvictionWebhook(
+  client: KubeClient,
+  guarded: ReadonlySet<string>,
+  undo: StoryContext['undo'],
+): Promise<void> {
   async function answer(incoming: IncomingMessage, outgoing: ServerResponse): Promise<void> {
-    const { request, ...review } = (await json(incoming)) as { readonly request: { readonly uid: string; readonly name: string } };
-    const verdict = guarded.has(request.name) ? { allowed: false, status: { code: 429, message: refusal } } : { allowed: true };
+    const { request, ...review } = (await json(incoming)) as {
+      readonly request: { readonly uid: string; readonly name: string };
+    };
+    const verdict = guarded.has(request.name)
+      ? { allowed: false, status: { code: 429, message: refusal } }
+      : { allowed: true };
     // Node would close an idle connection after five seconds, just as kubectl asks again.
     outgoing
       .writeHead(200, { 'content-type': 'application/json', connection: 'close' })
@@ -29,13 +37,26 @@ export async function startEvictionWebhook(client: KubeClient, guarded: Readonly
   }
   const authority = await createAuthority();
   const { certificate, key } = await authority.server('127.0.0.1');
-  const server = createServer({ cert: certificate, key }, (incoming, outgoing) => void answer(incoming, outgoing));
+  const server = createServer(
+    { cert: certificate, key },
+    (incoming, outgoing) => void answer(incoming, outgoing),
+  );
   await once(server.listen(0, '127.0.0.1'), 'listening');
   await undo.add(() => server.close().closeAllConnections());
   const webhook = {
     name: 'guests.example.com',
-    clientConfig: { url: `https://127.0.0.1:${(server.address() as AddressInfo).port}`, caBundle: btoa(authority.certificate) },
-    rules: [{ apiGroups: [''], apiVersions: ['v1'], resources: ['pods/eviction'], operations: ['CREATE'] }],
+    clientConfig: {
+      url: `https://127.0.0.1:${(server.address() as AddressInfo).port}`,
+      caBundle: btoa(authority.certificate),
+    },
+    rules: [
+      {
+        apiGroups: [''],
+        apiVersions: ['v1'],
+        resources: ['pods/eviction'],
+        operations: ['CREATE'],
+      },
+    ],
     sideEffects: 'None',
     admissionReviewVersions: ['v1'],
   };

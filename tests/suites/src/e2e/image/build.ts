@@ -12,7 +12,11 @@ export interface BuiltImage {
   readonly archive: string;
   /** A copy of the image's files. */
   readonly root: string;
-  readonly config: { readonly User: string; readonly Env: readonly string[]; readonly Cmd: readonly string[] };
+  readonly config: {
+    readonly User: string;
+    readonly Env: readonly string[];
+    readonly Cmd: readonly string[];
+  };
 }
 
 const repository = fileURLToPath(new URL('../../../../../', import.meta.url));
@@ -25,7 +29,8 @@ const base = 'localhost/node:stand-in';
 export async function buildImage(folder: string): Promise<BuiltImage> {
   // In a mount namespace of its own, so that an interrupted build leaves no mounts.
   const command = ['--mount', 'buildah', `--root=${folder}/storage`, `--runroot=${folder}/run`];
-  const buildah = (...args: string[]): Promise<string> => run('unshare', [...command, ...args], { ...process.env, TMPDIR: folder });
+  const buildah = (...args: string[]): Promise<string> =>
+    run('unshare', [...command, ...args], { ...process.env, TMPDIR: folder });
 
   await commitStandInBase(buildah, join(folder, 'base'), base);
 
@@ -43,6 +48,8 @@ export async function buildImage(folder: string): Promise<BuiltImage> {
   // buildah creates the folder for root alone.
   await chmod(root, 0o755);
   await buildah('push', imageName, `docker-archive:${archive}:${imageName}`);
-  const { OCIv1 } = JSON.parse(await buildah('inspect', '--type=image', imageName)) as { readonly OCIv1: Pick<BuiltImage, 'config'> };
+  const { OCIv1 } = JSON.parse(await buildah('inspect', '--type=image', imageName)) as {
+    readonly OCIv1: Pick<BuiltImage, 'config'>;
+  };
   return { archive, root, config: OCIv1.config };
 }

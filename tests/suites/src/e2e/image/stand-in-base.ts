@@ -54,13 +54,19 @@ async function writeBase(root: string): Promise<void> {
     for (const library of (await run('ldd', [source])).match(/\/\S+/g) ?? []) {
       await copy(library);
       // The native tools of the build link against these parts of glibc.
-      const others = ['libdl.so.2', 'libpthread.so.0', 'librt.so.1', 'libutil.so.1'].map((name) => join(dirname(library), name));
+      const others = ['libdl.so.2', 'libpthread.so.0', 'librt.so.1', 'libutil.so.1'].map((name) =>
+        join(dirname(library), name),
+      );
       for (const other of others.filter(existsSync)) await copy(other);
     }
   }
   await copy(trustedCertificates);
   const npx = await realpath((await run('which', ['npx'])).trim());
-  await cp(join(npx, '../..'), join(root, 'usr/lib/node_modules/npm'), { recursive: true, dereference: true });
-  for (const name of ['npm', 'npx']) await symlink(`../lib/node_modules/npm/bin/${name}-cli.js`, join(root, 'usr/bin', name));
+  await cp(join(npx, '../..'), join(root, 'usr/lib/node_modules/npm'), {
+    recursive: true,
+    dereference: true,
+  });
+  for (const name of ['npm', 'npx'])
+    await symlink(`../lib/node_modules/npm/bin/${name}-cli.js`, join(root, 'usr/bin', name));
   for (const name of ['tmp', 'root']) await mkdir(join(root, name), { recursive: true });
 }

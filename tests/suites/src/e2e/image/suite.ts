@@ -19,23 +19,48 @@ export async function* image({ undo, report }: StoryContext): AsyncIterable<Chec
   report('building the Dockerfile with buildah');
   const built = await buildImage(folder);
   yield* containerChecks(built, folder);
-  yield* runApart(await findParts(report), [{ name: 'pods', nodes: 1, scenes: [], imageArchive: built.archive }], undo);
+  yield* runApart(
+    await findParts(report),
+    [{ name: 'pods', nodes: 1, scenes: [], imageArchive: built.archive }],
+    undo,
+  );
 }
 
 async function* containerChecks(built: BuiltImage, folder: string): AsyncIterable<Check> {
   const app = join(built.root, 'app');
-  const native = await run('find', [app, '-type', 'f', '(', '-name', '*.node', '-o', '-name', '*.so', ')']);
+  const native = await run('find', [
+    app,
+    '-type',
+    'f',
+    '(',
+    '-name',
+    '*.node',
+    '-o',
+    '-name',
+    '*.so',
+    ')',
+  ]);
   yield {
-    title: 'build: the image adds no native module to its base, so only the agent depends on the platform',
+    title:
+      'build: the image adds no native module to its base, so only the agent depends on the platform',
     figures: `${Number.parseInt(await run('du', ['-sm', '--apparent-size', app]), 10)} MiB`,
     problems: native.split('\n').filter(Boolean),
   };
   await run('runc', ['spec', '--bundle', folder]);
-  for (const program of ['gardener-inplace-controller', 'gardener-inplace-admission', 'gardener-inplace-node-agent', 'kubectl-inplace']) {
+  for (const program of [
+    'gardener-inplace-controller',
+    'gardener-inplace-admission',
+    'gardener-inplace-node-agent',
+    'kubectl-inplace',
+  ]) {
     const output = await runContainer(built, folder, [program, '--version']);
-    yield { title: `runc: ${program} starts`, problems: unless(new RegExp(`^${program} \\d`).test(output), output) };
+    yield {
+      title: `runc: ${program} starts`,
+      problems: unless(new RegExp(`^${program} \\d`).test(output), output),
+    };
   }
-  const script = "fs.writeFile('/app/file', '', (error) => console.log(process.getuid(), error?.code))";
+  const script =
+    "fs.writeFile('/app/file', '', (error) => console.log(process.getuid(), error?.code))";
   const output = await runContainer(built, folder, ['node', '--eval', script]);
   yield {
     title: 'runc: the user is not root, and the root file system is read-only',
@@ -44,14 +69,32 @@ async function* containerChecks(built: BuiltImage, folder: string): AsyncIterabl
 }
 
 /** With the image's own user and environment, and without capabilities or a network. Resolves to the output, or to the error. */
-async function runContainer({ root, config }: BuiltImage, bundle: string, args: readonly string[]): Promise<string> {
+async function runContainer(
+  { root, config }: BuiltImage,
+  bundle: string,
+  args: readonly string[],
+): Promise<string> {
   const file = join(bundle, 'config.json');
   const [uid, gid] = config.User.split(':').map(Number);
   const spec = {
     ...(JSON.parse(await readFile(file, 'utf8')) as object),
     root: { path: root, readonly: true },
-    process: { args, env: config.Env, cwd: '/', user: { uid, gid }, capabilities: {}, noNewPrivileges: true },
+    process: {
+      args,
+      env: config.Env,
+      cwd: '/',
+      user: { uid, gid },
+      capabilities: {},
+      noNewPrivileges: true,
+    },
   };
   await writeFile(file, JSON.stringify(spec));
-  return run('runc', ['--root', join(bundle, 'runc'), 'run', '--bundle', bundle, `gardener-inplace-${process.pid}`]).catch(String);
+  return run('runc', [
+    '--root',
+    join(bundle, 'runc'),
+    'run',
+    '--bundle',
+    bundle,
+    `gardener-inplace-${process.pid}`,
+  ]).catch(String);
 }

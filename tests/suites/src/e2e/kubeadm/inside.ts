@@ -6,7 +6,8 @@ import { createStage } from './stage.js';
 // The first process of namespaces of its own: when it ends, everything that it started is over.
 process.once('disconnect', () => process.exit(1));
 
-const send = (check: Check): Promise<unknown> => new Promise((resolve) => process.send?.(check, resolve));
+const send = (check: Check): Promise<unknown> =>
+  new Promise((resolve) => process.send?.(check, resolve));
 const failure = (title: string, error: unknown): Check => ({
   title,
   problems: String(error instanceof Error ? error.stack : error).split('\n'),

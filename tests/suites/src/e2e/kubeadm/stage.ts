@@ -19,7 +19,9 @@ export interface Item {
     readonly deletionTimestamp?: string;
   };
   readonly spec: { readonly unschedulable?: boolean; readonly taints?: readonly object[] };
-  readonly status: { readonly conditions?: readonly { readonly type: string; readonly status: string }[] };
+  readonly status: {
+    readonly conditions?: readonly { readonly type: string; readonly status: string }[];
+  };
 }
 
 const isServing = ({ kind, metadata, status }: Item): boolean =>
@@ -30,9 +32,16 @@ const isServing = ({ kind, metadata, status }: Item): boolean =>
 export function createStage(cluster: Cluster) {
   const kubectl = (...args: string[]): Promise<string> => cluster.asAdmin('kubectl', ...args);
   const items = async (kinds: string): Promise<readonly Item[]> =>
-    (JSON.parse(await kubectl('get', kinds, '--output=json', '--request-timeout=5s')) as { readonly items: readonly Item[] }).items;
-  const waitFor = (what: string, holds: () => Promise<boolean> | boolean, seconds = 300): Promise<void> =>
-    until(what, holds, { seconds, pauseMilliseconds: 1000, mayThrow: true });
+    (
+      JSON.parse(await kubectl('get', kinds, '--output=json', '--request-timeout=5s')) as {
+        readonly items: readonly Item[];
+      }
+    ).items;
+  const waitFor = (
+    what: string,
+    holds: () => Promise<boolean> | boolean,
+    seconds = 300,
+  ): Promise<void> => until(what, holds, { seconds, pauseMilliseconds: 1000, mayThrow: true });
   /** Repeats a call of kubectl until it succeeds, because the API server comes and goes. */
   const insist = (seconds: number, ...args: string[]): Promise<void> =>
     waitFor(args.join(' '), () => kubectl(...args).then(() => true), seconds);
@@ -42,7 +51,8 @@ export function createStage(cluster: Cluster) {
     items,
     waitFor,
     insist,
-    on: (node: string, ...command: [string, ...string[]]): Promise<string> => cluster.machines.get(node)!.run(...command),
+    on: (node: string, ...command: [string, ...string[]]): Promise<string> =>
+      cluster.machines.get(node)!.run(...command),
 
     async apply(...objects: readonly object[]): Promise<void> {
       const file = join(cluster.orders.folder, 'objects.json');
@@ -52,8 +62,21 @@ export function createStage(cluster: Cluster) {
 
     async helm(which: 'first' | 'current', ...values: readonly string[]): Promise<string> {
       const path = which === 'first' ? await firstChart(cluster.orders.folder) : chart;
-      const all = [`image=${imageName}`, 'imagePullPolicy=Never', 'hostNetwork=true', `apiServer=https://${endpoint}`, ...values];
-      const release = ['upgrade', '--install', 'gardener-inplace', path, `--namespace=${namespace}`, '--create-namespace'];
+      const all = [
+        `image=${imageName}`,
+        'imagePullPolicy=Never',
+        'hostNetwork=true',
+        `apiServer=https://${endpoint}`,
+        ...values,
+      ];
+      const release = [
+        'upgrade',
+        '--install',
+        'gardener-inplace',
+        path,
+        `--namespace=${namespace}`,
+        '--create-namespace',
+      ];
       // Helm repeats no request, so it talks to the one API server that never reboots during an upgrade of the chart.
       const server = `--kube-apiserver=${apiServerOf(controlPlaneNodes[0]!)}`;
       return cluster.asAdmin('helm', ...release, server, ...all.map((value) => `--set=${value}`));
@@ -67,9 +90,14 @@ export function createStage(cluster: Cluster) {
         for (; !stopping.signal.aborted; await sleep(1000)) {
           const found = await items('nodes,pods').catch(() => undefined);
           if (found === undefined) continue;
-          const away = found.filter(({ spec }) => spec.unschedulable).map(({ metadata }) => metadata.name);
+          const away = found
+            .filter(({ spec }) => spec.unschedulable)
+            .map(({ metadata }) => metadata.name);
           seen.order = [...new Set([...seen.order, ...away])];
-          seen.mostOfControlPlane = Math.max(seen.mostOfControlPlane, away.filter((name) => controlPlaneNodes.includes(name)).length);
+          seen.mostOfControlPlane = Math.max(
+            seen.mostOfControlPlane,
+            away.filter((name) => controlPlaneNodes.includes(name)).length,
+          );
           seen.fewestPods = Math.min(seen.fewestPods, found.filter(isServing).length);
         }
       })();

@@ -8,12 +8,23 @@ const [own, other] = ['inplace-conductor-gpu', 'inplace-conductor-storage'];
 const member = { [marks.pool]: 'gpu' };
 const candidate = { ...member, [marks.candidate]: 'true' };
 
-const node = (labels: Readonly<Record<string, string>>, unschedulable = false, owner?: string, more = {}): Node => ({
-  metadata: { labels, annotations: owner === undefined ? {} : { [marks.cordonOwner]: owner, [marks.drain]: '{}', ...more } },
+const node = (
+  labels: Readonly<Record<string, string>>,
+  unschedulable = false,
+  owner?: string,
+  more = {},
+): Node => ({
+  metadata: {
+    labels,
+    annotations:
+      owner === undefined ? {} : { [marks.cordonOwner]: owner, [marks.drain]: '{}', ...more },
+  },
   spec: { unschedulable },
 });
 
-const exclusion = <Value extends string | null>(value: Value) => ({ [marks.excludeFromLoadBalancers]: value });
+const exclusion = <Value extends string | null>(value: Value) => ({
+  [marks.excludeFromLoadBalancers]: value,
+});
 const claim = { [marks.excludedByUs]: 'true' };
 
 const nodes = {
@@ -38,7 +49,12 @@ const nodes = {
 };
 
 /** A merge patch: undefined leaves the field alone, and null removes it. */
-const patch = (unschedulable: boolean | null | undefined, owner?: string | null, annotations = {}, labels = {}): object => ({
+const patch = (
+  unschedulable: boolean | null | undefined,
+  owner?: string | null,
+  annotations = {},
+  labels = {},
+): object => ({
   metadata: { labels, annotations: { [marks.cordonOwner]: owner, ...annotations } },
   spec: { unschedulable },
 });
@@ -47,11 +63,25 @@ const selected = { [marks.selected]: 'true' };
 const cordon = patch(true, own, { [marks.drain]: '{}' });
 const giveBack = patch(null, null, { [marks.drain]: null });
 const unmark = patch(undefined, null, { [marks.drain]: null });
-const [allowed, byCordon, byPool] = ['allowed', 'cordon only candidates, and lift only its own', 'only nodes of pool gpu'];
+const [allowed, byCordon, byPool] = [
+  'allowed',
+  'cordon only candidates, and lift only its own',
+  'only nodes of pool gpu',
+];
 
 const byExclusion = 'lift only its own exclusion';
-const exclude = patch(undefined, undefined, { ...claim, [marks.drainNotBefore]: '2026-11-30T12:00:00Z' }, exclusion('true'));
-const rejoin = patch(null, null, { [marks.drain]: null, [marks.drainNotBefore]: null, [marks.excludedByUs]: null }, exclusion(null));
+const exclude = patch(
+  undefined,
+  undefined,
+  { ...claim, [marks.drainNotBefore]: '2026-11-30T12:00:00Z' },
+  exclusion('true'),
+);
+const rejoin = patch(
+  null,
+  null,
+  { [marks.drain]: null, [marks.drainNotBefore]: null, [marks.excludedByUs]: null },
+  exclusion(null),
+);
 
 /** Node, patch, and words of the answer. */
 const cases: readonly (readonly [keyof typeof nodes, object, string])[] = [
@@ -103,29 +133,50 @@ const cases: readonly (readonly [keyof typeof nodes, object, string])[] = [
   ['others-cordon-left', giveBack, byPool],
 ];
 
-const answerOf = (request: Promise<unknown>): Promise<string> => request.then(() => allowed, String);
+const answerOf = (request: Promise<unknown>): Promise<string> =>
+  request.then(() => allowed, String);
 
 /** `conductor` is the client of the conductor of `gpu`, whose policy must be active. */
-export async function cordonCheck(administrator: KubeClient, conductor: KubeClient): Promise<Check> {
+export async function cordonCheck(
+  administrator: KubeClient,
+  conductor: KubeClient,
+): Promise<Check> {
   for (const [name, { metadata, spec }] of Object.entries(nodes))
     await administrator.create(resources.nodes, { metadata: { ...metadata, name }, spec });
   const problems: string[] = [];
   for (const [name, body, words] of cases) {
-    const answer = await answerOf(conductor.patch(resources.nodes, { name }, { type: 'merge', body }, { dryRun: true }));
-    problems.push(...unless(words === allowed ? answer === allowed : answer.includes(words), `${name} ${JSON.stringify(body)}: ${answer}`));
+    const answer = await answerOf(
+      conductor.patch(resources.nodes, { name }, { type: 'merge', body }, { dryRun: true }),
+    );
+    problems.push(
+      ...unless(
+        words === allowed ? answer === allowed : answer.includes(words),
+        `${name} ${JSON.stringify(body)}: ${answer}`,
+      ),
+    );
   }
   for (const name of Object.keys(nodes)) await administrator.delete(resources.nodes, { name });
-  const title = 'conductor: it may cordon only candidates of its pool under its own name, and lift only its own cordon';
+  const title =
+    'conductor: it may cordon only candidates of its pool under its own name, and lift only its own cordon';
   return { title, figures: `${cases.length} patches`, problems };
 }
 
-export async function evictionCheck(administrator: KubeClient, conductor: KubeClient): Promise<Check> {
+export async function evictionCheck(
+  administrator: KubeClient,
+  conductor: KubeClient,
+): Promise<Check> {
   const pod = { namespace: 'default', name: 'evicted' };
-  await administrator.create(resources.pods, { metadata: pod, spec: { containers: [{ name: 'main', image: 'registry.example/main:1' }] } });
+  await administrator.create(resources.pods, {
+    metadata: pod,
+    spec: { containers: [{ name: 'main', image: 'registry.example/main:1' }] },
+  });
   const deletion = await answerOf(conductor.delete(resources.pods, pod));
   const eviction = await answerOf(conductor.evict(pod));
   return {
     title: 'conductor: it may evict a pod, but not delete it',
-    problems: [...unless(deletion.includes('cannot delete'), `deletion: ${deletion}`), ...unless(eviction === allowed, eviction)],
+    problems: [
+      ...unless(deletion.includes('cannot delete'), `deletion: ${deletion}`),
+      ...unless(eviction === allowed, eviction),
+    ],
   };
 }

@@ -18,12 +18,24 @@ const protection = 'inplace.gardener.cloud/canary-protection';
 const labels = (value: object): object => ({ metadata: { labels: value } });
 const annotations = (value: object): object => ({ metadata: { annotations: value } });
 const selection = labels({ [marks.selected]: 'true' });
-const closing = { key: marks.closed, value: 'inplace-conductor-gpu', effect: 'NoSchedule' } as const;
+const closing = {
+  key: marks.closed,
+  value: 'inplace-conductor-gpu',
+  effect: 'NoSchedule',
+} as const;
 const dedicated = { key: 'dedicated', effect: 'NoSchedule' } as const;
 const taints = (...value: readonly object[]): object => ({ spec: { taints: value } });
 const job = {
-  metadata: { namespace: 'default', name: 'training', annotations: { 'inplace.gardener.cloud/do-not-disturb': 'true' } },
-  spec: { nodeName: 'gpu-2', restartPolicy: 'Never', containers: [{ name: 'main', image: 'registry.example/training:1' }] },
+  metadata: {
+    namespace: 'default',
+    name: 'training',
+    annotations: { 'inplace.gardener.cloud/do-not-disturb': 'true' },
+  },
+  spec: {
+    nodeName: 'gpu-2',
+    restartPolicy: 'Never',
+    containers: [{ name: 'main', image: 'registry.example/training:1' }],
+  },
 };
 const ready = { type: 'Ready', status: 'True' } as const;
 const owner = { apiVersion: 'v1', kind: 'Namespace', name: 'default', uid: '1' };
@@ -38,7 +50,11 @@ const refusals: readonly (readonly [string, object, string])[] = [
   ['gpu-1', labels({ [marks.selected]: 'true', team: '' }), 'only the labels'],
   ['gpu-1', { metadata: { labels: null } }, 'only the labels'],
   ['gpu-1', annotations({ [marks.selected]: 'true' }), 'only the annotations'],
-  ['gpu-1', annotations({ [marks.autoscalerScaleDownDisabledByUs]: 'true' }), 'only the annotations'],
+  [
+    'gpu-1',
+    annotations({ [marks.autoscalerScaleDownDisabledByUs]: 'true' }),
+    'only the annotations',
+  ],
   ['gpu-2', annotations({ note: 'changed' }), 'only the annotations'],
   ['gpu-2', { metadata: { annotations: null } }, 'only the annotations'],
   ['gpu-1', { spec: { unschedulable: true } }, 'cordon only candidates'],
@@ -66,14 +82,21 @@ const ownMarks = [
 
 /** The answer to a patch that is not stored: `allowed`, or the error. */
 const answerTo = (client: KubeClient, name: string, body: object): Promise<string> =>
-  client.patch(resources.nodes, { name }, { type: 'merge', body }, { dryRun: true }).then(() => 'allowed', String);
+  client
+    .patch(resources.nodes, { name }, { type: 'merge', body }, { dryRun: true })
+    .then(() => 'allowed', String);
 
-async function refused(client: KubeClient, name: string, patches: readonly object[]): Promise<readonly string[]> {
+async function refused(
+  client: KubeClient,
+  name: string,
+  patches: readonly object[],
+): Promise<readonly string[]> {
   const answers = await Promise.all(patches.map((body) => answerTo(client, name, body)));
   return answers.filter((answer) => answer !== 'allowed');
 }
 
-const connect = (kubeconfig: string): Promise<KubeClient> => createKubeClient({ kubeconfig, userAgent: 'end-to-end/1' });
+const connect = (kubeconfig: string): Promise<KubeClient> =>
+  createKubeClient({ kubeconfig, userAgent: 'end-to-end/1' });
 
 interface Account {
   readonly name: string;
@@ -82,11 +105,20 @@ interface Account {
   readonly server?: string | undefined;
 }
 
-export async function accountKubeconfig(controlPlane: ControlPlane, { kubectl }: Installer, account: Account): Promise<string> {
+export async function accountKubeconfig(
+  controlPlane: ControlPlane,
+  { kubectl }: Installer,
+  account: Account,
+): Promise<string> {
   const token = (await kubectl(`create token ${account.name} -n ${account.namespace}`)).trim();
-  const text = controlPlane.kubeconfig().replace(controlPlane.url, account.server ?? controlPlane.url);
+  const text = controlPlane
+    .kubeconfig()
+    .replace(controlPlane.url, account.server ?? controlPlane.url);
   const config = parse(text) as { readonly users: readonly { readonly name: string }[] };
-  return stringify({ ...config, users: config.users.map(({ name }) => ({ name, user: { token } })) });
+  return stringify({
+    ...config,
+    users: config.users.map(({ name }) => ({ name, user: { token } })),
+  });
 }
 
 /** The command line that rolls a pool with the service account and the policy of its installed conductor. */
@@ -98,22 +130,48 @@ export async function rollArguments(
 ): Promise<readonly string[]> {
   const name = `inplace-conductor-${pool}`;
   const [kubeconfig, policy] = [join(folder, `${pool}.kubeconfig`), join(folder, `${pool}.yaml`)];
-  await writeFile(kubeconfig, await accountKubeconfig(controlPlane, installer, { ...account, name }), { mode: 0o600 });
-  await writeFile(policy, await installer.kubectl(`get configmap ${name} -n ${account.namespace} -o jsonpath={.data.config\\.yaml}`));
+  await writeFile(
+    kubeconfig,
+    await accountKubeconfig(controlPlane, installer, { ...account, name }),
+    { mode: 0o600 },
+  );
+  await writeFile(
+    policy,
+    await installer.kubectl(
+      `get configmap ${name} -n ${account.namespace} -o jsonpath={.data.config\\.yaml}`,
+    ),
+  );
   return ['roll', pool, '--yes', '--probe-port=0', '--policy', policy, '--kubeconfig', kubeconfig];
 }
 
 /** What machine-controller-manager leaves on a node that it has updated. */
 export async function finishUpdate(client: KubeClient, name: string): Promise<void> {
-  const success = { type: marks.inPlaceCondition, status: 'True', reason: 'UpdateSuccessful', lastTransitionTime: new Date() };
+  const success = {
+    type: marks.inPlaceCondition,
+    status: 'True',
+    reason: 'UpdateSuccessful',
+    lastTransitionTime: new Date(),
+  };
   const status = { conditions: [ready, success] };
-  await client.patch(resources.nodes, { name }, { type: 'merge', body: { status } }, { subresource: 'status' });
-  const body = { ...labels({ [marks.selected]: null, [marks.candidate]: null }), spec: { unschedulable: null } };
+  await client.patch(
+    resources.nodes,
+    { name },
+    { type: 'merge', body: { status } },
+    { subresource: 'status' },
+  );
+  const body = {
+    ...labels({ [marks.selected]: null, [marks.candidate]: null }),
+    spec: { unschedulable: null },
+  };
   await client.patch(resources.nodes, { name }, { type: 'merge', body });
 }
 
 /** Installs two conductors side by side, and runs them with the tokens of their service accounts. */
-export async function* conductorChecks(controlPlane: ControlPlane, installer: Installer, folder: string): AsyncIterable<Check> {
+export async function* conductorChecks(
+  controlPlane: ControlPlane,
+  installer: Installer,
+  folder: string,
+): AsyncIterable<Check> {
   const { kubectl, apply } = installer;
   const kubeconfigOf = (name: string, from = namespace): Promise<string> =>
     accountKubeconfig(controlPlane, installer, { name, namespace: from });
@@ -128,28 +186,39 @@ export async function* conductorChecks(controlPlane: ControlPlane, installer: In
     );
   }
   for (const pool of pools)
-    await apply(`conductor --image registry.example/inplace:1 -n ${namespace} --pools ${pool} --canary 1 --soak 2s`);
+    await apply(
+      `conductor --image registry.example/inplace:1 -n ${namespace} --pools ${pool} --canary 1 --soak 2s`,
+    );
   const conductor = await connect(await kubeconfigOf('inplace-conductor-gpu'));
 
   // A new policy takes a moment to become active.
-  yield await eventually('conductor: it may write its own marks on nodes of its pool, and nothing else', async () => {
-    const problems = [
-      ...(await refused(conductor, 'gpu-1', [...ownMarks, taints(closing)])),
-      ...(await refused(conductor, 'gpu-2', [...ownMarks, taints(dedicated, closing)])),
-      ...(await refused(conductor, 'left', [{ spec: { taints: null } }])),
-    ];
-    for (const [name, body, words] of refusals) {
-      const answer = await answerTo(conductor, name, body);
-      problems.push(...unless(answer.includes(words), `${name} ${JSON.stringify(body)}: ${answer}`));
-    }
-    return { problems, figures: `${refusals.length} patches refused` };
-  });
+  yield await eventually(
+    'conductor: it may write its own marks on nodes of its pool, and nothing else',
+    async () => {
+      const problems = [
+        ...(await refused(conductor, 'gpu-1', [...ownMarks, taints(closing)])),
+        ...(await refused(conductor, 'gpu-2', [...ownMarks, taints(dedicated, closing)])),
+        ...(await refused(conductor, 'left', [{ spec: { taints: null } }])),
+      ];
+      for (const [name, body, words] of refusals) {
+        const answer = await answerTo(conductor, name, body);
+        problems.push(
+          ...unless(answer.includes(words), `${name} ${JSON.stringify(body)}: ${answer}`),
+        );
+      }
+      return { problems, figures: `${refusals.length} patches refused` };
+    },
+  );
   yield await cordonCheck(administrator, conductor);
   yield await evictionCheck(administrator, conductor);
 
   await kubectl('create serviceaccount inplace-conductor-gpu -n default');
-  await kubectl('create clusterrolebinding namesake --clusterrole=inplace-conductor-gpu --serviceaccount=default:inplace-conductor-gpu');
-  const kubelet = await connect(await controlPlane.kubeconfigFor({ user: 'system:node:gpu-1', groups: ['system:nodes'] }));
+  await kubectl(
+    'create clusterrolebinding namesake --clusterrole=inplace-conductor-gpu --serviceaccount=default:inplace-conductor-gpu',
+  );
+  const kubelet = await connect(
+    await controlPlane.kubeconfigFor({ user: 'system:node:gpu-1', groups: ['system:nodes'] }),
+  );
   const others = [
     administrator,
     await connect(await kubeconfigOf('gardener-inplace-controller')),
@@ -157,10 +226,20 @@ export async function* conductorChecks(controlPlane: ControlPlane, installer: In
   ];
   yield await eventually('conductor: its policy affects no kubelet and no other user', async () => {
     const heartbeat = { status: { conditions: [{ ...ready, reason: 'KubeletReady' }] } };
-    await kubelet.patch(resources.nodes, { name: 'gpu-1' }, { type: 'merge', body: heartbeat }, { subresource: 'status', dryRun: true });
-    const own = [labels({ 'kubernetes.io/os': 'linux' }), annotations({ note: 'new' }), { spec: { unschedulable: true } }];
+    await kubelet.patch(
+      resources.nodes,
+      { name: 'gpu-1' },
+      { type: 'merge', body: heartbeat },
+      { subresource: 'status', dryRun: true },
+    );
+    const own = [
+      labels({ 'kubernetes.io/os': 'linux' }),
+      annotations({ note: 'new' }),
+      { spec: { unschedulable: true } },
+    ];
     const problems = [...(await refused(kubelet, 'gpu-1', own))];
-    for (const client of others) for (const [name, body] of refusals) problems.push(...(await refused(client, name, [body])));
+    for (const client of others)
+      for (const [name, body] of refusals) problems.push(...(await refused(client, name, [body])));
     return { problems };
   });
 
@@ -170,18 +249,37 @@ export async function* conductorChecks(controlPlane: ControlPlane, installer: In
   };
   await administrator.create(resources.pods, job);
   yield await rolloutCheck(administrator, Promise.allSettled(pools.map(roll)));
-  yield await eventually('conductor: it records Events about nodes and about the rollout', async () => {
-    const events = await kubectl('get events -A --no-headers -o custom-columns=ON:.involvedObject.name,REASON:.reason');
-    const wanted = ['gpu-1 +NodesSelected', 'gpu-1 +NodeReleased', 'conductor-gpu +RolloutStarted', 'conductor-gpu +RolloutCompleted'];
-    return { problems: wanted.flatMap((line) => unless(new RegExp(line).test(events), `no Event matches ${line}`)) };
-  });
+  yield await eventually(
+    'conductor: it records Events about nodes and about the rollout',
+    async () => {
+      const events = await kubectl(
+        'get events -A --no-headers -o custom-columns=ON:.involvedObject.name,REASON:.reason',
+      );
+      const wanted = [
+        'gpu-1 +NodesSelected',
+        'gpu-1 +NodeReleased',
+        'conductor-gpu +RolloutStarted',
+        'conductor-gpu +RolloutCompleted',
+      ];
+      return {
+        problems: wanted.flatMap((line) =>
+          unless(new RegExp(line).test(events), `no Event matches ${line}`),
+        ),
+      };
+    },
+  );
 }
 
 function nodes(): readonly Node[] {
   const status = { conditions: [ready] };
   const candidates = pools.flatMap((pool): readonly Node[] => {
     const labels = { [marks.pool]: pool, [marks.candidate]: 'true' };
-    const metadata = { name: `${pool}-2`, labels, annotations: { note: 'kept' }, finalizers: ['example.com/keep'] };
+    const metadata = {
+      name: `${pool}-2`,
+      labels,
+      annotations: { note: 'kept' },
+      finalizers: ['example.com/keep'],
+    };
     return [
       { metadata: { name: `${pool}-1`, labels }, status },
       { metadata, spec: { taints: [dedicated] }, status },
@@ -201,12 +299,23 @@ function nodes(): readonly Node[] {
 }
 
 /** Plays machine-controller-manager, which updates each selected node, until the conductors have ended. */
-async function rolloutCheck(client: KubeClient, rolling: Promise<readonly PromiseSettledResult<string>[]>): Promise<Check> {
-  const list = async (): Promise<readonly Node[]> => (await client.list<Node>(resources.nodes)).items;
-  const namesOf = (found: readonly Node[], map: 'labels' | 'annotations', key: string): readonly string[] =>
-    found.flatMap(({ metadata }) => (metadata?.[map]?.[key] === undefined ? [] : (metadata.name ?? [])));
+async function rolloutCheck(
+  client: KubeClient,
+  rolling: Promise<readonly PromiseSettledResult<string>[]>,
+): Promise<Check> {
+  const list = async (): Promise<readonly Node[]> =>
+    (await client.list<Node>(resources.nodes)).items;
+  const namesOf = (
+    found: readonly Node[],
+    map: 'labels' | 'annotations',
+    key: string,
+  ): readonly string[] =>
+    found.flatMap(({ metadata }) =>
+      metadata?.[map]?.[key] === undefined ? [] : (metadata.name ?? []),
+    );
   const canaries = new Set<string>();
-  const isClosed = ({ spec }: Node): boolean => spec?.taints?.some(({ key }) => key === marks.closed) === true;
+  const isClosed = ({ spec }: Node): boolean =>
+    spec?.taints?.some(({ key }) => key === marks.closed) === true;
   const undrained = new Set<string>();
   const isOpen = ({ spec }: Node): boolean => spec?.unschedulable !== true;
   let hasJob = true;
@@ -214,22 +323,38 @@ async function rolloutCheck(client: KubeClient, rolling: Promise<readonly Promis
     const found = await list();
     for (const name of namesOf(found, 'annotations', protection)) canaries.add(name);
     for (const name of namesOf(found.filter(isOpen), 'labels', marks.selected)) undrained.add(name);
-    if (hasJob && found.some((node) => node.metadata?.name === job.spec.nodeName && isClosed(node))) {
-      await client.delete(resources.pods, { namespace: 'default', name: job.metadata.name }, { gracePeriodSeconds: 0 });
+    if (
+      hasJob &&
+      found.some((node) => node.metadata?.name === job.spec.nodeName && isClosed(node))
+    ) {
+      await client.delete(
+        resources.pods,
+        { namespace: 'default', name: job.metadata.name },
+        { gracePeriodSeconds: 0 },
+      );
       hasJob = false;
     }
     for (const name of namesOf(found, 'labels', marks.selected)) await finishUpdate(client, name);
   }
   const found = await list();
   const problems = [
-    ...(await rolling).flatMap((result) => (result.status === 'rejected' ? String(result.reason).split('\n') : [])),
+    ...(await rolling).flatMap((result) =>
+      result.status === 'rejected' ? String(result.reason).split('\n') : [],
+    ),
     ...namesOf(found, 'labels', marks.candidate).map((name) => `${name} was not updated`),
-    ...namesOf(found, 'annotations', marks.autoscalerScaleDownDisabled).map((name) => `${name} is still protected`),
+    ...namesOf(found, 'annotations', marks.autoscalerScaleDownDisabled).map(
+      (name) => `${name} is still protected`,
+    ),
     ...[...undrained].map((name) => `${name} was selected without a cordon`),
-    ...[marks.cordonOwner, marks.drain].flatMap((mark) => namesOf(found, 'annotations', mark).map((name) => `${name} still has ${mark}`)),
+    ...[marks.cordonOwner, marks.drain].flatMap((mark) =>
+      namesOf(found, 'annotations', mark).map((name) => `${name} still has ${mark}`),
+    ),
     ...unless(found.every(isOpen), 'a node is still cordoned'),
     ...unless(!found.some(isClosed), 'a node is still closed'),
     ...unless(canaries.size === pools.length, `protected canaries: ${[...canaries].join(', ')}`),
   ];
-  return { title: 'conductor: two of them roll their pools side by side, with canaries and a job', problems };
+  return {
+    title: 'conductor: two of them roll their pools side by side, with canaries and a job',
+    problems,
+  };
 }

@@ -12,11 +12,17 @@ export interface Installer {
   /** Applies what `kubectl inplace manifests` prints. A warning of the server is an error. */
   apply(command: string, ...more: string[]): Promise<string>;
   /** The arguments that install each component. */
-  readonly components: Readonly<Record<'controller' | 'webhook' | 'agent' | 'conductor', readonly [string, ...string[]]>>;
+  readonly components: Readonly<
+    Record<'controller' | 'webhook' | 'agent' | 'conductor', readonly [string, ...string[]]>
+  >;
 }
 
 /** Creates a namespace that admits only restricted pods, and the webhook's certificate. */
-export async function prepareInstallation(controlPlane: ControlPlane, folder: string, image: string): Promise<Installer> {
+export async function prepareInstallation(
+  controlPlane: ControlPlane,
+  folder: string,
+  image: string,
+): Promise<Installer> {
   const write = async (name: string, text: string): Promise<string> => {
     await writeFile(join(folder, name), text, { mode: 0o600 });
     return join(folder, name);
@@ -26,21 +32,38 @@ export async function prepareInstallation(controlPlane: ControlPlane, folder: st
     KUBECONFIG: await write('installer.kubeconfig', controlPlane.kubeconfig()),
     KUBECACHEDIR: join(folder, 'kubectl'),
   };
-  const kubectl: Installer['kubectl'] = (command, ...more) => run(controlPlane.kubectl, [...command.split(' '), ...more], env);
+  const kubectl: Installer['kubectl'] = (command, ...more) =>
+    run(controlPlane.kubectl, [...command.split(' '), ...more], env);
 
   await kubectl(`create namespace ${namespace}`);
-  await kubectl(`label namespace ${namespace} pod-security.kubernetes.io/enforce=restricted pod-security.kubernetes.io/warn=restricted`);
+  await kubectl(
+    `label namespace ${namespace} pod-security.kubernetes.io/enforce=restricted pod-security.kubernetes.io/warn=restricted`,
+  );
   const authority = await createAuthority();
-  const { certificate, key } = await authority.server(`gardener-inplace-admission.${namespace}.svc`);
-  const pair = ['--cert', await write('tls.crt', certificate), '--key', await write('tls.key', key)];
+  const { certificate, key } = await authority.server(
+    `gardener-inplace-admission.${namespace}.svc`,
+  );
+  const pair = [
+    '--cert',
+    await write('tls.crt', certificate),
+    '--key',
+    await write('tls.key', key),
+  ];
   await kubectl(`create secret tls gardener-inplace-admission-tls -n ${namespace}`, ...pair);
 
   const common = `--image ${image} -n ${namespace}`;
   return {
     kubectl,
     apply: async (command, ...more) => {
-      const manifests = await run(process.execPath, [programOf('cli'), 'manifests', ...command.split(' '), ...more], env);
-      return kubectl('apply --validate=strict --warnings-as-errors -f', await write('manifests.yaml', manifests));
+      const manifests = await run(
+        process.execPath,
+        [programOf('cli'), 'manifests', ...command.split(' '), ...more],
+        env,
+      );
+      return kubectl(
+        'apply --validate=strict --warnings-as-errors -f',
+        await write('manifests.yaml', manifests),
+      );
     },
     components: {
       controller: [`controller ${common} --pools workers`],

@@ -18,8 +18,16 @@ const clusterRules: readonly AccessRule[] = [
   { apiGroups: [''], resources: ['pods/eviction'], verbs: ['create'] },
   { apiGroups: ['policy'], resources: ['poddisruptionbudgets'], verbs: ['list', 'watch'] },
 ];
-const leaseRule = { apiGroups: ['coordination.k8s.io'], resources: ['leases'], verbs: ['get', 'create', 'patch'] };
-const eventRule = { apiGroups: ['events.k8s.io'], resources: ['events'], verbs: ['create', 'patch'] };
+const leaseRule = {
+  apiGroups: ['coordination.k8s.io'],
+  resources: ['leases'],
+  verbs: ['get', 'create', 'patch'],
+};
+const eventRule = {
+  apiGroups: ['events.k8s.io'],
+  resources: ['events'],
+  verbs: ['create', 'patch'],
+};
 
 async function grantRights(client: KubeClient): Promise<void> {
   const subject = { kind: 'User', name: `system:serviceaccount:${namespace}:loop` } as const;
@@ -37,16 +45,29 @@ const loop: Roller = {
 };
 
 /** Rolls nodes without Machines with the custom controller, and then again with `runNodeRollout`, each under its own rights. */
-export async function* nodeRolloutChecks(controlPlane: ControlPlane, installer: Installer): AsyncIterable<Check> {
+export async function* nodeRolloutChecks(
+  controlPlane: ControlPlane,
+  installer: Installer,
+): AsyncIterable<Check> {
   const { kubectl } = installer;
-  const kubeconfigOf = (name: string): Promise<string> => accountKubeconfig(controlPlane, installer, { name, namespace });
+  const kubeconfigOf = (name: string): Promise<string> =>
+    accountKubeconfig(controlPlane, installer, { name, namespace });
   await kubectl(`apply -f ${exampleFile('manifests.yaml')}`);
   yield await rollWithExample(controlPlane.kubeconfig(), await kubeconfigOf('controller'));
 
   await kubectl(`create serviceaccount loop -n ${namespace}`);
   yield await rollWith(loop, controlPlane.kubeconfig(), await kubeconfigOf('loop'));
-  const events = await kubectl('get events -A --no-headers -o custom-columns=ON:.involvedObject.name,REASON:.reason');
-  const wanted = ['metal +RolloutStarted', 'metal-2 +NodeReleased', 'metal-3 +NodeReleased', 'metal +RolloutCompleted'];
-  const problems = wanted.flatMap((line) => unless(new RegExp(`^${line}`, 'm').test(events), `no Event matches ${line}`));
+  const events = await kubectl(
+    'get events -A --no-headers -o custom-columns=ON:.involvedObject.name,REASON:.reason',
+  );
+  const wanted = [
+    'metal +RolloutStarted',
+    'metal-2 +NodeReleased',
+    'metal-3 +NodeReleased',
+    'metal +RolloutCompleted',
+  ];
+  const problems = wanted.flatMap((line) =>
+    unless(new RegExp(`^${line}`, 'm').test(events), `no Event matches ${line}`),
+  );
   yield { title: 'runNodeRollout records Events about nodes and about the rollout', problems };
 }

@@ -15,7 +15,9 @@ import { finishUpdate, rollArguments } from './conductor.js';
 import { type Installer, namespace } from './install.js';
 
 /** What release 1330c7a prints for `manifests conductor --pools old -n old-tools`. */
-const oldManifests = fileURLToPath(new URL('../../../fixtures/1330c7a/conductor.golden.yaml', import.meta.url));
+const oldManifests = fileURLToPath(
+  new URL('../../../fixtures/1330c7a/conductor.golden.yaml', import.meta.url),
+);
 const namespaces = { old: 'old-tools', current: namespace };
 const size = 3;
 /** The list of pods is four times as long as this, and all other answers together are shorter. */
@@ -23,20 +25,40 @@ const midListBytes = 500_000;
 const limitMilliseconds = 6 * 60_000;
 
 /** Rolls two pools while kube-apiserver is killed: during the first list, and during the update of each node. */
-export async function* restartChecks(controlPlane: ControlPlane, installer: Installer, folder: string): AsyncIterable<Check> {
-  const client = await createKubeClient({ kubeconfig: controlPlane.kubeconfig(), userAgent: 'end-to-end/1' });
+export async function* restartChecks(
+  controlPlane: ControlPlane,
+  installer: Installer,
+  folder: string,
+): AsyncIterable<Check> {
+  const client = await createKubeClient({
+    kubeconfig: controlPlane.kubeconfig(),
+    userAgent: 'end-to-end/1',
+  });
   await install(client, installer);
   const relay = await startRelay(new URL(controlPlane.url));
   const start = async (pool: keyof typeof namespaces) =>
-    startRoll(await rollArguments(controlPlane, installer, folder, { pool, namespace: namespaces[pool], server: relay.url }));
+    startRoll(
+      await rollArguments(controlPlane, installer, folder, {
+        pool,
+        namespace: namespaces[pool],
+        server: relay.url,
+      }),
+    );
   const rolls = { old: await start('old'), current: await start('current') };
   const all = Object.values(rolls);
   const isRunning = (): boolean => all.every(({ code }) => code === undefined);
   let [restarts, mostSelected] = [0, 0];
-  const restart = async (): Promise<void> => void [await controlPlane.restartApiServer('SIGKILL'), (restarts += 1)];
+  const restart = async (): Promise<void> =>
+    void [await controlPlane.restartApiServer('SIGKILL'), (restarts += 1)];
   try {
-    await until('a stalled list of each conductor', () => !isRunning() || relay.stalled() >= all.length, { seconds: 300 });
-    const early = all.flatMap(({ output }) => unless(!output.includes(' selected'), 'a node was selected before the list ended'));
+    await until(
+      'a stalled list of each conductor',
+      () => !isRunning() || relay.stalled() >= all.length,
+      { seconds: 300 },
+    );
+    const early = all.flatMap(({ output }) =>
+      unless(!output.includes(' selected'), 'a node was selected before the list ended'),
+    );
     relay.stopStalling();
     await restart();
     while (all.some(({ code }) => code === undefined)) {
@@ -48,14 +70,24 @@ export async function* restartChecks(controlPlane: ControlPlane, installer: Inst
         for (const { metadata } of items) await finishUpdate(client, metadata?.name ?? '');
       }
     }
-    const problemsOf = ({ code, output }: (typeof all)[number], expected: readonly string[]): readonly string[] => {
+    const problemsOf = (
+      { code, output }: (typeof all)[number],
+      expected: readonly string[],
+    ): readonly string[] => {
       const refusals = output.split('\n').filter((line) => /may not|only selects/.test(line));
-      const isSaidOnce = refusals.length === expected.length && expected.every((text) => refusals.some((line) => line.includes(text)));
-      const isFine = code === 0 && output.match(/ selected$/gm)?.length === size && output.includes('; retrying') && isSaidOnce;
+      const isSaidOnce =
+        refusals.length === expected.length &&
+        expected.every((text) => refusals.some((line) => line.includes(text)));
+      const isFine =
+        code === 0 &&
+        output.match(/ selected$/gm)?.length === size &&
+        output.includes('; retrying') &&
+        isSaidOnce;
       return isFine ? [] : [`exit code ${code}`, ...output.split('\n')];
     };
     yield {
-      title: 'conductor: it outlasts an API server that is killed during its first list and during each update',
+      title:
+        'conductor: it outlasts an API server that is killed during its first list and during each update',
       figures: `${restarts} restarts`,
       problems: [
         ...early,
@@ -65,7 +97,8 @@ export async function* restartChecks(controlPlane: ControlPlane, installer: Inst
       ],
     };
     yield {
-      title: 'conductor: so it does under the manifests of 1330c7a, and says once what it may not do',
+      title:
+        'conductor: so it does under the manifests of 1330c7a, and says once what it may not do',
       problems: problemsOf(rolls.old, [
         'may not record Events in default and kube-system',
         'may not list PersistentVolumes',
@@ -84,25 +117,43 @@ export async function* restartChecks(controlPlane: ControlPlane, installer: Inst
 async function install(client: KubeClient, { kubectl, apply }: Installer): Promise<void> {
   await kubectl(`create namespace ${namespaces.old}`);
   await kubectl('apply -f', oldManifests);
-  await apply(`conductor --image registry.example/inplace:1 -n ${namespaces.current} --pools current`);
+  await apply(
+    `conductor --image registry.example/inplace:1 -n ${namespaces.current} --pools current`,
+  );
   for (const pool of Object.keys(namespaces))
     for (let number = 1; number <= size; number += 1) {
-      const metadata = { name: `${pool}-${number}`, labels: { [marks.pool]: pool, [marks.candidate]: 'true' } };
-      await client.create(resources.nodes, { metadata, status: { conditions: [{ type: 'Ready', status: 'True' }] } });
-      await client.patch(resources.nodes, metadata, { type: 'merge', body: { spec: { taints: null } } });
+      const metadata = {
+        name: `${pool}-${number}`,
+        labels: { [marks.pool]: pool, [marks.candidate]: 'true' },
+      };
+      await client.create(resources.nodes, {
+        metadata,
+        status: { conditions: [{ type: 'Ready', status: 'True' }] },
+      });
+      await client.patch(resources.nodes, metadata, {
+        type: 'merge',
+        body: { spec: { taints: null } },
+      });
     }
   // Random, so that compression does not shorten the list.
   for (let number = 1; number <= 20; number += 1) {
     const annotations = { padding: randomBytes(midListBytes / 5).toString('base64') };
     const spec = { containers: [{ name: 'main', image: 'registry.example/main:1' }] };
-    await client.create(resources.pods, { metadata: { namespace: 'default', name: `large-${number}`, annotations }, spec });
+    await client.create(resources.pods, {
+      metadata: { namespace: 'default', name: `large-${number}`, annotations },
+      spec,
+    });
   }
 }
 
 function startRoll(words: readonly string[]) {
-  const child = spawn(process.execPath, [programOf('cli'), ...words], { timeout: limitMilliseconds, killSignal: 'SIGKILL' });
+  const child = spawn(process.execPath, [programOf('cli'), ...words], {
+    timeout: limitMilliseconds,
+    killSignal: 'SIGKILL',
+  });
   const roll = { child, output: '', code: undefined as number | string | undefined };
-  for (const stream of [child.stdout, child.stderr]) stream.on('data', (text: Buffer) => (roll.output += text.toString()));
+  for (const stream of [child.stdout, child.stderr])
+    stream.on('data', (text: Buffer) => (roll.output += text.toString()));
   child.on('close', (code, signal) => (roll.code = code ?? String(signal)));
   return roll;
 }
@@ -115,7 +166,8 @@ async function startRelay({ hostname, port }: URL) {
     let isStalled = false;
     client.pipe(upstream);
     upstream.on('data', (bytes) => {
-      if (isStalling && !isStalled && upstream.bytesRead > midListBytes) [isStalled, stalled] = [true, stalled + 1];
+      if (isStalling && !isStalled && upstream.bytesRead > midListBytes)
+        [isStalled, stalled] = [true, stalled + 1];
       if (!isStalled) client.write(bytes);
     });
     upstream.on('error', () => undefined).on('close', () => client.end());

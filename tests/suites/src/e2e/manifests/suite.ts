@@ -2,7 +2,11 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { resources } from '@gardener-inplace/api';
-import { type ControlPlane, defaultControllers, startControlPlane } from '@gardener-inplace-tests/cluster/control-plane';
+import {
+  type ControlPlane,
+  defaultControllers,
+  startControlPlane,
+} from '@gardener-inplace-tests/cluster/control-plane';
 import { createKubeClient } from '@gardener-inplace/kube-runtime';
 import type { Check } from '../../checks/check.js';
 import { eventually, unless } from '../../checks/eventually.js';
@@ -17,8 +21,13 @@ export async function* manifests(): AsyncIterable<Check> {
   const controlPlane = await startControlPlane({ controllers, serviceAccounts: true });
   const folder = await mkdtemp(join(tmpdir(), 'gardener-inplace-manifests-'));
   try {
-    const installer = await prepareInstallation(controlPlane, folder, 'registry.example/gardener-inplace:1');
-    for (const [name, command] of Object.entries(installer.components)) yield await appliedCheck(name, installer.apply(...command));
+    const installer = await prepareInstallation(
+      controlPlane,
+      folder,
+      'registry.example/gardener-inplace:1',
+    );
+    for (const [name, command] of Object.entries(installer.components))
+      yield await appliedCheck(name, installer.apply(...command));
     yield await podsCheck(installer);
     yield await rightsCheck(installer);
     yield await leasesCheck(controlPlane);
@@ -28,7 +37,10 @@ export async function* manifests(): AsyncIterable<Check> {
     const target = ['--target-user=inplace', '--target-secret=target'];
     for (const name of ['controller', 'webhook'] as const) {
       for (const cluster of ['--for=control', '--for=target'])
-        yield await appliedCheck(`${name} ${cluster}`, installer.apply(...installer.components[name], ...target, cluster));
+        yield await appliedCheck(
+          `${name} ${cluster}`,
+          installer.apply(...installer.components[name], ...target, cluster),
+        );
     }
     yield* restartChecks(controlPlane, installer, folder);
   } finally {
@@ -48,17 +60,27 @@ function appliedCheck(name: string, applying: Promise<string>): Promise<Check> {
 const podsCheck = ({ kubectl }: Installer): Promise<Check> =>
   eventually('the pods are admitted under the restricted Pod Security Standard', async () => {
     const pods = await kubectl(`get pods -n ${namespace} -o name`);
-    return { problems: ['controller', 'admission', 'conductor'].flatMap((name) => unless(pods.includes(name), `there is no ${name} pod`)) };
+    return {
+      problems: ['controller', 'admission', 'conductor'].flatMap((name) =>
+        unless(pods.includes(name), `there is no ${name} pod`),
+      ),
+    };
   });
 
 const policyTypesCheck = ({ kubectl }: Installer): Promise<Check> =>
   eventually("the admission policies pass the server's type check", async () => {
     const columns = 'custom-columns=NAME:.metadata.name,CHECK:.status.typeChecking';
-    const rows = (await kubectl(`get validatingadmissionpolicies --no-headers -o ${columns}`)).trim().split('\n');
-    return { problems: rows.filter((row) => !row.endsWith(' map[]')), figures: `${rows.length} policies` };
+    const rows = (await kubectl(`get validatingadmissionpolicies --no-headers -o ${columns}`))
+      .trim()
+      .split('\n');
+    return {
+      problems: rows.filter((row) => !row.endsWith(' map[]')),
+      figures: `${rows.length} policies`,
+    };
   });
 
-const account = (name: string): string => `--as=system:serviceaccount:${namespace}:gardener-inplace-${name}`;
+const account = (name: string): string =>
+  `--as=system:serviceaccount:${namespace}:gardener-inplace-${name}`;
 const conductor = `--as=system:serviceaccount:${namespace}:inplace-conductor-metal`;
 const agent = '--as=machine --as-group=gardener.cloud:node-agents';
 const rights: Readonly<Record<string, boolean>> = {
@@ -85,9 +107,12 @@ async function rightsCheck({ kubectl }: Installer): Promise<Check> {
 }
 
 async function leasesCheck(controlPlane: ControlPlane): Promise<Check> {
-  const connect = (kubeconfig: string) => createKubeClient({ kubeconfig, userAgent: 'end-to-end/1' });
+  const connect = (kubeconfig: string) =>
+    createKubeClient({ kubeconfig, userAgent: 'end-to-end/1' });
   const administrator = await connect(controlPlane.kubeconfig());
-  const node = await connect(await controlPlane.kubeconfigFor({ user: 'machine', groups: ['gardener.cloud:node-agents'] }));
+  const node = await connect(
+    await controlPlane.kubeconfigFor({ user: 'machine', groups: ['gardener.cloud:node-agents'] }),
+  );
   const lease = (name: string) => ({ namespace: 'kube-system', name });
   const patch = { type: 'merge', body: { spec: { holderIdentity: 'machine' } } } as const;
   const dryRun = { dryRun: true };
@@ -97,8 +122,12 @@ async function leasesCheck(controlPlane: ControlPlane): Promise<Check> {
     await node.create(resources.leases, { metadata: lease('gardener-node-agent-machine') }, dryRun);
     await administrator.patch(resources.leases, lease('leader'), patch, dryRun);
     const answers = [
-      await node.create(resources.leases, { metadata: lease('other') }, dryRun).then(() => 'it may create another Lease', String),
-      await node.patch(resources.leases, lease('leader'), patch, dryRun).then(() => 'it may change another Lease', String),
+      await node
+        .create(resources.leases, { metadata: lease('other') }, dryRun)
+        .then(() => 'it may create another Lease', String),
+      await node
+        .patch(resources.leases, lease('leader'), patch, dryRun)
+        .then(() => 'it may change another Lease', String),
     ];
     return { problems: answers.filter((answer) => !answer.includes('may write only Leases')) };
   });

@@ -1,7 +1,18 @@
-import { admissionAccess, startAdmissionServer, startWebhook, webhookConfiguration } from '@gardener-inplace/admission';
+import {
+  admissionAccess,
+  startAdmissionServer,
+  startWebhook,
+  webhookConfiguration,
+} from '@gardener-inplace/admission';
 import { operations, resources } from '@gardener-inplace/api';
 import { createAuthority } from '@gardener-inplace-tests/cluster/control-plane';
-import { createKubeClient, type KubeClient, type KubeObject, type Resource, silentLogger } from '@gardener-inplace/kube-runtime';
+import {
+  createKubeClient,
+  type KubeClient,
+  type KubeObject,
+  type Resource,
+  silentLogger,
+} from '@gardener-inplace/kube-runtime';
 import type { Check } from '../../checks/check.js';
 import { version } from '../declared-features/features.js';
 import { checksInCluster, type Cluster } from '../in-cluster.js';
@@ -14,7 +25,12 @@ const resourceOf = (group: string, kind: string, apiVersion = 'v1'): Resource =>
   plural: `${kind.toLowerCase()}s`,
   namespaced: false,
 });
-const gardenerKinds = [resources.shoots, resources.cloudProfiles, resources.namespacedCloudProfiles, resources.machineDeployments];
+const gardenerKinds = [
+  resources.shoots,
+  resources.cloudProfiles,
+  resources.namespacedCloudProfiles,
+  resources.machineDeployments,
+];
 const server = { version, featureGates: { DRANodeAllocatableResources: true } };
 const dryRun = { dryRun: true };
 
@@ -26,47 +42,94 @@ const definitionOf = ({ group, version: name, plural, kind, namespaced }: Resour
     names: { plural, kind },
     scope: namespaced ? 'Namespaced' : 'Cluster',
     versions: [
-      { name, served: true, storage: true, schema: { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } } },
+      {
+        name,
+        served: true,
+        storage: true,
+        schema: {
+          openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true },
+        },
+      },
     ],
   },
 });
 
-const at = ({ namespaced }: Resource, name: string) => ({ name, ...(namespaced && { namespace: 'default' }) });
+const at = ({ namespaced }: Resource, name: string) => ({
+  name,
+  ...(namespaced && { namespace: 'default' }),
+});
 const objectOf = (resource: Resource, name: string, spec?: object, metadata?: object): KubeObject =>
   ({ metadata: { ...at(resource, name), ...metadata }, spec }) as KubeObject;
-const container = { name: 'main', image: 'registry.example/app:1', resources: { requests: { cpu: '1' } } };
+const container = {
+  name: 'main',
+  image: 'registry.example/app:1',
+  resources: { requests: { cpu: '1' } },
+};
 const finalizers = ['example.com/keep'];
 const annotated = (annotations: object) => ({ metadata: { annotations } });
 
 async function prepare(client: KubeClient): Promise<void> {
   for (const kind of gardenerKinds) {
-    await client.create(resourceOf('apiextensions.k8s.io', 'CustomResourceDefinition'), definitionOf(kind));
-    await eventually(kind.plural, () => client.create(kind, objectOf(kind, 'plain', { a: [{ b: 1 }] })).then(() => ({ problems: [] })));
+    await client.create(
+      resourceOf('apiextensions.k8s.io', 'CustomResourceDefinition'),
+      definitionOf(kind),
+    );
+    await eventually(kind.plural, () =>
+      client
+        .create(kind, objectOf(kind, 'plain', { a: [{ b: 1 }] }))
+        .then(() => ({ problems: [] })),
+    );
     await client.create(kind, objectOf(kind, 'leaving', { a: 1 }, { finalizers }));
     await client.delete(kind, at(kind, 'leaving'));
     await client.create(kind, objectOf(kind, 'empty'));
   }
   const { shoots, pods } = resources;
-  await client.create(shoots, objectOf(shoots, 'operated', { a: 1 }, { annotations: { [operations.annotation]: 'retry' } }));
-  await client.create(shoots, objectOf(shoots, 'several', { a: 1 }, { annotations: { [operations.annotation]: 'retry; maintain' } }));
+  await client.create(
+    shoots,
+    objectOf(shoots, 'operated', { a: 1 }, { annotations: { [operations.annotation]: 'retry' } }),
+  );
+  await client.create(
+    shoots,
+    objectOf(
+      shoots,
+      'several',
+      { a: 1 },
+      { annotations: { [operations.annotation]: 'retry; maintain' } },
+    ),
+  );
   await client.create(pods, objectOf(pods, 'pending', { containers: [container] }));
   for (const name of ['bound', 'leaving'])
-    await client.create(pods, objectOf(pods, name, { nodeName: 'n1', containers: [container] }, { finalizers }));
+    await client.create(
+      pods,
+      objectOf(pods, name, { nodeName: 'n1', containers: [container] }, { finalizers }),
+    );
   await client.delete(pods, at(pods, 'leaving'));
 }
 
-type Write = readonly [title: string, expected: 'passes' | 'is sent', write: () => Promise<unknown>];
+type Write = readonly [
+  title: string,
+  expected: 'passes' | 'is sent',
+  write: () => Promise<unknown>,
+];
 
 function writesOf(client: KubeClient): readonly Write[] {
   const patch = (resource: Resource, name: string, body: object, subresource?: 'resize') => () =>
     client.patch(resource, at(resource, name), { type: 'merge', body }, { ...dryRun, subresource });
   const slice = (apiVersion: string, devices?: readonly object[]) => () => {
     const slices = resourceOf('resource.k8s.io', 'ResourceSlice', apiVersion);
-    const spec = { driver: 'example.com', nodeName: 'n1', pool: { name: 'n1', generation: 1, resourceSliceCount: 1 }, devices };
+    const spec = {
+      driver: 'example.com',
+      nodeName: 'n1',
+      pool: { name: 'n1', generation: 1, resourceSliceCount: 1 },
+      devices,
+    };
     return client.create(slices, objectOf(slices, 'slice', spec), dryRun);
   };
   const ofNode = { nodeAllocatableResources: { cpu: { mapping: { deviceMultiplier: '1' } } } };
-  const [label, release] = [{ metadata: { labels: { a: 'b' } } }, { metadata: { finalizers: null } }];
+  const [label, release] = [
+    { metadata: { labels: { a: 'b' } } },
+    { metadata: { finalizers: null } },
+  ];
   const { shoots, pods } = resources;
   const change = (fields: object) => ({ spec: { containers: [{ ...container, ...fields }] } });
   return [
@@ -80,22 +143,62 @@ function writesOf(client: KubeClient): readonly Write[] {
       [`the first spec of a ${kind.kind}`, 'is sent', patch(kind, 'empty', { spec: { a: 1 } })],
       [`a new ${kind.kind}`, 'is sent', () => client.create(kind, objectOf(kind, 'new'), dryRun)],
     ]),
-    ['an operation', 'is sent', patch(shoots, 'plain', annotated({ [operations.annotation]: 'retry' }))],
-    ['another operation', 'is sent', patch(shoots, 'operated', annotated({ [operations.annotation]: 'maintain' }))],
-    ['an operation for maintenance', 'is sent', patch(shoots, 'operated', annotated({ [operations.maintenanceAnnotation]: 'retry' }))],
-    ['the same operations in another order', 'passes', patch(shoots, 'several', annotated({ [operations.annotation]: 'maintain;retry' }))],
-    ['one more operation', 'is sent', patch(shoots, 'operated', annotated({ [operations.annotation]: 'retry;maintain' }))],
+    [
+      'an operation',
+      'is sent',
+      patch(shoots, 'plain', annotated({ [operations.annotation]: 'retry' })),
+    ],
+    [
+      'another operation',
+      'is sent',
+      patch(shoots, 'operated', annotated({ [operations.annotation]: 'maintain' })),
+    ],
+    [
+      'an operation for maintenance',
+      'is sent',
+      patch(shoots, 'operated', annotated({ [operations.maintenanceAnnotation]: 'retry' })),
+    ],
+    [
+      'the same operations in another order',
+      'passes',
+      patch(shoots, 'several', annotated({ [operations.annotation]: 'maintain;retry' })),
+    ],
+    [
+      'one more operation',
+      'is sent',
+      patch(shoots, 'operated', annotated({ [operations.annotation]: 'retry;maintain' })),
+    ],
     ['a label beside an operation', 'passes', patch(shoots, 'operated', label)],
-    ['removing an operation', 'passes', patch(shoots, 'operated', annotated({ [operations.annotation]: null }))],
+    [
+      'removing an operation',
+      'passes',
+      patch(shoots, 'operated', annotated({ [operations.annotation]: null })),
+    ],
     ['a label of a pod', 'passes', patch(pods, 'bound', label)],
     ['the finalizer of a deleted pod', 'passes', patch(pods, 'leaving', release)],
-    ['the image of a pod without a node', 'passes', patch(pods, 'pending', change({ image: 'registry.example/app:2' }))],
-    ['the image of a bound pod', 'is sent', patch(pods, 'bound', change({ image: 'registry.example/app:2' }))],
-    ['a resize', 'is sent', patch(pods, 'bound', change({ resources: { requests: { cpu: '2' } } }), 'resize')],
+    [
+      'the image of a pod without a node',
+      'passes',
+      patch(pods, 'pending', change({ image: 'registry.example/app:2' })),
+    ],
+    [
+      'the image of a bound pod',
+      'is sent',
+      patch(pods, 'bound', change({ image: 'registry.example/app:2' })),
+    ],
+    [
+      'a resize',
+      'is sent',
+      patch(pods, 'bound', change({ resources: { requests: { cpu: '2' } } }), 'resize'),
+    ],
     ['a resize to the same size', 'passes', patch(pods, 'bound', change({}), 'resize')],
     ['a slice without devices', 'passes', slice('v1')],
     ['a slice with a plain device', 'passes', slice('v1', [{ name: 'a' }])],
-    ["a slice with a node's resources", 'is sent', slice('v1', [{ name: 'a' }, { name: 'b', ...ofNode }])],
+    [
+      "a slice with a node's resources",
+      'is sent',
+      slice('v1', [{ name: 'a' }, { name: 'b', ...ofNode }]),
+    ],
     ['the same in v1beta1', 'is sent', slice('v1beta1', [{ name: 'b', basic: ofNode }])],
   ];
 }
@@ -104,15 +207,22 @@ async function outageCheck(client: KubeClient): Promise<Check> {
   const stopped = await startAdmissionServer({ routes: {}, port: 0, log: silentLogger });
   await stopped.stop();
   const { certificate: authority } = await createAuthority();
-  const configuration = webhookConfiguration({ at: { url: `https://127.0.0.1:${stopped.port}` }, authority, server });
-  await client.create<KubeObject>(resources.validatingWebhookConfigurations, configuration, { fieldValidation: 'Strict' });
+  const configuration = webhookConfiguration({
+    at: { url: `https://127.0.0.1:${stopped.port}` },
+    authority,
+    server,
+  });
+  await client.create<KubeObject>(resources.validatingWebhookConfigurations, configuration, {
+    fieldValidation: 'Strict',
+  });
   const writes = writesOf(client);
   return eventually('while the webhook is down, only the writes that it checks fail', async () => {
     const problems: string[] = [];
     for (const [title, expected, write] of writes) {
       const outcome = await write().then(
         () => 'passes',
-        (error: unknown) => (String(error).includes('failed calling webhook') ? 'is sent' : String(error)),
+        (error: unknown) =>
+          String(error).includes('failed calling webhook') ? 'is sent' : String(error),
       );
       problems.push(...unless(outcome === expected, `${title}: ${outcome}`));
     }
@@ -124,21 +234,40 @@ async function outageCheck(client: KubeClient): Promise<Check> {
 async function liveReadCheck({ client, controlPlane }: Cluster): Promise<Check> {
   const rbac = 'rbac.authorization.k8s.io';
   const metadata = { name: 'webhook' };
-  const rules = admissionAccess().map((rule) => ({ ...rule, verbs: rule.verbs.filter((verb) => verb !== 'watch') }));
-  const binding = { metadata, roleRef: { apiGroup: rbac, kind: 'ClusterRole', ...metadata }, subjects: [{ kind: 'User', ...metadata }] };
+  const rules = admissionAccess().map((rule) => ({
+    ...rule,
+    verbs: rule.verbs.filter((verb) => verb !== 'watch'),
+  }));
+  const binding = {
+    metadata,
+    roleRef: { apiGroup: rbac, kind: 'ClusterRole', ...metadata },
+    subjects: [{ kind: 'User', ...metadata }],
+  };
   await client.create(resourceOf(rbac, 'ClusterRole'), { metadata, rules });
   await client.create(resourceOf(rbac, 'ClusterRoleBinding'), binding);
-  const own = await createKubeClient({ kubeconfig: await controlPlane.kubeconfigFor({ user: 'webhook' }), userAgent: 'end-to-end/1' });
+  const own = await createKubeClient({
+    kubeconfig: await controlPlane.kubeconfigFor({ user: 'webhook' }),
+    userAgent: 'end-to-end/1',
+  });
   const ending = new AbortController();
-  const webhook = startWebhook({ client: own, log: silentLogger, server, questions: ['declared-features'] }, ending.signal);
+  const webhook = startWebhook(
+    { client: own, log: silentLogger, server, questions: ['declared-features'] },
+    ending.signal,
+  );
   try {
     await webhook.synced;
     await client.create(resources.nodes, {
       metadata: { name: 'n2' },
       status: { declaredFeatures: ['RestartAllContainersOnContainerExits'] },
     });
-    const Pod = { spec: { containers: [{ name: 'main', restartPolicyRules: [{ action: 'RestartAllContainers' }] }] } };
-    const answer = JSON.stringify(await webhook.routes['/extender/filter']?.({ Pod, NodeNames: ['n2', 'n3'] }));
+    const Pod = {
+      spec: {
+        containers: [{ name: 'main', restartPolicyRules: [{ action: 'RestartAllContainers' }] }],
+      },
+    };
+    const answer = JSON.stringify(
+      await webhook.routes['/extender/filter']?.({ Pod, NodeNames: ['n2', 'n3'] }),
+    );
     return {
       title: "the webhook's rights suffice to read what its cache lacks",
       problems: unless(answer.includes('"NodeNames":["n2"]'), answer),

@@ -18,16 +18,27 @@ const queryOf = ({ targets: [{ expr }] }: Panel): string =>
   expr.replaceAll(/\$(namespace|pool)/g, '.*').replaceAll('$__rate_interval', '1m');
 
 export async function readDashboard() {
-  const text = await readFile(inRepository('charts/gardener-inplace/files/dashboard.generated.json'), 'utf8');
+  const text = await readFile(
+    inRepository('charts/gardener-inplace/files/dashboard.generated.json'),
+    'utf8',
+  );
   const { panels } = JSON.parse(text) as { readonly panels: readonly Panel[] };
   return {
     queries: panels.map(queryOf),
     /** One sorted line for each series. A column is a label, or `value`. */
-    async rowsOf(prometheus: Prometheus, title: string, columns: readonly string[]): Promise<readonly string[]> {
+    async rowsOf(
+      prometheus: Prometheus,
+      title: string,
+      columns: readonly string[],
+    ): Promise<readonly string[]> {
       const panel = panels.find((each) => each.title === title);
       if (panel === undefined) throw new Error(`the dashboard has no panel "${title}"`);
       const series = (await prometheus.query(queryOf(panel))) as readonly Series[];
-      return series.map(({ metric, value }) => columns.map((name) => (name === 'value' ? value[1] : metric[name])).join(' ')).sort();
+      return series
+        .map(({ metric, value }) =>
+          columns.map((name) => (name === 'value' ? value[1] : metric[name])).join(' '),
+        )
+        .sort();
     },
   };
 }

@@ -43,7 +43,10 @@ const quickened = (groups: readonly Group[]): readonly Group[] =>
 async function startCluster(inPlacePool: boolean, folder: string, { undo }: StoryContext) {
   const playground = await startPlayground({ inPlacePool, nodesOnly: false, noController: true });
   await undo.add(() => playground.stop());
-  const client = await createKubeClient({ kubeconfig: playground.kubeconfig, userAgent: 'end-to-end/1' });
+  const client = await createKubeClient({
+    kubeconfig: playground.kubeconfig,
+    userAgent: 'end-to-end/1',
+  });
   await undo.add(() => client.close());
   const env = { ...process.env, KUBECONFIG: join(folder, `${inPlacePool}.kubeconfig`) };
   await writeFile(env.KUBECONFIG, playground.kubeconfig);
@@ -53,7 +56,12 @@ async function startCluster(inPlacePool: boolean, folder: string, { undo }: Stor
     stopPrograms: (): void => children.forEach((child) => child.kill('SIGKILL')),
     url: playground.cluster.url,
     inplace: (...args: string[]) => run(process.execPath, [programOf('cli'), ...args], env),
-    installKernel: (version: string) => run(process.execPath, [inRepository('examples/playground/dist/install-kernel.js'), version], env),
+    installKernel: (version: string) =>
+      run(
+        process.execPath,
+        [inRepository('examples/playground/dist/install-kernel.js'), version],
+        env,
+      ),
     /** Returns the target to scrape. The program's last argument is a file with these settings, or its port. */
     async start(
       job: string,
@@ -63,7 +71,11 @@ async function startCluster(inPlacePool: boolean, folder: string, { undo }: Stor
     ) {
       const [[probePort], file] = [await freePorts(1), join(folder, `${job}-${namespace}.json`)];
       await writeFile(file, JSON.stringify({ ...config, probePort }));
-      const child = spawn(process.execPath, [programOf(program), ...args, config ? file : String(probePort)], { env, stdio: 'ignore' });
+      const child = spawn(
+        process.execPath,
+        [programOf(program), ...args, config ? file : String(probePort)],
+        { env, stdio: 'ignore' },
+      );
       children.push(child);
       await undo.add(() => void child.kill('SIGKILL'));
       return { targets: [`127.0.0.1:${probePort}`], labels: { job, namespace } };
@@ -74,16 +86,36 @@ async function startCluster(inPlacePool: boolean, folder: string, { undo }: Stor
 export const monitoring: Story = async function* (context) {
   const folder = await mkdtemp(join(tmpdir(), 'gardener-inplace-monitoring-'));
   await context.undo.add(() => rm(folder, { recursive: true, force: true }));
-  const { groups } = parse(await readFile(inRepository('examples/alerts.yaml'), 'utf8')) as { readonly groups: readonly Group[] };
+  const { groups } = parse(await readFile(inRepository('examples/alerts.yaml'), 'utf8')) as {
+    readonly groups: readonly Group[];
+  };
   const dashboard = await readDashboard();
-  const [shoot, hosts] = [await startCluster(false, folder, context), await startCluster(true, folder, context)];
+  const [shoot, hosts] = [
+    await startCluster(false, folder, context),
+    await startCluster(true, folder, context),
+  ];
   await shoot.inplace('hold', 'gpu-3');
-  await writeFile(join(folder, 'policy.json'), JSON.stringify({ checks: [{ name: 'up', url: `${hosts.url}/version` }] }));
-  const roll = ['roll', 'gpu', '--follow', '--yes', `--policy=${join(folder, 'policy.json')}`, '--probe-port'];
+  await writeFile(
+    join(folder, 'policy.json'),
+    JSON.stringify({ checks: [{ name: 'up', url: `${hosts.url}/version` }] }),
+  );
+  const roll = [
+    'roll',
+    'gpu',
+    '--follow',
+    '--yes',
+    `--policy=${join(folder, 'policy.json')}`,
+    '--probe-port',
+  ];
   const targets = [
-    await shoot.start('gardener-inplace-controller', technicalID, ['controller', '--config'], { namespace: technicalID }),
+    await shoot.start('gardener-inplace-controller', technicalID, ['controller', '--config'], {
+      namespace: technicalID,
+    }),
     await shoot.start('inplace-conductor-gpu', 'kube-system', ['cli', ...roll]),
-    await hosts.start('gardener-inplace-controller', 'inplace', ['controller', '--config'], { namespace: 'default', inPlacePools: true }),
+    await hosts.start('gardener-inplace-controller', 'inplace', ['controller', '--config'], {
+      namespace: 'default',
+      inPlacePools: true,
+    }),
     await hosts.start('gardener-inplace-admission', 'inplace', ['admission', '--config'], {
       kubernetesVersion: '1.36.2',
       inPlacePools: true,
@@ -97,18 +129,31 @@ export const monitoring: Story = async function* (context) {
     );
   yield await eventually(
     'the programs are ready',
-    async () => ({ problems: (await Promise.all(targets.map(async ({ targets: [at] }) => unless(await isServing(at!), at!)))).flat() }),
+    async () => ({
+      problems: (
+        await Promise.all(
+          targets.map(async ({ targets: [at] }) => unless(await isServing(at!), at!)),
+        )
+      ).flat(),
+    }),
     limitSeconds,
   );
   const jobs = [{ job_name: 'programs', static_configs: targets }];
-  const prometheus = await startPrometheus(await providePrometheus(folder), folder, { groups: quickened(groups), jobs });
+  const prometheus = await startPrometheus(await providePrometheus(folder), folder, {
+    groups: quickened(groups),
+    jobs,
+  });
   await context.undo.add(() => prometheus.stop());
   const answer = (title: string, ...queries: readonly string[]): Promise<Check> =>
     eventually(
       title,
       async () => ({
         problems: (
-          await Promise.all(queries.map(async (each) => unless((await prometheus.query(each)).length > 0, `no series: ${each}`)))
+          await Promise.all(
+            queries.map(async (each) =>
+              unless((await prometheus.query(each)).length > 0, `no series: ${each}`),
+            ),
+          )
         ).flat(),
       }),
       limitSeconds,
@@ -120,14 +165,30 @@ export const monitoring: Story = async function* (context) {
   yield await answer('the InPlacePool is at rest', wasIn(plain, 'done'));
   await hosts.installKernel('6.12.2');
   yield await answer('it rolls', wasIn(plain, 'rolling'));
-  const idle = (pool: string, count: number): string => `gardener_inplace_nodes{pool="${pool}", phase="Idle"} == ${count}`;
-  yield await answer('the nodes of all three kinds of pool are updated', idle(plain, 4), idle(machines, 2), idle(conducted, 2));
-  const shows = (title: string, panel: string, columns: readonly string[], expected: readonly string[]): Promise<Check> =>
+  const idle = (pool: string, count: number): string =>
+    `gardener_inplace_nodes{pool="${pool}", phase="Idle"} == ${count}`;
+  yield await answer(
+    'the nodes of all three kinds of pool are updated',
+    idle(plain, 4),
+    idle(machines, 2),
+    idle(conducted, 2),
+  );
+  const shows = (
+    title: string,
+    panel: string,
+    columns: readonly string[],
+    expected: readonly string[],
+  ): Promise<Check> =>
     eventually(
       title,
       async () => {
         const rows = await dashboard.rowsOf(prometheus, panel, columns);
-        return { problems: unless(rows.join() === expected.join(), `${panel} shows ${JSON.stringify(rows)}`) };
+        return {
+          problems: unless(
+            rows.join() === expected.join(),
+            `${panel} shows ${JSON.stringify(rows)}`,
+          ),
+        };
       },
       limitSeconds,
       1000,
@@ -137,14 +198,28 @@ export const monitoring: Story = async function* (context) {
     'it shows how far each pool is',
     'Progress of each pool',
     ['pool', 'updated', 'state'],
-    [`${conducted} 2 of 3 held`, `${plain} 4 of 4 done`, `${machines} 2 of 3 held`, `${technicalID}/workers 12 of 12 done`],
+    [
+      `${conducted} 2 of 3 held`,
+      `${plain} 4 of 4 done`,
+      `${machines} 2 of 3 held`,
+      `${technicalID}/workers 12 of 12 done`,
+    ],
   );
   yield await shows('it calls for nobody', 'What needs manual action', ['pool'], []);
   const expressions = groups.flatMap(({ rules }) => rules.map(({ expr }) => expr));
-  const errors = await Promise.all(expressions.map((each) => prometheus.query(each).then(() => [], String)));
-  yield { title: 'every alert can be evaluated', problems: errors.flat(), figures: `${expressions.length} queries` };
+  const errors = await Promise.all(
+    expressions.map((each) => prometheus.query(each).then(() => [], String)),
+  );
+  yield {
+    title: 'every alert can be evaluated',
+    problems: errors.flat(),
+    figures: `${expressions.length} queries`,
+  };
   const fired = await prometheus.query('count_over_time(ALERTS{alertstate="firing"}[1h])');
-  yield { title: 'no alert has fired for the healthy pools', problems: fired.map((series) => JSON.stringify(series)) };
+  yield {
+    title: 'no alert has fired for the healthy pools',
+    problems: fired.map((series) => JSON.stringify(series)),
+  };
 
   await hosts.installKernel('6.12.3-broken');
   await shoot.client.patch(
@@ -153,14 +228,31 @@ export const monitoring: Story = async function* (context) {
     { type: 'merge', body: { metadata: { labels: { 'playground/broken': 'true' } } } },
   );
   await shoot.inplace('release', 'gpu-3');
-  const failed = [`${conducted} gpu-3 FAILED`, `${plain} metal-1 FAILED`, `${machines} gpu-3 FAILED`];
-  yield await shows('the dashboard names the failed nodes', 'What needs manual action', ['pool', 'node', 'reason'], failed);
-  const ofPools = async () => (await prometheus.alerts()).filter(({ labels }) => labels['pool'] !== undefined);
+  const failed = [
+    `${conducted} gpu-3 FAILED`,
+    `${plain} metal-1 FAILED`,
+    `${machines} gpu-3 FAILED`,
+  ];
+  yield await shows(
+    'the dashboard names the failed nodes',
+    'What needs manual action',
+    ['pool', 'node', 'reason'],
+    failed,
+  );
+  const ofPools = async () =>
+    (await prometheus.alerts()).filter(({ labels }) => labels['pool'] !== undefined);
   const named = async (): Promise<{ problems: readonly string[] }> => {
-    const found = (await ofPools()).map(({ labels: { pool, node, reason } }) => `${pool} ${node} ${reason}`).sort();
+    const found = (await ofPools())
+      .map(({ labels: { pool, node, reason } }) => `${pool} ${node} ${reason}`)
+      .sort();
     return { problems: unless(found.join() === failed.join(), JSON.stringify(found)) };
   };
-  yield await eventually('each kind of pool raises one alert, which names its node', named, limitSeconds, 1000);
+  yield await eventually(
+    'each kind of pool raises one alert, which names its node',
+    named,
+    limitSeconds,
+    1000,
+  );
   yield {
     ...(await answer(
       'every panel of the dashboard has had data',
@@ -173,29 +265,59 @@ export const monitoring: Story = async function* (context) {
   for (const { labels, annotations } of await ofPools()) {
     const cluster = labels['pool'] === plain ? hosts : shoot;
     const commands = argumentsIn(annotations['description'] ?? '');
-    refusals.push(...unless(commands.length === 2, `no explain and retry in ${annotations['description']}`));
+    refusals.push(
+      ...unless(commands.length === 2, `no explain and retry in ${annotations['description']}`),
+    );
     for (const args of commands) {
       const flags = args[0] === 'retry' ? ['--dry-run=server'] : [];
-      await cluster.inplace(...args, ...flags).catch((error: unknown) => refusals.push(String(error)));
+      await cluster
+        .inplace(...args, ...flags)
+        .catch((error: unknown) => refusals.push(String(error)));
     }
   }
   yield { title: 'the commands of each alert can be pasted', problems: refusals };
 
   hosts.stopPrograms();
-  yield await shows('the dashboard shows that one controller is gone', 'Controller', ['value'], ['0']);
+  yield await shows(
+    'the dashboard shows that one controller is gone',
+    'Controller',
+    ['value'],
+    ['0'],
+  );
   shoot.stopPrograms();
-  yield await shows('without a controller, the number of failed nodes is unknown', 'Failed nodes', ['value'], []);
+  yield await shows(
+    'without a controller, the number of failed nodes is unknown',
+    'Failed nodes',
+    ['value'],
+    [],
+  );
   yield { title: 'the alerts go on firing', ...(await named()) };
 
-  const nodes = async () => (await hosts.client.list<Node>(resources.nodes, { labelSelector: `!${marks.pool}` })).items;
-  const closed = async () => (await nodes()).filter(({ spec }) => spec?.unschedulable === true || (spec?.taints ?? []).length > 0);
+  const nodes = async () =>
+    (await hosts.client.list<Node>(resources.nodes, { labelSelector: `!${marks.pool}` })).items;
+  const closed = async () =>
+    (await nodes()).filter(
+      ({ spec }) => spec?.unschedulable === true || (spec?.taints ?? []).length > 0,
+    );
   await hosts.client.delete(resources.inPlacePools, { name: plain });
-  yield { title: 'removing controller and pool together leaves cordons and taints', problems: unless((await closed()).length > 1, 'no') };
-  const texts = await Promise.all(adviceOnRemoval.map((path) => readFile(inRepository(path), 'utf8')));
+  yield {
+    title: 'removing controller and pool together leaves cordons and taints',
+    problems: unless((await closed()).length > 1, 'no'),
+  };
+  const texts = await Promise.all(
+    adviceOnRemoval.map((path) => readFile(inRepository(path), 'utf8')),
+  );
   const command = `kubectl inplace release --failed $(kubectl get nodes -o name -l '!${marks.pool}')`;
-  await hosts.inplace('release', '--failed', ...(await nodes()).map(({ metadata }) => `node/${metadata?.name}`));
+  await hosts.inplace(
+    'release',
+    '--failed',
+    ...(await nodes()).map(({ metadata }) => `node/${metadata?.name}`),
+  );
   yield {
     title: 'the command in the notes of the chart and in the Flux example clears them',
-    problems: [...texts.flatMap((text) => unless(text.includes(command), text)), ...(await closed()).map((node) => JSON.stringify(node))],
+    problems: [
+      ...texts.flatMap((text) => unless(text.includes(command), text)),
+      ...(await closed()).map((node) => JSON.stringify(node)),
+    ],
   };
 };

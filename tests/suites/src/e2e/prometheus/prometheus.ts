@@ -41,10 +41,12 @@ const succeeds = (running: Promise<unknown>): Promise<boolean> =>
 /** Takes the one on the PATH. Otherwise Debian's package is only unpacked, because installing it would start a server. */
 export async function providePrometheus(folder: string): Promise<string> {
   if (await succeeds(run('prometheus', ['--version']))) return 'prometheus';
-  const download = (): Promise<boolean> => succeeds(run('env', ['-C', folder, 'apt-get', 'download', 'prometheus']));
+  const download = (): Promise<boolean> =>
+    succeeds(run('env', ['-C', folder, 'apt-get', 'download', 'prometheus']));
   if (!(await download()) && (await succeeds(run('apt-get', ['update'])))) await download();
   const file = (await readdir(folder)).find((name) => name.endsWith('.deb'));
-  if (file === undefined) throw new Unavailable('prometheus is not installed, and apt-get could not download it');
+  if (file === undefined)
+    throw new Unavailable('prometheus is not installed, and apt-get could not download it');
   await run('dpkg-deb', ['--extract', join(folder, file), folder]);
   return join(folder, 'usr/bin/prometheus');
 }
@@ -55,7 +57,11 @@ interface Additions {
   readonly jobs?: readonly object[];
 }
 
-export async function startPrometheus(program: string, folder: string, { groups = [], jobs = [] }: Additions = {}): Promise<Prometheus> {
+export async function startPrometheus(
+  program: string,
+  folder: string,
+  { groups = [], jobs = [] }: Additions = {},
+): Promise<Prometheus> {
   const degraded = new Set<string>();
   const exporter = createServer((_, response) => {
     response.setHeader('content-type', 'text/plain; version=0.0.4');
@@ -68,13 +74,22 @@ export async function startPrometheus(program: string, folder: string, { groups 
       rule_files: ['rules.yaml'],
       scrape_configs: [
         ...jobs,
-        { job_name: 'storage', static_configs: [{ targets: [`127.0.0.1:${(exporter.address() as AddressInfo).port}`] }] },
+        {
+          job_name: 'storage',
+          static_configs: [{ targets: [`127.0.0.1:${(exporter.address() as AddressInfo).port}`] }],
+        },
       ],
     },
-    'rules.yaml': { groups: [...groups, { name: 'storage', rules: [{ alert: 'StorageDegraded', expr: 'storage_degraded == 1' }] }] },
+    'rules.yaml': {
+      groups: [
+        ...groups,
+        { name: 'storage', rules: [{ alert: 'StorageDegraded', expr: 'storage_degraded == 1' }] },
+      ],
+    },
     'web.yaml': { basic_auth_users: { [login.username]: passwordHash } },
   };
-  for (const [name, content] of Object.entries(files)) await writeFile(join(folder, name), JSON.stringify(content));
+  for (const [name, content] of Object.entries(files))
+    await writeFile(join(folder, name), JSON.stringify(content));
 
   return retryTakenPorts(async () => {
     const address = `127.0.0.1:${(await freePorts(1))[0]}`;
@@ -91,13 +106,20 @@ export async function startPrometheus(program: string, folder: string, { groups 
       url: `http://${address}`,
       degraded,
       async query(query) {
-        const response = await fetch(`http://${address}/api/v1/query?query=${encodeURIComponent(query)}`, { headers });
+        const response = await fetch(
+          `http://${address}/api/v1/query?query=${encodeURIComponent(query)}`,
+          { headers },
+        );
         if (!response.ok) throw new Error(`${query}: ${await response.text()}`);
-        return ((await response.json()) as { readonly data: { readonly result: readonly unknown[] } }).data.result;
+        return (
+          (await response.json()) as { readonly data: { readonly result: readonly unknown[] } }
+        ).data.result;
       },
       async alerts() {
         const response = await fetch(`http://${address}/api/v1/alerts`, { headers });
-        const { data } = (await response.json()) as { readonly data: { readonly alerts: readonly Alert[] } };
+        const { data } = (await response.json()) as {
+          readonly data: { readonly alerts: readonly Alert[] };
+        };
         return data.alerts.filter(({ state }) => state === 'firing');
       },
       async stop() {
@@ -106,8 +128,10 @@ export async function startPrometheus(program: string, folder: string, { groups 
         exporter.close();
       },
     };
-    const isOver = async (): Promise<boolean> => child.exitCode !== null || succeeds(prometheus.query('up'));
-    if (await until('prometheus', isOver).then(() => child.exitCode === null, falseIfLate)) return prometheus;
+    const isOver = async (): Promise<boolean> =>
+      child.exitCode !== null || succeeds(prometheus.query('up'));
+    if (await until('prometheus', isOver).then(() => child.exitCode === null, falseIfLate))
+      return prometheus;
     child.kill('SIGKILL');
     throw new Error(`prometheus did not start: ${(await ended)[0].slice(-1000)}`);
   });

@@ -8,7 +8,13 @@ import { copyLogs, type Undo } from '@gardener-inplace-tests/cluster';
 import { logFolder, logsVariable } from '@gardener-inplace-tests/cluster/control-plane';
 import type { Check } from '../../checks/check.js';
 import { compiled } from '../../compiled.js';
-import { childrenOf, makeGroups, ownGroups, removeGroups, weighGroups } from './machines/cgroups.js';
+import {
+  childrenOf,
+  makeGroups,
+  ownGroups,
+  removeGroups,
+  weighGroups,
+} from './machines/cgroups.js';
 import type { Kubelet } from './parts/kubelets.js';
 import { isAbandoned } from './parts/cache.js';
 
@@ -53,7 +59,11 @@ const prefix = 'gardener-inplace-real-node-';
 const namespaces = ['--fork', '--kill-child', '--pid', '--mount-proc', '--mount', '--net'];
 
 /** Plays the plans with `inside.ts`. */
-export function runApart(parts: Parts, plans: readonly ClusterPlan[], undo: Undo): AsyncIterable<Check> {
+export function runApart(
+  parts: Parts,
+  plans: readonly ClusterPlan[],
+  undo: Undo,
+): AsyncIterable<Check> {
   const processOf = (plan: ClusterPlan): ClusterProcess => ({
     ...plan,
     program: compiled('e2e/real-node/inside'),
@@ -71,10 +81,15 @@ export function runApart(parts: Parts, plans: readonly ClusterPlan[], undo: Undo
  * Runs the clusters side by side, each under the first process of its own namespaces. Processes, mounts and network interfaces end with
  * that process. Folders and control groups are removed by `undo`; those of a killed run are removed by the next one.
  */
-export async function* runProcesses(plans: readonly ClusterProcess[], undo: Undo): AsyncIterable<Check> {
+export async function* runProcesses(
+  plans: readonly ClusterProcess[],
+  undo: Undo,
+): AsyncIterable<Check> {
   await removeAbandoned();
   const checks = new PassThrough({ objectMode: true });
-  const clusters = await Promise.all(plans.map((plan) => startCluster(plan, (check) => checks.write(check))));
+  const clusters = await Promise.all(
+    plans.map((plan) => startCluster(plan, (check) => checks.write(check))),
+  );
   await undo.add(() => Promise.all(clusters.map((cluster) => cluster.remove())));
   void Promise.allSettled(clusters.map(({ over }) => over)).then(() => checks.end());
   yield* checks as AsyncIterable<Check>;
@@ -98,9 +113,15 @@ async function startCluster(plan: ClusterProcess, report: (check: Check) => void
   child.on('message', (check: Check) => report(check));
   child.send(orders);
   // The last checks may arrive after the exit.
-  const over = Promise.all([once(child, 'exit'), once(child, 'disconnect')]).then(([[code, signal]]) => {
-    if (code !== 0) report({ title: `cluster ${plan.name} runs to its end`, problems: [`it ended with ${String(code ?? signal)}`] });
-  });
+  const over = Promise.all([once(child, 'exit'), once(child, 'disconnect')]).then(
+    ([[code, signal]]) => {
+      if (code !== 0)
+        report({
+          title: `cluster ${plan.name} runs to its end`,
+          problems: [`it ended with ${String(code ?? signal)}`],
+        });
+    },
+  );
   const remove = async (): Promise<void> => {
     child.kill('SIGKILL');
     await over;
@@ -121,5 +142,6 @@ async function removeAbandoned(): Promise<void> {
       { self: true },
     );
   }
-  for (const name of (await readdir(tmpdir())).filter(isLeftOver)) await rm(join(tmpdir(), name), { recursive: true, force: true });
+  for (const name of (await readdir(tmpdir())).filter(isLeftOver))
+    await rm(join(tmpdir(), name), { recursive: true, force: true });
 }

@@ -28,7 +28,9 @@ export const createGeneration = async (name: string): Promise<Generation> => ({
  */
 export interface Credentials {
   readonly first: Generation;
-  readonly options: Required<Pick<ControlPlaneOptions, 'authority' | 'apiServerFlags' | 'controllerManagerFlags'>>;
+  readonly options: Required<
+    Pick<ControlPlaneOptions, 'authority' | 'apiServerFlags' | 'controllerManagerFlags'>
+  >;
   /** Trusts both generations. As in Gardener, the older one serves and the newer one signs. Restart the API server afterwards. */
   use(older: Generation, newer?: Generation): Promise<void>;
 }
@@ -42,7 +44,12 @@ export async function createCredentials(folder: string): Promise<Credentials> {
   };
   const use: Credentials['use'] = async (older, newer = older) => {
     const server = await older.authority.server('localhost');
-    await write('clients', authority.certificate, older.authority.certificate, newer.authority.certificate);
+    await write(
+      'clients',
+      authority.certificate,
+      older.authority.certificate,
+      newer.authority.certificate,
+    );
     await write('server', server.certificate, server.key);
     await write('signer', newer.authority.certificate, newer.authority.key);
     await write('accounts', older.accounts.publicKey, newer.accounts.publicKey);
@@ -57,7 +64,10 @@ export async function createCredentials(folder: string): Promise<Credentials> {
     `--service-account-signing-key-file=${file('account-signer')}`,
   ];
   // kube-controller-manager reloads this file when it changes.
-  const controllerManagerFlags = [`--cluster-signing-cert-file=${file('signer')}`, `--cluster-signing-key-file=${file('signer')}`];
+  const controllerManagerFlags = [
+    `--cluster-signing-cert-file=${file('signer')}`,
+    `--cluster-signing-key-file=${file('signer')}`,
+  ];
   return { first, use, options: { authority, apiServerFlags, controllerManagerFlags } };
 }
 
@@ -67,9 +77,17 @@ export async function createBootstrapToken(client: KubeClient): Promise<string> 
   await client.create(resources.secrets, {
     metadata: { namespace: 'kube-system', name: `bootstrap-token-${id}` },
     type: 'bootstrap.kubernetes.io/token',
-    stringData: { 'token-id': id, 'token-secret': secret, 'usage-bootstrap-authentication': 'true' },
+    stringData: {
+      'token-id': id,
+      'token-secret': secret,
+      'usage-bootstrap-authentication': 'true',
+    },
   } as KubeObject);
-  await bind(client, { kind: 'Group', name: 'system:bootstrappers' }, { kind: 'ClusterRole', name: 'system:node-bootstrapper' });
+  await bind(
+    client,
+    { kind: 'Group', name: 'system:bootstrappers' },
+    { kind: 'ClusterRole', name: 'system:node-bootstrapper' },
+  );
   return `${id}.${secret}`;
 }
 
@@ -79,6 +97,13 @@ export const tokenSecret = 'log-shipper';
 /** Puts a token that is signed with the current key into the Secret, as Gardener's token requestor does. */
 export async function issueToken(kubectl: (...args: string[]) => Promise<string>): Promise<string> {
   const token = (await kubectl('--namespace=kube-system', 'create', 'token', tokenSecret)).trim();
-  await kubectl('--namespace=kube-system', 'patch', 'secret', tokenSecret, '--patch', JSON.stringify({ stringData: { token } }));
+  await kubectl(
+    '--namespace=kube-system',
+    'patch',
+    'secret',
+    tokenSecret,
+    '--patch',
+    JSON.stringify({ stringData: { token } }),
+  );
   return token;
 }

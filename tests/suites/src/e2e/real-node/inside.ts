@@ -19,7 +19,8 @@ async function prepare({ groups, nodes }: Orders): Promise<void> {
   await run('ip', ['link', 'set', 'lo', 'up']);
   await run('ip', ['link', 'add', 'nodes', 'type', 'veth', 'peer', 'name', 'nowhere']);
   for (const name of ['nodes', 'nowhere']) await run('ip', ['link', 'set', name, 'up']);
-  for (let node = 1; node <= nodes; node += 1) await run('ip', ['address', 'add', `10.99.0.${node}/24`, 'dev', 'nodes']);
+  for (let node = 1; node <= nodes; node += 1)
+    await run('ip', ['address', 'add', `10.99.0.${node}/24`, 'dev', 'nodes']);
   // The kubelet and the API server look for the interface of the default route.
   await run('ip', ['route', 'add', 'default', 'via', '10.99.0.254', 'dev', 'nodes']);
 }
@@ -32,17 +33,24 @@ function report(check: Check): void {
 }
 
 const problemsOf = (error: unknown): readonly string[] =>
-  error instanceof CheckFailed ? error.problems : String(error instanceof Error ? error.stack : error).split('\n');
+  error instanceof CheckFailed
+    ? error.problems
+    : String(error instanceof Error ? error.stack : error).split('\n');
 
 const reportEnd = ({ name }: Orders, error: unknown): void =>
   report({ title: `cluster ${name} runs to its end`, problems: problemsOf(error) });
 
 /** A failed scene leaves the nodes in an unknown state, so it is the last one in its cluster. */
 async function playScenes(orders: Orders, landscape: Landscape): Promise<void> {
-  const program = [[`birth (${orders.name})`, birth] as const, ...[...scenes].filter(([name]) => orders.scenes.includes(name))];
+  const program = [
+    [`birth (${orders.name})`, birth] as const,
+    ...[...scenes].filter(([name]) => orders.scenes.includes(name)),
+  ];
   for (const [index, [name, scene]] of program.entries()) {
     try {
-      await scene(createStage(landscape, (check) => report({ ...check, title: `${name}: ${check.title}` })));
+      await scene(
+        createStage(landscape, (check) => report({ ...check, title: `${name}: ${check.title}` })),
+      );
     } catch (error) {
       const rest = orders.scenes.slice(index);
       return report({
@@ -52,7 +60,8 @@ async function playScenes(orders: Orders, landscape: Landscape): Promise<void> {
       });
     }
   }
-  if (orders.imageArchive !== undefined) for await (const check of podChecks(landscape, orders.folder)) report(check);
+  if (orders.imageArchive !== undefined)
+    for await (const check of podChecks(landscape, orders.folder)) report(check);
 }
 
 async function play(orders: Orders): Promise<void> {

@@ -3,22 +3,47 @@ import { openSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type MachineDeployment, marks, type Node, resources } from '@gardener-inplace/api';
-import { type ControlPlane, startControlPlane } from '@gardener-inplace-tests/cluster/control-plane';
+import {
+  type ControlPlane,
+  startControlPlane,
+} from '@gardener-inplace-tests/cluster/control-plane';
 import { programOf } from '@gardener-inplace-tests/cluster';
-import { createKubeClient, createLogger, type KubeClient, type KubeObject } from '@gardener-inplace/kube-runtime';
-import { type Server, startCertificateApprover, startMachineProvider } from '@gardener-inplace/simulation';
+import {
+  createKubeClient,
+  createLogger,
+  type KubeClient,
+  type KubeObject,
+} from '@gardener-inplace/kube-runtime';
+import {
+  type Server,
+  startCertificateApprover,
+  startMachineProvider,
+} from '@gardener-inplace/simulation';
 import { stringify } from 'yaml';
 import { grantAgents, grantController } from '../rights.js';
 import { installDefinitions } from '../../checks/definitions.js';
 import type { Orders } from './apart.js';
-import { createBootstrapToken, createCredentials, type Credentials, issueToken, tokenSecret } from './credentials.js';
+import {
+  createBootstrapToken,
+  createCredentials,
+  type Credentials,
+  issueToken,
+  tokenSecret,
+} from './credentials.js';
 import type { Drive } from './machines/drive.js';
 import { type Machine, startMachine } from './machines/machine.js';
 import { type Image, type Registry, startRegistry } from './machines/registry.js';
 import { run } from './parts/run.js';
 import { onNode, type UserData, writeUserData } from './pool/disk.js';
 import { chooseSystem, installSystem } from './pool/operating-system.js';
-import { deploymentOf, namespace, type PoolState, poolName, secretName, secretOf } from './pool/pool.js';
+import {
+  deploymentOf,
+  namespace,
+  type PoolState,
+  poolName,
+  secretName,
+  secretOf,
+} from './pool/pool.js';
 
 /** What gardenlet does for a pool. */
 interface Pool {
@@ -64,20 +89,33 @@ export async function startLandscape(orders: Orders): Promise<Landscape> {
     audit: [{ level: 'Metadata', userGroups: ['gardener.cloud:node-agents'] }],
     readyWithinSeconds: 240,
   });
-  const client = await createKubeClient({ kubeconfig: controlPlane.kubeconfig(), userAgent: 'end-to-end/1' });
-  const env = { ...process.env, KUBECONFIG: join(folder, 'kubeconfig'), KUBECACHEDIR: join(folder, 'kubectl') };
+  const client = await createKubeClient({
+    kubeconfig: controlPlane.kubeconfig(),
+    userAgent: 'end-to-end/1',
+  });
+  const env = {
+    ...process.env,
+    KUBECONFIG: join(folder, 'kubeconfig'),
+    KUBECACHEDIR: join(folder, 'kubectl'),
+  };
   await writeFile(env.KUBECONFIG, controlPlane.kubeconfig(), { mode: 0o600 });
   const kubectl: Landscape['kubectl'] = (...args) => run(controlPlane.kubectl, args, env);
 
   await installDefinitions(client);
   await client.create(resources.namespaces, { metadata: { name: namespace } });
   await grantAgents(client, [poolName], [tokenSecret]);
-  await client.create(resources.secrets, { metadata: { namespace: 'kube-system', name: tokenSecret } });
+  await client.create(resources.secrets, {
+    metadata: { namespace: 'kube-system', name: tokenSecret },
+  });
   await kubectl('--namespace=kube-system', 'create', 'serviceaccount', tokenSecret);
   await issueToken(kubectl);
   await startController(controlPlane, await grantController(client, namespace, [poolName]), folder);
 
-  const first = { os: firstSystem, kubelet: orders.kubelets.old.version, authorities: credentials.first.authority.certificate };
+  const first = {
+    os: firstSystem,
+    kubelet: orders.kubelets.old.version,
+    authorities: credentials.first.authority.certificate,
+  };
   const machines = startProvider(client, orders, {
     apiServer: `https://localhost:${new URL(controlPlane.url).port}`,
     authorities: first.authorities,
@@ -99,7 +137,8 @@ export async function startLandscape(orders: Orders): Promise<Landscape> {
     client,
     machines,
     kubectl,
-    inplace: (...args) => run(process.execPath, [programOf('cli'), ...args, '--namespace', namespace], env),
+    inplace: (...args) =>
+      run(process.execPath, [programOf('cli'), ...args, '--namespace', namespace], env),
     pauseApprovals: () => {
       approvals.abort();
       return approve;
@@ -115,13 +154,25 @@ const imagesOf = ({ root, kubelets }: Orders): Readonly<Record<string, Image>> =
     command: ['sh', '-c', "trap 'exit 0' TERM INT; sleep 2147483647 & wait"],
   },
   'kubelet:broken': { files: { kubelet: join(root, 'bin/false') } },
-  ...Object.fromEntries(Object.values(kubelets).map(({ version, file }) => [`kubelet:${version}`, { files: { kubelet: file } }])),
+  ...Object.fromEntries(
+    Object.values(kubelets).map(({ version, file }) => [
+      `kubelet:${version}`,
+      { files: { kubelet: file } },
+    ]),
+  ),
 });
 
 /** Boots a machine for each Machine object. */
-function startProvider(client: KubeClient, orders: Orders, userData: Omit<UserData, 'node' | 'index'>): Landscape['machines'] {
+function startProvider(
+  client: KubeClient,
+  orders: Orders,
+  userData: Omit<UserData, 'node' | 'index'>,
+): Landscape['machines'] {
   const { root, folder, groups, agent, imageArchive } = orders;
-  const shared = { [onNode.download]: agent, ...(imageArchive && { [onNode.imageArchive]: imageArchive }) };
+  const shared = {
+    [onNode.download]: agent,
+    ...(imageArchive && { [onNode.imageArchive]: imageArchive }),
+  };
   const machines = new Map<string, Machine>();
   const inventory = Array.from({ length: orders.nodes }, (_, index): Server => {
     const name = `node-${index + 1}`;
@@ -135,12 +186,19 @@ function startProvider(client: KubeClient, orders: Orders, userData: Omit<UserDa
           }
           await chooseSystem(drive, root);
         };
-        if (!machines.has(name)) machines.set(name, await startMachine({ name, root, folder, beforeBoot, shared, groups }));
+        if (!machines.has(name))
+          machines.set(
+            name,
+            await startMachine({ name, root, folder, beforeBoot, shared, groups }),
+          );
       },
       release: async () => machines.get(name)?.stop(),
     };
   });
-  startMachineProvider({ control: client, target: client, namespace, inventory, log }, new AbortController().signal);
+  startMachineProvider(
+    { control: client, target: client, namespace, inventory, log },
+    new AbortController().signal,
+  );
   return machines;
 }
 
@@ -150,14 +208,23 @@ async function createPool(client: KubeClient, first: PoolState, replicas: number
   const nextDeployment = async (): Promise<MachineDeployment> => {
     const metadata = { name: `${poolName}-${(generation += 1)}`, namespace };
     const secretRef = { name: 'none', namespace };
-    await client.create(resources.machineClasses, { metadata, provider: 'test', providerSpec: {}, secretRef } as KubeObject);
+    await client.create(resources.machineClasses, {
+      metadata,
+      provider: 'test',
+      providerSpec: {},
+      secretRef,
+    } as KubeObject);
     return deploymentOf(metadata.name, replicas);
   };
   const configure: Pool['configure'] = async (change) => {
     state = { ...state, ...change };
     const { data, metadata } = secretOf(state);
     const body = { data, metadata: { annotations: metadata?.annotations } };
-    await client.patch(resources.secrets, { namespace: 'kube-system', name: secretName(state) }, { type: 'merge', body });
+    await client.patch(
+      resources.secrets,
+      { namespace: 'kube-system', name: secretName(state) },
+      { type: 'merge', body },
+    );
   };
   await client.create(resources.secrets, secretOf(first));
   await client.create(resources.machineDeployments, await nextDeployment());
@@ -167,12 +234,20 @@ async function createPool(client: KubeClient, first: PoolState, replicas: number
     update: async (change) => {
       await configure(change);
       const { spec } = await nextDeployment();
-      await client.patch(resources.machineDeployments, { namespace, name: poolName }, { type: 'merge', body: { spec } });
+      await client.patch(
+        resources.machineDeployments,
+        { namespace, name: poolName },
+        { type: 'merge', body: { spec } },
+      );
     },
   };
 }
 
-async function startController(controlPlane: ControlPlane, user: string, folder: string): Promise<void> {
+async function startController(
+  controlPlane: ControlPlane,
+  user: string,
+  folder: string,
+): Promise<void> {
   const home = join(folder, 'controller');
   await mkdir(home);
   const [config, kubeconfig] = [join(home, 'config.yaml'), join(home, 'kubeconfig')];
@@ -181,7 +256,9 @@ async function startController(controlPlane: ControlPlane, user: string, folder:
   const output = openSync(join(home, 'controller.log'), 'a');
   // It exits if it loses its Lease while the API server restarts. A Deployment would start it again too.
   const start = (): void => {
-    const child = spawn(process.execPath, [programOf('controller'), '--config', config], { stdio: ['ignore', output, output] });
+    const child = spawn(process.execPath, [programOf('controller'), '--config', config], {
+      stdio: ['ignore', output, output],
+    });
     child.once('exit', () => setTimeout(start, 2_000));
   };
   start();

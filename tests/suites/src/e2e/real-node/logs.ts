@@ -9,10 +9,19 @@ export async function keepLogs({ orders, machines, kubectl }: Landscape): Promis
   const folder = logFolder();
   if (folder === undefined) return;
   await mkdir(folder, { recursive: true });
-  const save = (name: string, text: string): Promise<void> => writeFile(join(folder, `${orders.name}-${name}`), text);
+  const save = (name: string, text: string): Promise<void> =>
+    writeFile(join(folder, `${orders.name}-${name}`), text);
   for (const unit of [agentUnit, 'kubelet', 'containerd']) {
     for (const [name, machine] of machines)
-      await save(`${name}-${unit}.log`, await machine.run('journalctl', '--merge', '--output=cat', `--unit=${unit}`).catch(String));
+      await save(
+        `${name}-${unit}.log`,
+        await machine.run('journalctl', '--merge', '--output=cat', `--unit=${unit}`).catch(String),
+      );
   }
-  await save('objects.yaml', await kubectl('get', 'nodes,pods,machines,csr', '--all-namespaces', '--output=yaml').catch(String));
+  await save(
+    'objects.yaml',
+    await kubectl('get', 'nodes,pods,machines,csr', '--all-namespaces', '--output=yaml').catch(
+      String,
+    ),
+  );
 }

@@ -45,7 +45,8 @@ export function createStage(landscape: Landscape, report: (check: Check) => void
     },
     check,
     eventually: async (title, look) => check(title, [], await figuresOnceFine(title, look)),
-    until: async (title, holds) => void (await figuresOnceFine(title, async () => unless(await holds(), 'it has not happened'))),
+    until: async (title, holds) =>
+      void (await figuresOnceFine(title, async () => unless(await holds(), 'it has not happened'))),
   };
 }
 
@@ -61,26 +62,41 @@ async function figuresOnceFine(title: string, look: Look): Promise<string> {
   };
   const { problems, figures } = await eventually(title, lookCalmly, limitSeconds, 500);
   if (problems.length > 0) throw new CheckFailed(title, problems);
-  return [`${Math.round((performance.now() - begin) / 1_000)} s`, figures].filter(Boolean).join('; ');
+  return [`${Math.round((performance.now() - begin) / 1_000)} s`, figures]
+    .filter(Boolean)
+    .join('; ');
 }
 
-export const listNodes = async ({ client }: Stage): Promise<readonly Node[]> => (await client.list<Node>(resources.nodes)).items;
-export const getNode = ({ client, machine }: Stage): Promise<Node> => client.get<Node>(resources.nodes, { name: machine.name });
-export const conditionOf = ({ status }: Node, type: string) => status?.conditions?.find((condition) => condition.type === type);
-export const hasFailed = ({ metadata }: Node): boolean => metadata?.labels?.[marks.updateResult] === 'failed';
-const reasonOf = ({ metadata }: Node): string => metadata?.annotations?.[marks.updateFailedReason] ?? 'no reason';
+export const listNodes = async ({ client }: Stage): Promise<readonly Node[]> =>
+  (await client.list<Node>(resources.nodes)).items;
+export const getNode = ({ client, machine }: Stage): Promise<Node> =>
+  client.get<Node>(resources.nodes, { name: machine.name });
+export const conditionOf = ({ status }: Node, type: string) =>
+  status?.conditions?.find((condition) => condition.type === type);
+export const hasFailed = ({ metadata }: Node): boolean =>
+  metadata?.labels?.[marks.updateResult] === 'failed';
+const reasonOf = ({ metadata }: Node): string =>
+  metadata?.annotations?.[marks.updateFailedReason] ?? 'no reason';
 
 export const same = (what: string, found: unknown, wanted: unknown): readonly string[] =>
   unless(found === wanted, `${what}: ${String(found)}, expected ${String(wanted)}`);
 
-export const unitProperty = async (machine: Machine, unit: string, property: string): Promise<string> =>
+export const unitProperty = async (
+  machine: Machine,
+  unit: string,
+  property: string,
+): Promise<string> =>
   (await machine.run('systemctl', 'show', `--property=${property}`, '--value', unit)).trim();
 
 /** How a node differs from one that has reached the state and has nothing to report. */
 export function differencesOf(node: Node, state: PoolState): readonly string[] {
   const { name, labels = {}, annotations = {} } = node.metadata ?? {};
-  const left = [marks.candidate, marks.selected, marks.updateResult].filter((mark) => labels[mark] !== undefined);
-  const isApplied = annotations[marks.appliedChecksum] === secretOf(state).metadata?.annotations?.[marks.secretChecksum];
+  const left = [marks.candidate, marks.selected, marks.updateResult].filter(
+    (mark) => labels[mark] !== undefined,
+  );
+  const isApplied =
+    annotations[marks.appliedChecksum] ===
+    secretOf(state).metadata?.annotations?.[marks.secretChecksum];
   return [
     ...same('Ready', conditionOf(node, 'Ready')?.status, 'True'),
     ...same('kubelet', node.status?.nodeInfo?.kubeletVersion, `v${state.kubelet}`),
@@ -97,7 +113,10 @@ export const settles = (stage: Stage, title: string): Promise<void> =>
   stage.eventually(title, async () => {
     const nodes = await listNodes(stage);
     if (nodes.some(hasFailed)) throw new CheckFailed(title, nodes.filter(hasFailed).map(reasonOf));
-    return [...same('nodes', nodes.length, stage.orders.nodes), ...nodes.flatMap((node) => differencesOf(node, stage.state()))];
+    return [
+      ...same('nodes', nodes.length, stage.orders.nodes),
+      ...nodes.flatMap((node) => differencesOf(node, stage.state())),
+    ];
   });
 
 /** Checks that exactly one node fails for this reason and stays cordoned. */
@@ -118,7 +137,10 @@ export async function fails(stage: Stage, title: string, reason: RegExp): Promis
 
 /** Checks that the pool settles after a retry or a new template, either of which restarts a failed update. */
 export async function recovers(stage: Stage, title: string): Promise<void> {
-  await stage.until('the failure is cleared', async () => !(await listNodes(stage)).some(hasFailed));
+  await stage.until(
+    'the failure is cleared',
+    async () => !(await listNodes(stage)).some(hasFailed),
+  );
   await settles(stage, title);
 }
 

@@ -17,5 +17,9 @@ export const findParts = async (report: (line: string) => void): Promise<Parts> 
 /** Machines with systemd, containerd, a kubelet and our agent, under our controller and a real API server. */
 export async function* realNode({ undo, report }: StoryContext): AsyncIterable<Check> {
   await meetRequirements(report);
-  yield* runApart(await findParts(report), plansFor(givenOptions<{ scenes: readonly string[] }>().scenes ?? []), undo);
+  yield* runApart(
+    await findParts(report),
+    plansFor(givenOptions<{ scenes: readonly string[] }>().scenes ?? []),
+    undo,
+  );
 }

@@ -16,19 +16,35 @@ export interface Disk {
 
 /** Without `grub-pc`, which looks for the disks of the machine that builds. */
 const packages = [
-  ...['systemd', 'systemd-sysv', 'udev', 'dbus', 'kmod', 'iproute2', 'libstdc++6', 'containerd', 'runc'],
+  ...[
+    'systemd',
+    'systemd-sysv',
+    'udev',
+    'dbus',
+    'kmod',
+    'iproute2',
+    'libstdc++6',
+    'containerd',
+    'runc',
+  ],
   ...['grub-pc-bin', 'grub2-common', 'linux-base', 'tiny-initramfs', 'dropbear-bin'],
 ];
 
-const unit = (start: string, more = ''): string => `[Service]\nExecStart=${start}\n${more}\n[Install]\nWantedBy=multi-user.target\n`;
+const unit = (start: string, more = ''): string =>
+  `[Service]\nExecStart=${start}\n${more}\n[Install]\nWantedBy=multi-user.target\n`;
 const entry = 'Debian GNU/Linux, with Linux';
 
 const files: Readonly<Record<string, string>> = {
   'etc/hostname': 'vm\n',
   'etc/hosts': '127.0.0.1 localhost vm\n',
   'etc/fstab': '/dev/nvme0n1p1 / ext4 defaults 0 0\n',
-  'etc/systemd/network/10-wired.network': '[Match]\nName=e*\n[Network]\nAddress=10.0.0.15/24\nGateway=10.0.0.2\n',
-  'etc/cni/net.d/10-pods.conflist': JSON.stringify({ cniVersion: '1.0.0', name: 'pods', plugins: [{ type: 'loopback' }] }),
+  'etc/systemd/network/10-wired.network':
+    '[Match]\nName=e*\n[Network]\nAddress=10.0.0.15/24\nGateway=10.0.0.2\n',
+  'etc/cni/net.d/10-pods.conflist': JSON.stringify({
+    cniVersion: '1.0.0',
+    name: 'pods',
+    plugins: [{ type: 'loopback' }],
+  }),
   'etc/default/grub': `GRUB_DEFAULT=saved
 GRUB_TIMEOUT=0
 GRUB_DISTRIBUTOR=Debian
@@ -99,15 +115,24 @@ export async function findDisk(report: (line: string) => void): Promise<Disk> {
     await fillRoot(join(draft, 'root'), join(draft, 'key'));
     await makeDisk(draft);
   });
-  const [old = '', newer = ''] = (await readdir(join(folder, 'kernels'))).sort(new Intl.Collator('en', { numeric: true }).compare);
+  const [old = '', newer = ''] = (await readdir(join(folder, 'kernels'))).sort(
+    new Intl.Collator('en', { numeric: true }).compare,
+  );
   return { file: join(folder, 'disk.img'), key: join(folder, 'key'), kernels: { old, new: newer } };
 }
 
 async function fillRoot(root: string, key: string): Promise<void> {
   // In namespaces of its own, so that an interrupted installation leaves no mounts.
   const apart = ['--fork', '--kill-child', '--pid', '--mount-proc', '--mount'];
-  const options = ['--variant=minbase', `--include=${packages.join()}`, '--customize-hook=chroot "$1" sh -c "$ADD_KERNELS"'];
-  await run('unshare', [...apart, 'mmdebstrap', ...options, 'trixie', root], { ...process.env, ADD_KERNELS: addKernels });
+  const options = [
+    '--variant=minbase',
+    `--include=${packages.join()}`,
+    '--customize-hook=chroot "$1" sh -c "$ADD_KERNELS"',
+  ];
+  await run('unshare', [...apart, 'mmdebstrap', ...options, 'trixie', root], {
+    ...process.env,
+    ADD_KERNELS: addKernels,
+  });
   for (const [path, content] of Object.entries(files)) {
     await mkdir(dirname(join(root, path)), { recursive: true });
     await writeFile(join(root, path), content, { mode: content.startsWith('#!') ? 0o755 : 0o644 });
@@ -116,22 +141,59 @@ async function fillRoot(root: string, key: string): Promise<void> {
   await run('install', ['-D', '--mode=600', `${key}.pub`, join(root, 'root/.ssh/authorized_keys')]);
   await run('chroot', [root, 'mkdir', '-p', '/etc/dropbear']);
   await run('chroot', [root, 'systemctl', 'enable', 'systemd-networkd', 'ssh', 'booted']);
-  await run('chroot', [root, 'systemctl', 'mask', 'serial-getty@ttyS0', 'getty.target', 'systemd-networkd-wait-online', 'timers.target']);
+  await run('chroot', [
+    root,
+    'systemctl',
+    'mask',
+    'serial-getty@ttyS0',
+    'getty.target',
+    'systemd-networkd-wait-online',
+    'timers.target',
+  ]);
 }
 
 /** Only a machine that runs can install GRUB without a loop device, so the disk is booted once with a kernel from outside. */
 async function makeDisk(draft: string): Promise<void> {
   const [root, disk] = [join(draft, 'root'), join(draft, 'disk.img')];
-  const kernels = (await readdir(join(root, 'opt/kernels'))).map((file) => file.replace(/\.deb$/, ''));
-  if (kernels.length < 2) throw new Error(`Debian has only the kernel ${kernels.join()}, and the suite needs two`);
+  const kernels = (await readdir(join(root, 'opt/kernels'))).map((file) =>
+    file.replace(/\.deb$/, ''),
+  );
+  if (kernels.length < 2)
+    throw new Error(`Debian has only the kernel ${kernels.join()}, and the suite needs two`);
   for (const kernel of kernels) await mkdir(join(draft, 'kernels', kernel), { recursive: true });
   await run('truncate', ['--size=4100M', disk]);
   await run('sh', ['-c', 'echo 2048,,83,* | sfdisk --quiet "$0"', disk]);
-  await run('mke2fs', ['-q', '-t', 'ext4', '-E', `offset=${offset},lazy_itable_init=0`, '-d', root, disk, '4G']);
-  const installed = (await readdir(join(root, 'boot'))).find((file) => file.startsWith('vmlinuz-')) ?? '';
-  const line = 'root=/dev/nvme0n1p1 rootwait rw console=ttyS0 panic=1 mitigations=off init=/usr/local/sbin/first-boot';
-  const boot = ['-no-reboot', '-serial', 'stdio', '-kernel', join(root, 'boot', installed), '-append', line];
-  const output = await run('timeout', ['600', emulator, ...hardware(`file=${disk},format=raw`), ...boot]);
-  if (!output.includes('GRUB is installed')) throw new Error(`GRUB was not installed:\n${output.slice(-2000)}`);
+  await run('mke2fs', [
+    '-q',
+    '-t',
+    'ext4',
+    '-E',
+    `offset=${offset},lazy_itable_init=0`,
+    '-d',
+    root,
+    disk,
+    '4G',
+  ]);
+  const installed =
+    (await readdir(join(root, 'boot'))).find((file) => file.startsWith('vmlinuz-')) ?? '';
+  const line =
+    'root=/dev/nvme0n1p1 rootwait rw console=ttyS0 panic=1 mitigations=off init=/usr/local/sbin/first-boot';
+  const boot = [
+    '-no-reboot',
+    '-serial',
+    'stdio',
+    '-kernel',
+    join(root, 'boot', installed),
+    '-append',
+    line,
+  ];
+  const output = await run('timeout', [
+    '600',
+    emulator,
+    ...hardware(`file=${disk},format=raw`),
+    ...boot,
+  ]);
+  if (!output.includes('GRUB is installed'))
+    throw new Error(`GRUB was not installed:\n${output.slice(-2000)}`);
   await rm(root, { recursive: true });
 }

@@ -20,11 +20,21 @@ const secretOf = (kernel: string, kubelet: string) =>
     spec: {
       type: 'debian',
       purpose: 'reconcile',
-      files: [inlineFile('/var/lib/kubelet/config/kubelet', '{ apiVersion: kubelet.config.k8s.io/v1beta1, kind: KubeletConfiguration }')],
+      files: [
+        inlineFile(
+          '/var/lib/kubelet/config/kubelet',
+          '{ apiVersion: kubelet.config.k8s.io/v1beta1, kind: KubeletConfiguration }',
+        ),
+      ],
       inPlaceUpdates: { operatingSystemVersion: kernel.split('+')[0]!, kubelet },
     },
     status: {
-      inPlaceUpdates: { osUpdate: { command: '/bin/sh', args: ['-ec', 'unpack-kernel "$0"; try-kernel "$0"; systemctl reboot', kernel] } },
+      inPlaceUpdates: {
+        osUpdate: {
+          command: '/bin/sh',
+          args: ['-ec', 'unpack-kernel "$0"; try-kernel "$0"; systemctl reboot', kernel],
+        },
+      },
     },
   });
 
@@ -33,19 +43,33 @@ export async function gardenerMode(stage: Stage, { undo }: StoryContext): Promis
   const { client, check, kernels, machine } = stage;
   let generation = 0;
   const publish = async (kernel: string): Promise<void> => {
-    const [secret, metadata] = [secretOf(kernel, stage.kubeletVersion), { name: `${poolName}-${(generation += 1)}`, namespace }];
-    await client.create(resources.machineClasses, { metadata, provider: 'test', providerSpec: {} } as KubeObject);
+    const [secret, metadata] = [
+      secretOf(kernel, stage.kubeletVersion),
+      { name: `${poolName}-${(generation += 1)}`, namespace },
+    ];
+    await client.create(resources.machineClasses, {
+      metadata,
+      provider: 'test',
+      providerSpec: {},
+    } as KubeObject);
     for (const [resource, object] of [
       [resources.secrets, secret],
       [resources.machineDeployments, deploymentOf(metadata.name, 1)],
     ] as const) {
-      const key = { namespace: object.metadata?.namespace ?? '', name: object.metadata?.name ?? '' };
-      await (generation === 1 ? client.create<KubeObject>(resource, object) : client.patch(resource, key, { type: 'merge', body: object }));
+      const key = {
+        namespace: object.metadata?.namespace ?? '',
+        name: object.metadata?.name ?? '',
+      };
+      await (generation === 1
+        ? client.create<KubeObject>(resource, object)
+        : client.patch(resource, key, { type: 'merge', body: object }));
     }
   };
   const runs = async (kernel: string): Promise<readonly string[]> => {
     const { annotations = {}, labels = {} } = (await stage.node()).metadata ?? {};
-    const wanted = secretOf(kernel, stage.kubeletVersion).metadata?.annotations?.[marks.secretChecksum];
+    const wanted = secretOf(kernel, stage.kubeletVersion).metadata?.annotations?.[
+      marks.secretChecksum
+    ];
     return [
       ...(await stage.differences(kernel)),
       ...same('applied config', annotations[marks.appliedChecksum], wanted),
@@ -56,7 +80,10 @@ export async function gardenerMode(stage: Stage, { undo }: StoryContext): Promis
   await client.create(resources.namespaces, { metadata: { name: namespace } });
   await grantAgents(client, [poolName]);
   const labels = { [marks.pool]: poolName, [marks.nodeAgentSecretName]: secretName };
-  const kubeconfig = await stage.kubeconfigFor(`gardener.cloud:node-agent:machine:${nodeName}`, 'gardener.cloud:node-agents');
+  const kubeconfig = await stage.kubeconfigFor(
+    `gardener.cloud:node-agent:machine:${nodeName}`,
+    'gardener.cloud:node-agents',
+  );
   await publish(kernels.old);
   await stage.startController({ namespace });
   const stopping = new AbortController();
@@ -67,17 +94,27 @@ export async function gardenerMode(stage: Stage, { undo }: StoryContext): Promis
       boot: async (node: Node) => resolve(node),
       release: async () => undefined,
     };
-    startMachineProvider({ control: client, target: client, namespace, inventory: [server], log: silentLogger }, stopping.signal);
+    startMachineProvider(
+      { control: client, target: client, namespace, inventory: [server], log: silentLogger },
+      stopping.signal,
+    );
   });
-  await stage.boot({ nodeName, secretName, kubeconfig: '/etc/kubernetes/agent.conf' }, (await ordered).metadata?.labels ?? {}, {
-    'etc/kubernetes/agent.conf': kubeconfig,
-  });
-  await check('the kubelet is Ready, and the agent has applied its config', () => runs(kernels.old));
+  await stage.boot(
+    { nodeName, secretName, kubeconfig: '/etc/kubernetes/agent.conf' },
+    (await ordered).metadata?.labels ?? {},
+    {
+      'etc/kubernetes/agent.conf': kubeconfig,
+    },
+  );
+  await check('the kubelet is Ready, and the agent has applied its config', () =>
+    runs(kernels.old),
+  );
 
   await machine().run('touch /etc/broken');
   await publish(kernels.new);
   await check('a kernel panics, GRUB falls back, and the update has failed', async () => {
-    const reason = (await stage.node()).metadata?.annotations?.[marks.updateFailedReason] ?? 'no failure';
+    const reason =
+      (await stage.node()).metadata?.annotations?.[marks.updateFailedReason] ?? 'no failure';
     return [
       ...unless(machine().console().includes('Kernel panic'), 'no panic'),
       ...unless(reason.includes('OS_ROLLED_BACK'), reason),
@@ -92,6 +129,10 @@ export async function gardenerMode(stage: Stage, { undo }: StoryContext): Promis
   await stage.cutDuringUnpacking(() => publish(kernels.old));
   await check('an update ends although the power was cut', () => runs(kernels.old));
   await check('the command ran once for each attempt, and again after the cut', async () =>
-    same('runs', await machine().run('xargs </var/lib/runs'), [kernels.new, kernels.new, kernels.old, kernels.old].join(' ')),
+    same(
+      'runs',
+      await machine().run('xargs </var/lib/runs'),
+      [kernels.new, kernels.new, kernels.old, kernels.old].join(' '),
+    ),
   );
 }

@@ -12,8 +12,27 @@ export const apiAddress = '10.0.0.1';
 
 /** With `cx16`, Linux 6.12 dies of a double fault under QEMU 7.2. */
 export const hardware = (drive: string): readonly string[] => [
-  ...['-accel', 'tcg', '-cpu', 'Westmere,-cx16', '-m', '2048', '-nodefaults', '-display', 'none', '-machine', 'graphics=off'],
-  ...['-drive', `${drive},if=none,id=disk`, '-device', 'nvme,drive=disk,serial=1,bootindex=1', '-device', 'virtio-rng-pci'],
+  ...[
+    '-accel',
+    'tcg',
+    '-cpu',
+    'Westmere,-cx16',
+    '-m',
+    '2048',
+    '-nodefaults',
+    '-display',
+    'none',
+    '-machine',
+    'graphics=off',
+  ],
+  ...[
+    '-drive',
+    `${drive},if=none,id=disk`,
+    '-device',
+    'nvme,drive=disk,serial=1,bootindex=1',
+    '-device',
+    'virtio-rng-pci',
+  ],
 ];
 
 export interface MachineOptions {
@@ -29,27 +48,54 @@ export interface MachineOptions {
 export type Machine = Awaited<ReturnType<typeof startMachine>>;
 
 export async function startMachine({ disk, folder, supplies, apiPort }: MachineOptions) {
-  const [changes, log, [port]] = [join(folder, 'disk.qcow2'), join(folder, 'console.log'), await freePorts(1)];
+  const [changes, log, [port]] = [
+    join(folder, 'disk.qcow2'),
+    join(folder, 'console.log'),
+    await freePorts(1),
+  ];
   await run('qemu-img', ['create', '-q', '-f', 'qcow2', '-F', 'raw', '-b', disk.file, changes]);
   const forwards = `hostfwd=tcp:127.0.0.1:${port}-10.0.0.15:22,guestfwd=tcp:${apiAddress}:443-cmd:socat - TCP:127.0.0.1:${apiPort}`;
   const args = [
     ...hardware(`file=${changes}`),
     ...['-serial', 'stdio', '-drive', `file=${supplies},format=raw,if=virtio,readonly=on`],
-    ...['-device', 'virtio-net-pci,netdev=net,romfile=', '-netdev', `user,id=net,restrict=on,ipv6=off,net=10.0.0.0/24,${forwards}`],
+    ...[
+      '-device',
+      'virtio-net-pci,netdev=net,romfile=',
+      '-netdev',
+      `user,id=net,restrict=on,ipv6=off,net=10.0.0.0/24,${forwards}`,
+    ],
   ];
   const output = openSync(log, 'a');
   // It must not outlive a suite that is killed.
-  const powerOn = (): ChildProcess => spawn('setpriv', ['--pdeathsig=KILL', emulator, ...args], { stdio: ['ignore', output, output] });
+  const powerOn = (): ChildProcess =>
+    spawn('setpriv', ['--pdeathsig=KILL', emulator, ...args], {
+      stdio: ['ignore', output, output],
+    });
   let running = powerOn();
   async function stop(): Promise<void> {
     if (running.kill('SIGKILL')) await once(running, 'exit');
   }
-  const settings = ['StrictHostKeyChecking=no', 'UserKnownHostsFile=/dev/null', 'ConnectTimeout=20', 'ServerAliveInterval=20'];
-  const ssh = ['-F', 'none', '-i', disk.key, '-p', String(port), ...settings.map((each) => `-o${each}`), 'root@127.0.0.1'];
+  const settings = [
+    'StrictHostKeyChecking=no',
+    'UserKnownHostsFile=/dev/null',
+    'ConnectTimeout=20',
+    'ServerAliveInterval=20',
+  ];
+  const ssh = [
+    '-F',
+    'none',
+    '-i',
+    disk.key,
+    '-p',
+    String(port),
+    ...settings.map((each) => `-o${each}`),
+    'root@127.0.0.1',
+  ];
   return {
     stop,
     /** Runs a shell script there, and returns its output. Rejects while the machine is down. */
-    run: async (script: string): Promise<string> => (await run('ssh', [...ssh, `PATH=/usr/local/sbin:$PATH; ${script}`])).trim(),
+    run: async (script: string): Promise<string> =>
+      (await run('ssh', [...ssh, `PATH=/usr/local/sbin:$PATH; ${script}`])).trim(),
     /** All that the serial console has shown. */
     console: (): string => readFileSync(log, 'utf8'),
     /** Loses the machine's page cache, and boots again. */

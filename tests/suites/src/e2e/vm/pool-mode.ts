@@ -6,11 +6,14 @@ import { same } from '../real-node/stage.js';
 import { grant } from '../rights.js';
 import { nodeName, type Stage } from './stage.js';
 
-const example = fileURLToPath(new URL('../../../../../examples/pools/reboot.yaml', import.meta.url));
+const example = fileURLToPath(
+  new URL('../../../../../examples/pools/reboot.yaml', import.meta.url),
+);
 
 const isComplete = async ({ client }: Stage, name: string): Promise<readonly string[]> => {
   const { status, message = 'no status' } =
-    findCondition(await client.get<InPlacePool>(resources.inPlacePools, { name }), 'Complete') ?? {};
+    findCondition(await client.get<InPlacePool>(resources.inPlacePools, { name }), 'Complete') ??
+    {};
   return unless(status === 'True', message);
 };
 
@@ -34,12 +37,20 @@ export async function poolMode(stage: Stage): Promise<void> {
   // The pool must not see the kernel before GRUB knows it.
   const pause = (verb: string) => stage.inplace(verb, 'reboot');
   await pause('pause');
-  await machine().run(`touch /etc/broken && unpack-kernel ${kernels.new} && try-kernel ${kernels.new}`);
+  await machine().run(
+    `touch /etc/broken && unpack-kernel ${kernels.new} && try-kernel ${kernels.new}`,
+  );
   await pause('resume');
   await check('a kernel panics, GRUB falls back, and the pool stops', async () => {
-    const problems = [...unless(machine().console().includes('Kernel panic'), 'no panic'), ...(await stage.differences(kernels.old, true))];
+    const problems = [
+      ...unless(machine().console().includes('Kernel panic'), 'no panic'),
+      ...(await stage.differences(kernels.old, true)),
+    ];
     const said = problems.length > 0 ? '' : await stage.inplace('explain', nodeName);
-    return [...problems, ...unless(said.includes('STILL_OUTDATED') && said.includes(`kernel ${kernels.old}`), said)];
+    return [
+      ...problems,
+      ...unless(said.includes('STILL_OUTDATED') && said.includes(`kernel ${kernels.old}`), said),
+    ];
   });
 
   await machine().run(`rm /etc/broken && try-kernel ${kernels.new}`);
@@ -55,8 +66,15 @@ export async function poolMode(stage: Stage): Promise<void> {
 async function powerCuts(stage: Stage): Promise<void> {
   const { client, check, kernels, machine } = stage;
   const apply = `touch /etc/tool; sync; /usr/local/sbin/unpack-kernel ${kernels.old}; cp /usr/bin/dpkg /opt/tool`;
-  const spec = { nodeSelector: {}, upToDate: ['test', '-e', '/etc/tool'], apply: ['sh', '-ec', apply], reboot: 'Never' } as const;
-  await stage.cutDuringUnpacking(() => client.create<InPlacePool>(resources.inPlacePools, { metadata: { name: 'tool' }, spec }));
+  const spec = {
+    nodeSelector: {},
+    upToDate: ['test', '-e', '/etc/tool'],
+    apply: ['sh', '-ec', apply],
+    reboot: 'Never',
+  } as const;
+  await stage.cutDuringUnpacking(() =>
+    client.create<InPlacePool>(resources.inPlacePools, { metadata: { name: 'tool' }, spec }),
+  );
   await check('an update ends although the power was cut', async () => [
     ...(await isComplete(stage, 'tool')),
     ...(await stage.differences(kernels.new)),
@@ -64,10 +82,13 @@ async function powerCuts(stage: Stage): Promise<void> {
   await machine().run('echo data >/unsynced');
   await machine().cutPower();
   const state = `dpkg-query --show --showformat='\${Status}' linux-image-${kernels.old}`;
-  await check('apply ran again, and a cut right after the success loses nothing that it wrote', async () => [
-    ...same('runs', await machine().run(`grep -cF ${kernels.old} /var/lib/runs`), '2'),
-    ...same('package', await machine().run(state), 'install ok installed'),
-    ...same('difference', await machine().run('cmp /usr/bin/dpkg /opt/tool 2>&1 || true'), ''),
-    ...same('what another program wrote', await machine().run('cat /unsynced || true'), ''),
-  ]);
+  await check(
+    'apply ran again, and a cut right after the success loses nothing that it wrote',
+    async () => [
+      ...same('runs', await machine().run(`grep -cF ${kernels.old} /var/lib/runs`), '2'),
+      ...same('package', await machine().run(state), 'install ok installed'),
+      ...same('difference', await machine().run('cmp /usr/bin/dpkg /opt/tool 2>&1 || true'), ''),
+      ...same('what another program wrote', await machine().run('cat /unsynced || true'), ''),
+    ],
+  );
 }

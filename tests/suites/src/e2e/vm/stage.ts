@@ -43,25 +43,46 @@ const kubeletConfig = {
 
 export type Stage = Awaited<ReturnType<typeof createStage>>;
 
-export async function createStage(mode: string, { disk, kubelet, agent }: Parts, { undo }: StoryContext, tell: (check: Check) => void) {
+export async function createStage(
+  mode: string,
+  { disk, kubelet, agent }: Parts,
+  { undo }: StoryContext,
+  tell: (check: Check) => void,
+) {
   const folder = await mkdtemp(join(tmpdir(), 'gardener-inplace-vm-'));
   await undo.add(() => rm(folder, { recursive: true, force: true }));
   const controlPlane = await startControlPlane({ controllers: ['*'], readyWithinSeconds: 240 });
   await undo.add(() => controlPlane.stop());
-  const client = await createKubeClient({ kubeconfig: controlPlane.kubeconfig(), userAgent: 'end-to-end/1' });
+  const client = await createKubeClient({
+    kubeconfig: controlPlane.kubeconfig(),
+    userAgent: 'end-to-end/1',
+  });
   await undo.add(() => client.close());
-  const env = { ...process.env, KUBECONFIG: join(folder, 'kubeconfig'), KUBECACHEDIR: join(folder, 'kubectl') };
+  const env = {
+    ...process.env,
+    KUBECONFIG: join(folder, 'kubeconfig'),
+    KUBECACHEDIR: join(folder, 'kubectl'),
+  };
   await writeFile(env.KUBECONFIG, controlPlane.kubeconfig(), { mode: 0o600 });
   await installDefinitions(client);
   let machine: Machine | undefined;
 
   const kubeconfigFor = async (user: string, group: string): Promise<string> =>
-    (await controlPlane.kubeconfigFor({ user, groups: [group] })).replace(controlPlane.url, `https://${apiAddress}`);
+    (await controlPlane.kubeconfigFor({ user, groups: [group] })).replace(
+      controlPlane.url,
+      `https://${apiAddress}`,
+    );
 
   /** An error counts as a problem, because the machine reboots. A check that fails throws, since the next ones build on it. */
-  async function check(title: string, look: () => readonly string[] | Promise<readonly string[]>, seconds = limitSeconds): Promise<void> {
+  async function check(
+    title: string,
+    look: () => readonly string[] | Promise<readonly string[]>,
+    seconds = limitSeconds,
+  ): Promise<void> {
     const begin = performance.now();
-    const calmly = async () => ({ problems: await (async () => look())().catch((error: unknown) => [String(error)]) });
+    const calmly = async () => ({
+      problems: await (async () => look())().catch((error: unknown) => [String(error)]),
+    });
     const { problems } = await eventually(title, calmly, seconds, 1000);
     if (problems.length > 0) throw new CheckFailed(title, problems);
     tell({ title, problems, figures: `${Math.round((performance.now() - begin) / 1000)} s` });
@@ -69,7 +90,14 @@ export async function createStage(mode: string, { disk, kubelet, agent }: Parts,
 
   const node = (): Promise<Node> => client.get<Node>(resources.nodes, { name: nodeName });
   return {
-    ...{ client, check, node, kubeconfigFor, kernels: disk.kernels, kubeletVersion: kubelet.version },
+    ...{
+      client,
+      check,
+      node,
+      kubeconfigFor,
+      kernels: disk.kernels,
+      kubeletVersion: kubelet.version,
+    },
     machine: (): Machine => machine!,
     powerOff: async () => machine?.stop(),
     kubectl: (...args: string[]) => run(controlPlane.kubectl, args, env),
@@ -89,23 +117,40 @@ export async function createStage(mode: string, { disk, kubelet, agent }: Parts,
     async cutDuringUnpacking(start: () => Promise<unknown>): Promise<void> {
       const before = machine!.console().length;
       await start();
-      await check('dpkg unpacks a kernel', () => unless(machine!.console().includes('half-installed', before), 'it has not begun'));
+      await check('dpkg unpacks a kernel', () =>
+        unless(machine!.console().includes('half-installed', before), 'it has not begun'),
+      );
       await machine!.cutPower();
     },
 
     async startController(config: object): Promise<void> {
-      const [file, output] = [join(folder, 'controller.json'), openSync(join(folder, 'controller.log'), 'a')];
-      await writeFile(file, JSON.stringify({ ...config, kubeconfig: env.KUBECONFIG, probePort: 0 }));
-      const child = spawn(process.execPath, [programOf('controller'), '--config', file], { stdio: ['ignore', output, output] });
+      const [file, output] = [
+        join(folder, 'controller.json'),
+        openSync(join(folder, 'controller.log'), 'a'),
+      ];
+      await writeFile(
+        file,
+        JSON.stringify({ ...config, kubeconfig: env.KUBECONFIG, probePort: 0 }),
+      );
+      const child = spawn(process.execPath, [programOf('controller'), '--config', file], {
+        stdio: ['ignore', output, output],
+      });
       await undo.add(() => void child.kill('SIGKILL'));
     },
 
     /** Boots the machine, starts its kubelet and installs the agent. */
-    async boot(agentConfig: object, labels: Readonly<Record<string, string>>, more: Readonly<Record<string, string>> = {}): Promise<void> {
+    async boot(
+      agentConfig: object,
+      labels: Readonly<Record<string, string>>,
+      more: Readonly<Record<string, string>> = {},
+    ): Promise<void> {
       const [root, supplies] = [join(folder, 'supplies'), join(folder, 'supplies.tar')];
       const pairs = Object.entries(labels).map((pair) => pair.join('='));
       const files = {
-        'etc/kubernetes/kubelet.conf': await kubeconfigFor(`system:node:${nodeName}`, 'system:nodes'),
+        'etc/kubernetes/kubelet.conf': await kubeconfigFor(
+          `system:node:${nodeName}`,
+          'system:nodes',
+        ),
         'etc/kubernetes/kubelet.json': JSON.stringify(kubeletConfig),
         'etc/kubernetes/flags': `FLAGS=--node-labels=${pairs.join()}\n`,
         'opt/bin/agent.json': JSON.stringify(agentConfig),
@@ -117,8 +162,20 @@ export async function createStage(mode: string, { disk, kubelet, agent }: Parts,
       }
       await symlink(kubelet.file, join(root, 'opt/bin/kubelet'));
       await symlink(agent, join(root, 'opt/bin/download'));
-      await run('tar', ['--create', '--dereference', `--file=${supplies}`, `--directory=${root}`, 'etc', 'opt']);
-      const started = (machine = await startMachine({ disk, folder, supplies, apiPort: new URL(controlPlane.url).port }));
+      await run('tar', [
+        '--create',
+        '--dereference',
+        `--file=${supplies}`,
+        `--directory=${root}`,
+        'etc',
+        'opt',
+      ]);
+      const started = (machine = await startMachine({
+        disk,
+        folder,
+        supplies,
+        apiPort: new URL(controlPlane.url).port,
+      }));
       await undo.add(started.stop);
       await check('GRUB boots Debian with cgroup v2', async () =>
         same('cgroups', await started.run('stat -fc %T /sys/fs/cgroup'), 'cgroup2fs'),
@@ -126,7 +183,9 @@ export async function createStage(mode: string, { disk, kubelet, agent }: Parts,
       await started.run('tar -xf /dev/vda -C / && systemctl enable --now kubelet');
       // Under emulation on a busy host, the new executable may not start within the minute that `install` gives it.
       await check('the agent installs itself', () =>
-        started.run('/opt/bin/download install --config /opt/bin/agent.json && sync').then(() => []),
+        started
+          .run('/opt/bin/download install --config /opt/bin/agent.json && sync')
+          .then(() => []),
       );
     },
 
@@ -140,7 +199,8 @@ export async function createStage(mode: string, { disk, kubelet, agent }: Parts,
         controller: await run('cat', [join(folder, 'controller.log')]).catch(String),
         node: JSON.stringify(await node().catch(String), undefined, 2),
       };
-      for (const [name, text = ''] of Object.entries(texts)) await writeFile(join(logs, `${mode}-${name}.log`), text);
+      for (const [name, text = ''] of Object.entries(texts))
+        await writeFile(join(logs, `${mode}-${name}.log`), text);
     },
   };
 }

@@ -20,7 +20,10 @@ const programs = {
   ssh: 'openssh-client',
 };
 
-const modes: Readonly<Record<string, (stage: Stage, context: StoryContext) => Promise<void>>> = { gardener: gardenerMode, pool: poolMode };
+const modes: Readonly<Record<string, (stage: Stage, context: StoryContext) => Promise<void>>> = {
+  gardener: gardenerMode,
+  pool: poolMode,
+};
 
 /** The agent on machines with a boot loader and a kernel of their own. Each of its modes gets one, side by side. */
 export async function* virtualMachines(context: StoryContext): AsyncIterable<Check> {
@@ -28,7 +31,11 @@ export async function* virtualMachines(context: StoryContext): AsyncIterable<Che
   if (process.platform !== 'linux' || process.arch !== 'x64' || process.getuid?.() !== 0)
     throw new Unavailable('it needs root on Linux x64');
   await installPrograms(programs, report);
-  const parts = { disk: await findDisk(report), kubelet: await findKubelet('old', report), agent: (await buildAgentBinary()).path };
+  const parts = {
+    disk: await findDisk(report),
+    kubelet: await findKubelet('old', report),
+    agent: (await buildAgentBinary()).path,
+  };
   const plays = Object.entries(modes).map(async ([mode, play]) => {
     const checks: Check[] = [];
     const tell = (check: Check): void => {

@@ -11,13 +11,17 @@ import { labels, type Stage } from './stage.js';
 export const minute = 60_000;
 
 /** The lines under a title, as a person would copy them. */
-export const blockOf = (title: string, output: string): string => new RegExp(`^${title}.*\n((?: .*\n)+)`, 'm').exec(output)?.[1] ?? '';
+export const blockOf = (title: string, output: string): string =>
+  new RegExp(`^${title}.*\n((?: .*\n)+)`, 'm').exec(output)?.[1] ?? '';
 
 export const hold = ({ paste }: Stage, nodes: readonly string[]): Promise<string> =>
   paste(`kubectl patch node ${nodes.join(' ')} --type merge -p '${JSON.stringify(holdPatch({}))}'`);
 
 /** A rollout of the version `bad`. The controller's clock begins in the past and catches up, so that no step waits for minutes. */
-export function createRollout({ client, versions, playKubelets }: Stage, { undo, report }: StoryContext) {
+export function createRollout(
+  { client, versions, playKubelets }: Stage,
+  { undo, report }: StoryContext,
+) {
   let status: PoolStatus | undefined;
   let plans = 0;
   let behind = 300 * minute;
@@ -32,7 +36,8 @@ export function createRollout({ client, versions, playKubelets }: Stage, { undo,
         target: 'bad',
         policy: { maxUnavailable },
         clock: { ...systemClock, now: () => Date.now() - behind },
-        update: (node, target) => void (versions.has(nameOf(node)) || versions.set(nameOf(node), target)),
+        update: (node, target) =>
+          void (versions.has(nameOf(node)) || versions.set(nameOf(node), target)),
         onApplied({ poolStatus }) {
           status = poolStatus;
           plans += 1;
@@ -47,11 +52,20 @@ export function createRollout({ client, versions, playKubelets }: Stage, { undo,
   }
 
   /** @param skipped how many milliseconds the controller's clock gains each second */
-  function reaches(title: string, holds: (pods: readonly Pod[]) => boolean, skipped = 0): Promise<Check> {
+  function reaches(
+    title: string,
+    holds: (pods: readonly Pod[]) => boolean,
+    skipped = 0,
+  ): Promise<Check> {
     async function look() {
       const pods = await playKubelets();
       behind -= skipped;
-      return { problems: unless(holds(pods), `${JSON.stringify(status?.counts)}: ${status?.blocker?.detail}`) };
+      return {
+        problems: unless(
+          holds(pods),
+          `${JSON.stringify(status?.counts)}: ${status?.blocker?.detail}`,
+        ),
+      };
     }
     return eventually(title, look, 180, 1000);
   }

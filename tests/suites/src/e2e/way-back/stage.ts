@@ -14,8 +14,16 @@ export const labels = { pool: 'metal' };
 export const namespace = 'apps';
 
 export const merge = (body: object) => ({ type: 'merge', body }) as const;
-const running = { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }], containerStatuses: null };
-const crashLoop = { restartCount: 5, state: { waiting: { reason: 'CrashLoopBackOff' } }, lastState: { terminated: { exitCode: 1 } } };
+const running = {
+  phase: 'Running',
+  conditions: [{ type: 'Ready', status: 'True' }],
+  containerStatuses: null,
+};
+const crashLoop = {
+  restartCount: 5,
+  state: { waiting: { reason: 'CrashLoopBackOff' } },
+  lastState: { terminated: { exitCode: 1 } },
+};
 const crashing = {
   phase: 'Running',
   conditions: [{ type: 'Ready', status: 'False' }],
@@ -50,8 +58,15 @@ export async function raiseStage(undo: Undo, isAffected: (pod: Pod) => boolean) 
 
   async function addNode(name: string): Promise<void> {
     const capacity = { cpu: '8', memory: '32Gi', pods: '110' };
-    const status = { capacity, allocatable: capacity, conditions: [{ type: 'Ready', status: 'True' }] };
-    await client.create(resources.nodes, { metadata: { name, labels: { ...labels, 'kubernetes.io/hostname': name } }, status });
+    const status = {
+      capacity,
+      allocatable: capacity,
+      conditions: [{ type: 'Ready', status: 'True' }],
+    };
+    await client.create(resources.nodes, {
+      metadata: { name, labels: { ...labels, 'kubernetes.io/hostname': name } },
+      status,
+    });
     await client.patch(resources.nodes, { name }, merge({ spec: { taints: [] } }));
   }
 
@@ -63,22 +78,27 @@ export async function raiseStage(undo: Undo, isAffected: (pod: Pod) => boolean) 
       const crashes = versions.get(pod.spec!.nodeName!) === 'bad' && isAffected(pod);
       const status = crashes ? crashing : running;
       const recovers = !crashes && !isReady(pod);
-      if (pod.metadata?.deletionTimestamp) await client.delete(resources.pods, reference, { gracePeriodSeconds: 0 }).catch(unlessGone);
+      if (pod.metadata?.deletionTimestamp)
+        await client.delete(resources.pods, reference, { gracePeriodSeconds: 0 }).catch(unlessGone);
       else if (pod.status?.phase === 'Pending' || recovers)
-        await client.patch(resources.pods, reference, merge({ status }), { subresource: 'status' }).catch(unlessGone);
+        await client
+          .patch(resources.pods, reference, merge({ status }), { subresource: 'status' })
+          .catch(unlessGone);
     }
     return items;
   }
 
   const env = { PATH: `${folder}:${process.env['PATH']}`, HOME: folder, KUBECONFIG: kubeconfig };
-  const run = async (file: string, words: readonly string[]): Promise<string> => (await promisify(execFile)(file, words, { env })).stdout;
+  const run = async (file: string, words: readonly string[]): Promise<string> =>
+    (await promisify(execFile)(file, words, { env })).stdout;
   return {
     client,
     versions,
     addNode,
     playKubelets,
     nodes: async () => (await client.list<Node>(resources.nodes, {})).items,
-    inplace: (...words: readonly string[]) => run(process.execPath, [programOf('cli'), ...words, '--kubeconfig', kubeconfig]),
+    inplace: (...words: readonly string[]) =>
+      run(process.execPath, [programOf('cli'), ...words, '--kubeconfig', kubeconfig]),
     /** Throws if a line fails. */
     paste: (lines: string) => run('sh', ['-ec', lines]),
   };

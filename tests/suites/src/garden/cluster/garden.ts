@@ -38,7 +38,11 @@ export async function startGarden(context: SceneContext): Promise<Garden> {
   const programs = createPrograms();
   await undo.add(() => programs.stop());
   const write = async (name: string, content: unknown): Promise<string> => {
-    await writeFile(join(directory, name), typeof content === 'string' ? content : JSON.stringify(content), { mode: 0o600 });
+    await writeFile(
+      join(directory, name),
+      typeof content === 'string' ? content : JSON.stringify(content),
+      { mode: 0o600 },
+    );
     return join(directory, name);
   };
   const place = { directory, programs, write };
@@ -47,25 +51,44 @@ export async function startGarden(context: SceneContext): Promise<Garden> {
   const kubectlOf = async (kubeconfig: string): Promise<Kubectl> => {
     const kubectl = await createKubectl(side.controlPlane.kubectl, kubeconfig);
     await undo.add(() => kubectl.end());
-    return (args, input) => kubectl.run(args, input === undefined ? {} : { input: JSON.stringify(input) });
+    return (args, input) =>
+      kubectl.run(args, input === undefined ? {} : { input: JSON.stringify(input) });
   };
   const memberKubeconfig = await side.controlPlane.kubeconfigFor({ user: member });
   const asAdministrator = await kubectlOf(side.controlPlane.kubeconfig());
   const asMember = await kubectlOf(memberKubeconfig);
-  outputOf(await asAdministrator(['create', '-f', '-'], { apiVersion: 'v1', kind: 'List', items: project }));
+  outputOf(
+    await asAdministrator(['create', '-f', '-'], {
+      apiVersion: 'v1',
+      kind: 'List',
+      items: project,
+    }),
+  );
   await startControllerManager(side, place, context);
   // gardener-controller-manager gives a project's members their roles.
   const mayCreate = async (): Promise<boolean> =>
     (await asMember(['auth', 'can-i', 'create', 'shoots', '-n', projectNamespace])).code === 0;
   await until("the member's rights", mayCreate, { seconds: 180, pauseMilliseconds: 1_000 });
-  return { ...side, ...place, asAdministrator, asMember, memberAccess: await write('member.kubeconfig', memberKubeconfig) };
+  return {
+    ...side,
+    ...place,
+    asAdministrator,
+    asMember,
+    memberAccess: await write('member.kubeconfig', memberKubeconfig),
+  };
 }
 
 /** Assigns a Shoot to the seed, as gardener-scheduler does. */
-export async function schedule({ asAdministrator }: Garden, name: string, seedName: string): Promise<void> {
+export async function schedule(
+  { asAdministrator }: Garden,
+  name: string,
+  seedName: string,
+): Promise<void> {
   const path = `/apis/core.gardener.cloud/v1beta1/namespaces/${projectNamespace}/shoots/${name}`;
   const isBound = async (): Promise<boolean> => {
-    const shoot = JSON.parse(outputOf(await asAdministrator(['get', '--raw', path]))) as { readonly spec: object };
+    const shoot = JSON.parse(outputOf(await asAdministrator(['get', '--raw', path]))) as {
+      readonly spec: object;
+    };
     const bound = await asAdministrator(['replace', '--raw', `${path}/binding`, '-f', '-'], {
       ...shoot,
       spec: { ...shoot.spec, seedName },

@@ -1,7 +1,11 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Program, Programs } from '@gardener-inplace-tests/cluster';
-import { createAuthority, freePorts, retryTakenPorts } from '@gardener-inplace-tests/cluster/control-plane';
+import {
+  createAuthority,
+  freePorts,
+  retryTakenPorts,
+} from '@gardener-inplace-tests/cluster/control-plane';
 import { until } from '@gardener-inplace-tests/cluster/until';
 import type { KubeObject, Resource } from '@gardener-inplace/kube-runtime';
 import { type Side, startSide } from '../../interop/landscape/clusters.js';
@@ -16,7 +20,13 @@ export interface Place {
   write(name: string, content: unknown): Promise<string>;
 }
 
-const services: Resource = { group: '', version: 'v1', plural: 'services', kind: 'Service', namespaced: true };
+const services: Resource = {
+  group: '',
+  version: 'v1',
+  plural: 'services',
+  kind: 'Service',
+  namespaced: true,
+};
 const apiServices: Resource = {
   group: 'apiregistration.k8s.io',
   version: 'v1',
@@ -27,11 +37,14 @@ const apiServices: Resource = {
 
 interface APIService extends KubeObject {
   readonly spec: object;
-  readonly status?: { readonly conditions?: readonly { readonly type: string; readonly status: string }[] };
+  readonly status?: {
+    readonly conditions?: readonly { readonly type: string; readonly status: string }[];
+  };
 }
 
 /** As under gardener-operator. */
-export const controllerManagerUser = 'system:serviceaccount:kube-system:gardener-controller-manager';
+export const controllerManagerUser =
+  'system:serviceaccount:kube-system:gardener-controller-manager';
 
 const service = { namespace: 'kube-system', name: 'gardener-apiserver' };
 
@@ -56,20 +69,33 @@ export async function startServers(place: Place, context: SceneContext): Promise
     `--proxy-client-cert-file=${await place.write('proxy.crt', proxy.certificate)}`,
     `--proxy-client-key-file=${await place.write('proxy.key', proxy.key)}`,
   ];
-  const side = await startSide({ controllers: [], apiServerFlags }, ['garden', 'gardener-system-seed-lease']);
+  const side = await startSide({ controllers: [], apiServerFlags }, [
+    'garden',
+    'gardener-system-seed-lease',
+  ]);
   await context.undo.add(() => side.controlPlane.stop());
   await context.undo.add(() => side.client.close());
-  await side.client.create(services, { metadata: service, spec: { type: 'ExternalName', externalName: 'localhost' } } as KubeObject);
+  await side.client.create(services, {
+    metadata: service,
+    spec: { type: 'ExternalName', externalName: 'localhost' },
+  } as KubeObject);
   await retryTakenPorts(() => startGardenerAPIServer(side, place, context));
   return side;
 }
 
-async function startGardenerAPIServer({ controlPlane, client }: Side, place: Place, { originals }: SceneContext): Promise<void> {
+async function startGardenerAPIServer(
+  { controlPlane, client }: Side,
+  place: Place,
+  { originals }: SceneContext,
+): Promise<void> {
   const [port = 0] = await freePorts(1);
   const authority = await createAuthority('gardener');
   const { certificate, key } = await authority.server(`${service.name}.${service.namespace}.svc`);
   const identity = { user: 'gardener-apiserver', groups: ['system:masters'] };
-  const kubeconfig = await place.write('gardener-apiserver.kubeconfig', await controlPlane.kubeconfigFor(identity));
+  const kubeconfig = await place.write(
+    'gardener-apiserver.kubeconfig',
+    await controlPlane.kubeconfigFor(identity),
+  );
   const flags = [
     '--bind-address=127.0.0.1',
     `--secure-port=${port}`,
@@ -85,34 +111,61 @@ async function startGardenerAPIServer({ controlPlane, client }: Side, place: Pla
     '--enable-admission-plugins=ShootNodeLocalDNSEnabledByDefault',
   ];
   const log = join(place.directory, 'gardener-apiserver.log');
-  await untilListening(place.programs.start(originals('gardener-apiserver'), flags, log), port, log);
+  await untilListening(
+    place.programs.start(originals('gardener-apiserver'), flags, log),
+    port,
+    log,
+  );
 
   const caBundle = Buffer.from(authority.certificate).toString('base64');
   for (const api of served) {
     const spec = { ...api, groupPriorityMinimum: 10_000, service: { ...service, port }, caBundle };
-    await client.create<APIService>(apiServices, { metadata: { name: `${api.version}.${api.group}` }, spec });
+    await client.create<APIService>(apiServices, {
+      metadata: { name: `${api.version}.${api.group}` },
+      spec,
+    });
   }
   const areAvailable = async (): Promise<boolean> =>
     (await client.list<APIService>(apiServices)).items.every(({ status }) =>
-      status?.conditions?.some((condition) => condition.type === 'Available' && condition.status === 'True'),
+      status?.conditions?.some(
+        (condition) => condition.type === 'Available' && condition.status === 'True',
+      ),
     );
-  await until("Gardener's APIs", areAvailable, { seconds: 180, pauseMilliseconds: 500 }).catch(async (error: unknown) => {
-    throw new Error(`${String(error)}; ${log} ends with:\n${(await readFile(log, 'utf8')).slice(-2_000)}`);
-  });
+  await until("Gardener's APIs", areAvailable, { seconds: 180, pauseMilliseconds: 500 }).catch(
+    async (error: unknown) => {
+      throw new Error(
+        `${String(error)}; ${log} ends with:\n${(await readFile(log, 'utf8')).slice(-2_000)}`,
+      );
+    },
+  );
 }
 
-export const startControllerManager = ({ controlPlane }: Side, place: Place, { originals }: SceneContext): Promise<Program> =>
+export const startControllerManager = (
+  { controlPlane }: Side,
+  place: Place,
+  { originals }: SceneContext,
+): Promise<Program> =>
   retryTakenPorts(async () => {
     const [probes = 0, metrics = 0] = await freePorts(2);
     const identity = { user: controllerManagerUser, groups: ['system:masters'] };
-    const kubeconfig = await place.write('gardener-controller-manager.kubeconfig', await controlPlane.kubeconfigFor(identity));
+    const kubeconfig = await place.write(
+      'gardener-controller-manager.kubeconfig',
+      await controlPlane.kubeconfigFor(identity),
+    );
     const config = await place.write('gardener-controller-manager.json', {
       apiVersion: 'controllermanager.config.gardener.cloud/v1alpha1',
       kind: 'ControllerManagerConfiguration',
       gardenClientConnection: { kubeconfig },
       leaderElection: { leaderElect: false },
-      server: { healthProbes: { bindAddress: '127.0.0.1', port: probes }, metrics: { bindAddress: '127.0.0.1', port: metrics } },
+      server: {
+        healthProbes: { bindAddress: '127.0.0.1', port: probes },
+        metrics: { bindAddress: '127.0.0.1', port: metrics },
+      },
     });
     const log = join(place.directory, 'gardener-controller-manager.log');
-    return untilListening(place.programs.start(originals('gardener-controller-manager'), [`--config=${config}`], log), probes, log);
+    return untilListening(
+      place.programs.start(originals('gardener-controller-manager'), [`--config=${config}`], log),
+      probes,
+      log,
+    );
   });

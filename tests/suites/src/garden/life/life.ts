@@ -32,14 +32,23 @@ export async function* live(leader: Leader, context: SceneContext): AsyncIterabl
       yield* webhookChecks(stage);
       return;
     }
-    yield await impactCheck(stage, { 'as applied': written, 'as it is now': lasting, ...probes(lasting) });
+    yield await impactCheck(stage, {
+      'as applied': written,
+      'as it is now': lasting,
+      ...probes(lasting),
+    });
     wishes = lasting;
   }
   yield await deletionCheck(stage);
   yield* webhookChecks(stage);
 }
 
-async function* play(stage: Stage, step: Step, written: Wishes, lasting: Wishes): AsyncIterable<Check> {
+async function* play(
+  stage: Stage,
+  step: Step,
+  written: Wishes,
+  lasting: Wishes,
+): AsyncIterable<Check> {
   const { garden, landscape } = stage;
   const bootedBefore = landscape.bootedMachines().length;
   await step.before?.(stage);
@@ -47,17 +56,25 @@ async function* play(stage: Stage, step: Step, written: Wishes, lasting: Wishes)
   if (code !== 0) yield { title: step.title, problems: [stderr] };
   if (step === steps[0]) await schedule(garden, shootName, seedName);
   yield* step.after?.(stage) ?? [];
-  const report = step.stopsAt ?? { state: 'Succeeded', isHibernated: lasting.isHibernated === true, pending: [] };
+  const report = step.stopsAt ?? {
+    state: 'Succeeded',
+    isHibernated: lasting.isHibernated === true,
+    pending: [],
+  };
   const look = async (): Promise<Finding> => {
     const booted = landscape.bootedMachines().length - bootedBefore;
     const reported = reportProblems(await storedShoot(garden, shootName), report);
-    const isAtRest = step.stopsAt === undefined && (reported.length === 0 || stage.pods.runsAPIServer());
+    const isAtRest =
+      step.stopsAt === undefined && (reported.length === 0 || stage.pods.runsAPIServer());
     return {
       figures: `${report.state}, ${landscape.runningMachines().length} machines`,
       problems: [
         ...reported,
         ...(isAtRest ? await restProblems(stage, lasting) : []),
-        ...unless(booted === (step.boots ?? 0), `${booted} machines were booted instead of ${step.boots ?? 0}`),
+        ...unless(
+          booted === (step.boots ?? 0),
+          `${booted} machines were booted instead of ${step.boots ?? 0}`,
+        ),
         ...crashes(stage),
       ],
     };
@@ -68,7 +85,11 @@ async function* play(stage: Stage, step: Step, written: Wishes, lasting: Wishes)
 const crashes = ({ garden, landscape, pods }: Stage): readonly string[] => [
   ...[garden, landscape].flatMap(({ programs }) => {
     const crash = programs.firstCrash();
-    return crash === undefined ? [] : [`a program ended with ${crash.end}; ${crash.log} ends with: ${crash.output.slice(-1_000)}`];
+    return crash === undefined
+      ? []
+      : [
+          `a program ended with ${crash.end}; ${crash.log} ends with: ${crash.output.slice(-1_000)}`,
+        ];
   }),
   ...pods.failures,
 ];
@@ -78,11 +99,17 @@ const probes = (wishes: Wishes): Readonly<Record<string, Wishes>> => ({
   'a larger automatic pool': withPool('workers', { size: 6 })(wishes),
   'a newer image for the manual pool': withPool('gpu', { image: images.unused })(wishes),
   'the first image': withPool('workers', { image: images.first })(wishes),
-  'a forced image': { ...withPool('workers', { image: images.unused })(wishes), operation: 'force-in-place-update' },
+  'a forced image': {
+    ...withPool('workers', { image: images.unused })(wishes),
+    operation: 'force-in-place-update',
+  },
   'hibernation turned over': { ...wishes, isHibernated: wishes.isHibernated !== true },
 });
 
-async function impactCheck({ garden }: Stage, manifests: Readonly<Record<string, Wishes>>): Promise<Check> {
+async function impactCheck(
+  { garden }: Stage,
+  manifests: Readonly<Record<string, Wishes>>,
+): Promise<Check> {
   const problems: string[] = [];
   let refused = 0;
   for (const [title, wishes] of Object.entries(manifests)) {
@@ -97,7 +124,9 @@ async function impactCheck({ garden }: Stage, manifests: Readonly<Record<string,
 async function deletionCheck(stage: Stage): Promise<Check> {
   const { garden } = stage;
   const shoot = ['shoot', shootName, '-n', projectNamespace];
-  outputOf(await garden.asMember(['annotate', ...shoot, 'confirmation.gardener.cloud/deletion=true']));
+  outputOf(
+    await garden.asMember(['annotate', ...shoot, 'confirmation.gardener.cloud/deletion=true']),
+  );
   outputOf(await garden.asMember(['delete', ...shoot, '--wait=false']));
   const look = async (): Promise<Finding> => ({
     problems: [
@@ -116,7 +145,9 @@ function* webhookChecks({ reviews }: Stage): Iterable<Check> {
   for (const side of ['garden', 'seed'] as const) {
     const all = reviews[side]();
     const refused = all.filter(({ user, refusal }) => user !== member && refusal !== undefined);
-    const unheard = expectedWriters[side].filter((writer) => !all.some(({ user }) => user === writer));
+    const unheard = expectedWriters[side].filter(
+      (writer) => !all.some(({ user }) => user === writer),
+    );
     yield {
       title: `the strict webhook of the ${side} refused no write of Gardener`,
       figures: `${all.length} reviews`,

@@ -1,5 +1,11 @@
 import type { CloudProfile, Shoot, ShootWorker } from '@gardener-inplace/api';
-import { bindingName, distantWindow, imageName, projectNamespace, providerType } from '../cluster/project.js';
+import {
+  bindingName,
+  distantWindow,
+  imageName,
+  projectNamespace,
+  providerType,
+} from '../cluster/project.js';
 
 export const shootName = 'demo';
 
@@ -16,7 +22,12 @@ export const images = {
 
 export const kubernetes = { first: '1.35.4', second: '1.36.2' } as const;
 
-const previews: readonly string[] = [images.broken, images.fixed, images.interrupted, images.unused];
+const previews: readonly string[] = [
+  images.broken,
+  images.fixed,
+  images.interrupted,
+  images.unused,
+];
 
 export const cloudProfile: CloudProfile = {
   apiVersion: 'core.gardener.cloud/v1beta1',
@@ -76,7 +87,9 @@ export const manifestOf = (wishes: Wishes): Shoot => ({
   metadata: {
     name: shootName,
     namespace: projectNamespace,
-    ...(wishes.operation !== undefined && { annotations: { 'gardener.cloud/operation': wishes.operation } }),
+    ...(wishes.operation !== undefined && {
+      annotations: { 'gardener.cloud/operation': wishes.operation },
+    }),
   },
   spec: {
     cloudProfile: { name: 'metal' },
@@ -89,6 +102,9 @@ export const manifestOf = (wishes: Wishes): Shoot => ({
       autoUpdate: { kubernetesVersion: false, machineImageVersion: wishes.updatesImages === true },
     },
     ...(wishes.isHibernated !== undefined && { hibernation: { enabled: wishes.isHibernated } }),
-    provider: { type: providerType, workers: Object.entries(wishes.pools).map(([name, pool]) => workerOf(name, pool)) },
+    provider: {
+      type: providerType,
+      workers: Object.entries(wishes.pools).map(([name, pool]) => workerOf(name, pool)),
+    },
   },
 });

@@ -18,10 +18,17 @@ interface Deployment extends KubeObject {
 }
 
 /** Starts the Go program `seed`, and resolves once it has installed Gardener's CRDs. */
-export async function startSeed(landscape: Landscape, garden: Garden, { originals }: SceneContext): Promise<void> {
+export async function startSeed(
+  landscape: Landscape,
+  garden: Garden,
+  { originals }: SceneContext,
+): Promise<void> {
   const identity = { user: seedUser, groups: ['system:masters'] };
   const flags = {
-    garden: await garden.write('gardenlet.kubeconfig', await garden.controlPlane.kubeconfigFor(identity)),
+    garden: await garden.write(
+      'gardenlet.kubeconfig',
+      await garden.controlPlane.kubeconfigFor(identity),
+    ),
     seed: await landscape.access(seedUser, 'control'),
     shoot: await landscape.access(seedUser, 'target'),
     'seed-name': seedName,
@@ -31,7 +38,13 @@ export async function startSeed(landscape: Landscape, garden: Garden, { original
   };
   const args = Object.entries(flags).map(([name, value]) => `--${name}=${value}`);
   landscape.programs.start(originals('seed'), args, join(landscape.directory, 'seed.log'));
-  const kinds = [resources.workers, resources.machineDeployments, resources.machineSets, resources.machines, resources.machineClasses];
+  const kinds = [
+    resources.workers,
+    resources.machineDeployments,
+    resources.machineSets,
+    resources.machines,
+    resources.machineClasses,
+  ];
   const areServed = (): Promise<boolean> =>
     Promise.all(kinds.map((kind) => landscape.clusters.control.client.list(kind))).then(
       () => true,
@@ -52,7 +65,11 @@ export interface ControlPlanePods {
  * Stands in for the seed's kubelets: a program runs while Gardener wants a replica of its Deployment. machine-controller-manager
  * shares the machine controller's pod. Our controller has a Deployment of its own, so it also runs while the Shoot hibernates.
  */
-export async function followDeployments(landscape: Landscape, leader: Leader, { undo }: SceneContext): Promise<ControlPlanePods> {
+export async function followDeployments(
+  landscape: Landscape,
+  leader: Leader,
+  { undo }: SceneContext,
+): Promise<ControlPlanePods> {
   const { clusters, leaders } = landscape;
   const failures: string[] = [];
   let isOver = false;
@@ -60,7 +77,9 @@ export async function followDeployments(landscape: Landscape, leader: Leader, { 
   let runsAPIServer = true;
 
   const replicasOf = async (name: string): Promise<number | undefined> => {
-    const { items } = await clusters.control.client.list<Deployment>(resources.deployments, { namespace: technicalID });
+    const { items } = await clusters.control.client.list<Deployment>(resources.deployments, {
+      namespace: technicalID,
+    });
     return items.find(({ metadata }) => metadata?.name === name)?.spec?.replicas;
   };
   const followMachineController = async (): Promise<void> => {
@@ -97,5 +116,9 @@ export async function followDeployments(landscape: Landscape, leader: Leader, { 
     isOver = true;
     await Promise.all(following);
   });
-  return { runsMachineController: () => machineController !== undefined, runsAPIServer: () => runsAPIServer, failures };
+  return {
+    runsMachineController: () => machineController !== undefined,
+    runsAPIServer: () => runsAPIServer,
+    failures,
+  };
 }

@@ -30,10 +30,24 @@ export async function raiseStage(leader: Leader, context: SceneContext): Promise
   await startSeed(landscape, garden, context);
   const shared = { place: garden, undo };
   const reviews = {
-    garden: await startStrictWebhook({ ...shared, side: garden, questions: ['shoots', 'cloudprofiles', 'namespacedcloudprofiles'] }),
-    seed: await startStrictWebhook({ ...shared, side: landscape.clusters.control, questions: ['machinedeployments'] }),
+    garden: await startStrictWebhook({
+      ...shared,
+      side: garden,
+      questions: ['shoots', 'cloudprofiles', 'namespacedcloudprofiles'],
+    }),
+    seed: await startStrictWebhook({
+      ...shared,
+      side: landscape.clusters.control,
+      questions: ['machinedeployments'],
+    }),
   };
   await garden.client.create(resources.cloudProfiles, cloudProfile);
   await createWorkloads(example, landscape.clusters.target.client);
-  return { leader, garden, landscape, reviews, pods: await followDeployments(landscape, leader, context) };
+  return {
+    leader,
+    garden,
+    landscape,
+    reviews,
+    pods: await followDeployments(landscape, leader, context),
+  };
 }

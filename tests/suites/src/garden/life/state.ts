@@ -20,8 +20,10 @@ export interface Report {
 export function reportProblems(shoot: Shoot | undefined, wanted: Report): readonly string[] {
   if (shoot === undefined) return ['the Shoot is gone'];
   const { metadata, status } = shoot;
-  if (status?.observedGeneration !== metadata?.generation) return ['gardenlet has not begun with this generation'];
-  const { autoInPlaceUpdate = [], manualInPlaceUpdate = [] } = status?.inPlaceUpdates?.pendingWorkerUpdates ?? {};
+  if (status?.observedGeneration !== metadata?.generation)
+    return ['gardenlet has not begun with this generation'];
+  const { autoInPlaceUpdate = [], manualInPlaceUpdate = [] } =
+    status?.inPlaceUpdates?.pendingWorkerUpdates ?? {};
   const operation = metadata?.annotations?.['gardener.cloud/operation'];
   const found = {
     state: status?.lastOperation?.state,
@@ -32,7 +34,10 @@ export function reportProblems(shoot: Shoot | undefined, wanted: Report): readon
   const errors = JSON.stringify(status?.lastErrors ?? []);
   // A conflict between Gardener's own controllers is an error too, until the next attempt.
   const hasCause = wanted.state !== 'Error' || errors.includes('machine(s) failed');
-  return unless(isDeepStrictEqual(found, wanted) && hasCause, `Gardener reports ${JSON.stringify(found)} with the errors ${errors}`);
+  return unless(
+    isDeepStrictEqual(found, wanted) && hasCause,
+    `Gardener reports ${JSON.stringify(found)} with the errors ${errors}`,
+  );
 }
 
 export const nodesOf = async ({ landscape }: Stage, pool?: string): Promise<readonly Node[]> => {
@@ -41,23 +46,48 @@ export const nodesOf = async ({ landscape }: Stage, pool?: string): Promise<read
 };
 
 const describe = ({ metadata, status }: Node): string =>
-  [metadata?.labels?.[marks.pool], metadata?.labels?.[marks.zone], status?.nodeInfo?.osImage, status?.nodeInfo?.kubeletVersion].join(' ');
+  [
+    metadata?.labels?.[marks.pool],
+    metadata?.labels?.[marks.zone],
+    status?.nodeInfo?.osImage,
+    status?.nodeInfo?.kubeletVersion,
+  ].join(' ');
 
 /** Gardener deals a pool's machines to its zones in turn. */
 const wantedNodes = ({ pools }: Wishes): readonly string[] =>
   Object.entries(pools).flatMap(([name, { size, zones, image, kubernetes }]) =>
-    Array.from({ length: size }, (_, index) => `${name} ${zones[index % zones.length]} Garden Linux ${image} v${kubernetes}`),
+    Array.from(
+      { length: size },
+      (_, index) => `${name} ${zones[index % zones.length]} Garden Linux ${image} v${kubernetes}`,
+    ),
   );
 
-const differences = (subject: string, found: readonly string[], wanted: readonly string[]): readonly string[] =>
-  unless(isDeepStrictEqual(found.toSorted(), wanted.toSorted()), `${subject}: [${found.join(', ')}] instead of [${wanted.join(', ')}]`);
+const differences = (
+  subject: string,
+  found: readonly string[],
+  wanted: readonly string[],
+): readonly string[] =>
+  unless(
+    isDeepStrictEqual(found.toSorted(), wanted.toSorted()),
+    `${subject}: [${found.join(', ')}] instead of [${wanted.join(', ')}]`,
+  );
 
 /** The data centre and the seed must have exactly these machines. */
-async function machineProblems({ landscape }: Stage, names: readonly string[]): Promise<readonly string[]> {
-  const { items } = await landscape.clusters.control.client.list<Machine>(resources.machines, { namespace: technicalID });
-  const machines = items.map(({ metadata, status }) => `${metadata?.name} ${status?.currentStatus?.phase}`);
+async function machineProblems(
+  { landscape }: Stage,
+  names: readonly string[],
+): Promise<readonly string[]> {
+  const { items } = await landscape.clusters.control.client.list<Machine>(resources.machines, {
+    namespace: technicalID,
+  });
+  const machines = items.map(
+    ({ metadata, status }) => `${metadata?.name} ${status?.currentStatus?.phase}`,
+  );
   const running = names.map((name) => `${name} Running`);
-  return [...differences('machines that run', landscape.runningMachines(), names), ...differences('Machines', machines, running)];
+  return [
+    ...differences('machines that run', landscape.runningMachines(), names),
+    ...differences('Machines', machines, running),
+  ];
 }
 
 /** How the nodes and machines differ from a cluster at rest that fulfils the wishes. */
@@ -80,8 +110,18 @@ export async function restProblems(stage: Stage, wishes: Wishes): Promise<readon
 
 /** What is left of a deleted Shoot. */
 export async function leftovers(stage: Stage): Promise<readonly string[]> {
-  const kinds = [resources.workers, resources.machineDeployments, resources.machineSets, resources.machineClasses];
-  const lists = await Promise.all(kinds.map((kind) => stage.landscape.clusters.control.client.list(kind)));
+  const kinds = [
+    resources.workers,
+    resources.machineDeployments,
+    resources.machineSets,
+    resources.machineClasses,
+  ];
+  const lists = await Promise.all(
+    kinds.map((kind) => stage.landscape.clusters.control.client.list(kind)),
+  );
   const objects = [...lists.flatMap(({ items }) => items), ...(await nodesOf(stage))];
-  return [...objects.map(({ kind, metadata }) => `${kind} ${metadata?.name} is left`), ...(await machineProblems(stage, []))];
+  return [
+    ...objects.map(({ kind, metadata }) => `${kind} ${metadata?.name} is left`),
+    ...(await machineProblems(stage, [])),
+  ];
 }

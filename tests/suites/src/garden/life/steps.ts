@@ -31,25 +31,51 @@ const patienceSeconds = 300;
 export const withPool =
   (name: string, change: Partial<Pool>) =>
   (wishes: Wishes): Wishes => {
-    const pool = wishes.pools[name] ?? { size: 1, zones: ['rack-a'], image: images.first, kubernetes: wishes.kubernetes };
+    const pool = wishes.pools[name] ?? {
+      size: 1,
+      zones: ['rack-a'],
+      image: images.first,
+      kubernetes: wishes.kubernetes,
+    };
     return { ...wishes, pools: { ...wishes.pools, [name]: { ...pool, ...change } } };
   };
 
-const withImage = (image: string) => (wishes: Wishes) => withPool('gpu', { image })(withPool('workers', { image })(wishes));
+const withImage = (image: string) => (wishes: Wishes) =>
+  withPool('gpu', { image })(withPool('workers', { image })(wishes));
 
 /** Runs the plugin with the only kubeconfig that a Shoot's owner has for nodes. */
 async function inplace({ landscape }: Stage, ...words: readonly string[]): Promise<Check> {
   const kubeconfig = await landscape.access('owner', 'target');
-  const { code, output } = await landscape.programs.run(programOf('cli'), [...words, '--yes', '--kubeconfig', kubeconfig]);
-  return { title: `kubectl inplace ${words.join(' ')}`, problems: unless(code === 0, `exit code ${code}: ${output}`) };
+  const { code, output } = await landscape.programs.run(programOf('cli'), [
+    ...words,
+    '--yes',
+    '--kubeconfig',
+    kubeconfig,
+  ]);
+  return {
+    title: `kubectl inplace ${words.join(' ')}`,
+    problems: unless(code === 0, `exit code ${code}: ${output}`),
+  };
 }
 
 const nameOf = ({ metadata }: Node): string => metadata?.name ?? '';
-const hasFailed = ({ metadata }: Node): boolean => metadata?.labels?.[marks.updateResult] === 'failed';
-const isCandidate = ({ metadata }: Node): boolean => metadata?.labels?.[marks.candidate] !== undefined;
+const hasFailed = ({ metadata }: Node): boolean =>
+  metadata?.labels?.[marks.updateResult] === 'failed';
+const isCandidate = ({ metadata }: Node): boolean =>
+  metadata?.labels?.[marks.candidate] !== undefined;
 
-const someNode = (stage: Stage, pool: string, title: string, holds: (node: Node) => boolean): Promise<Check> =>
-  eventually(title, async () => ({ problems: unless((await nodesOf(stage, pool)).some(holds), 'none does') }), patienceSeconds, 1_000);
+const someNode = (
+  stage: Stage,
+  pool: string,
+  title: string,
+  holds: (node: Node) => boolean,
+): Promise<Check> =>
+  eventually(
+    title,
+    async () => ({ problems: unless((await nodesOf(stage, pool)).some(holds), 'none does') }),
+    patienceSeconds,
+    1_000,
+  );
 
 async function* roll(stage: Stage): AsyncIterable<Check> {
   yield await inplace(stage, 'roll', 'gpu', '--wait', '5m');
@@ -57,16 +83,26 @@ async function* roll(stage: Stage): AsyncIterable<Check> {
 
 const refuse = (version: string) => async (stage: Stage) => {
   for (const node of await nodesOf(stage, 'workers'))
-    await writeFile(join(stage.landscape.directory, 'machines', nameOf(node), `run/refuse-update-${version}`), '');
+    await writeFile(
+      join(stage.landscape.directory, 'machines', nameOf(node), `run/refuse-update-${version}`),
+      '',
+    );
 };
 
 /** As docs/gardener/recover.md says. A failed node may take the fix by itself before the command runs. */
 async function* retryFailedNodes(stage: Stage): AsyncIterable<Check> {
   const isPublished = async (): Promise<Finding> => {
     const selection = { namespace: 'kube-system', labelSelector: `${marks.pool}=workers` };
-    const { items } = await stage.landscape.clusters.target.client.list<Secret>(resources.secrets, selection);
-    const configs = items.map(({ data }) => Buffer.from(data?.['osc.yaml'] ?? '', 'base64').toString());
-    return { problems: unless(configs.join().includes(images.fixed), 'their config is still the old one') };
+    const { items } = await stage.landscape.clusters.target.client.list<Secret>(
+      resources.secrets,
+      selection,
+    );
+    const configs = items.map(({ data }) =>
+      Buffer.from(data?.['osc.yaml'] ?? '', 'base64').toString(),
+    );
+    return {
+      problems: unless(configs.join().includes(images.fixed), 'their config is still the old one'),
+    };
   };
   yield await eventually('the fix reaches the nodes', isPublished, patienceSeconds, 1_000);
   for (const node of (await nodesOf(stage, 'workers')).filter(hasFailed)) {
@@ -86,7 +122,8 @@ async function* updateOneByHand(stage: Stage): AsyncIterable<Check> {
   yield await someNode(stage, 'gpu', 'a manual node becomes a candidate', isCandidate);
   const [node = {}] = (await nodesOf(stage, 'gpu')).filter(isCandidate);
   yield await inplace(stage, 'select', nameOf(node));
-  const isUpdated = ({ status }: Node): boolean => status?.nodeInfo?.osImage?.endsWith(images.interrupted) === true;
+  const isUpdated = ({ status }: Node): boolean =>
+    status?.nodeInfo?.osImage?.endsWith(images.interrupted) === true;
   yield await someNode(stage, 'gpu', 'a manual node runs the new image', isUpdated);
 }
 
@@ -98,12 +135,22 @@ async function* helpOriginal({ leader, landscape }: Stage): AsyncIterable<Check>
   if (leader === 'ours') return;
   const { client } = landscape.clusters.control;
   const setsInUse = async (): Promise<readonly MachineSet[]> =>
-    (await client.list<MachineSet>(resources.machineSets, { namespace: technicalID })).items.filter(({ spec }) => (spec.replicas ?? 0) > 0);
-  const isStalled = async (): Promise<boolean> => landscape.runningMachines().length === 2 && (await setsInUse()).length === 2;
-  yield await happens('machine-controller-manager deletes all machines but those of the partly updated zone', isStalled, patienceSeconds);
+    (await client.list<MachineSet>(resources.machineSets, { namespace: technicalID })).items.filter(
+      ({ spec }) => (spec.replicas ?? 0) > 0,
+    );
+  const isStalled = async (): Promise<boolean> =>
+    landscape.runningMachines().length === 2 && (await setsInUse()).length === 2;
+  yield await happens(
+    'machine-controller-manager deletes all machines but those of the partly updated zone',
+    isStalled,
+    patienceSeconds,
+  );
   for (const { metadata } of await setsInUse()) {
     const set = { namespace: technicalID, name: metadata?.name ?? '' };
-    await client.patch(resources.machineSets, set, { type: 'merge', body: { spec: { replicas: 0 } } });
+    await client.patch(resources.machineSets, set, {
+      type: 'merge',
+      body: { spec: { replicas: 0 } },
+    });
   }
 }
 
@@ -116,18 +163,29 @@ const wake = (wishes: Wishes): Wishes => ({ ...wishes, isHibernated: false });
 export const steps: readonly Step[] = [
   {
     title: 'create',
-    edit: (wishes) => withPool('gpu', { isManual: true, size: 2 })(withPool('workers', { size: 2 })(wishes)),
+    edit: (wishes) =>
+      withPool('gpu', { isManual: true, size: 2 })(withPool('workers', { size: 2 })(wishes)),
     boots: 4,
   },
   { title: 'scale up', edit: withPool('workers', { size: 3 }), boots: 1 },
   { title: 'scale down', edit: withPool('workers', { size: 2 }) },
-  { title: 'add a zone', edit: withPool('workers', { size: 3, zones: ['rack-a', 'rack-b'] }), boots: 1 },
+  {
+    title: 'add a zone',
+    edit: withPool('workers', { size: 3, zones: ['rack-a', 'rack-b'] }),
+    boots: 1,
+  },
   { title: 'add a pool', edit: withPool('batch', {}), boots: 1 },
-  { title: 'remove the pool', edit: ({ pools: { batch: _, ...pools }, ...wishes }) => ({ ...wishes, pools }) },
+  {
+    title: 'remove the pool',
+    edit: ({ pools: { batch: _, ...pools }, ...wishes }) => ({ ...wishes, pools }),
+  },
   {
     title: 'update the automatic pool',
     edit: (wishes) =>
-      withPool('workers', { image: images.second, kubernetes: kubernetes.second })({ ...wishes, kubernetes: kubernetes.second }),
+      withPool('workers', { image: images.second, kubernetes: kubernetes.second })({
+        ...wishes,
+        kubernetes: kubernetes.second,
+      }),
   },
   {
     title: 'change the manual pool',
@@ -140,7 +198,12 @@ export const steps: readonly Step[] = [
     edit: (wishes) => ({ ...wishes, operation: 'reconcile' }),
     stopsAt: { state: 'Succeeded', isHibernated: false, pending: ['gpu'] },
   },
-  { title: 'update the manual pool', before: (stage) => setAside(stage, '--undo'), edit: (wishes) => wishes, after: roll },
+  {
+    title: 'update the manual pool',
+    before: (stage) => setAside(stage, '--undo'),
+    edit: (wishes) => wishes,
+    after: roll,
+  },
   {
     title: 'let maintenance update both pools',
     edit: (wishes) => ({ ...wishes, updatesImages: true, operation: 'maintain' }),
@@ -158,7 +221,10 @@ export const steps: readonly Step[] = [
   },
   {
     title: 'force a fix',
-    edit: (wishes) => ({ ...withPool('workers', { image: images.fixed })(wishes), operation: 'force-in-place-update' }),
+    edit: (wishes) => ({
+      ...withPool('workers', { image: images.fixed })(wishes),
+      operation: 'force-in-place-update',
+    }),
     after: retryFailedNodes,
   },
   { title: 'hibernate', edit: hibernate },

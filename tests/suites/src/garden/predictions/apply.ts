@@ -17,16 +17,24 @@ export async function plugin(
 
 /** Undefined if the Shoot does not exist. */
 export const storedShoot = ({ client }: Garden, name: string): Promise<Shoot | undefined> =>
-  client.get<Shoot>(resources.shoots, { namespace: projectNamespace, name }).catch((error: unknown) => {
-    if (isKubeError(error) && error.code === 404) return undefined;
-    throw error;
-  });
+  client
+    .get<Shoot>(resources.shoots, { namespace: projectNamespace, name })
+    .catch((error: unknown) => {
+      if (isKubeError(error) && error.code === 404) return undefined;
+      throw error;
+    });
 
 export const storedProfile = ({ client }: Garden, { spec }: Shoot): Promise<CloudProfile> =>
   client.get<CloudProfile>(resources.cloudProfiles, { name: spec.cloudProfile?.name ?? '' });
 
 /** The effects on the pools that `impact -o json` has printed, or all that it printed if that is something else. */
-function effectsOf({ stdout, stderr }: { readonly stdout: string; readonly stderr: string }): string {
+function effectsOf({
+  stdout,
+  stderr,
+}: {
+  readonly stdout: string;
+  readonly stderr: string;
+}): string {
   if (!stdout.startsWith('{')) return stdout + stderr;
   return JSON.stringify((JSON.parse(stdout) as { readonly pools: unknown }).pools);
 }
@@ -44,12 +52,25 @@ export interface Comparison {
 export async function compareWithApply(garden: Garden, manifest: Shoot): Promise<Comparison> {
   const file = await garden.write('manifest.json', manifest);
   const applied = await garden.asMember(['apply', '--dry-run=server', '-o', 'json', '-f', file]);
-  const asked = await plugin('impact', '-f', file, '-o', 'json', '--kubeconfig', garden.memberAccess);
+  const asked = await plugin(
+    'impact',
+    '-f',
+    file,
+    '-o',
+    'json',
+    '--kubeconfig',
+    garden.memberAccess,
+  );
   const isAllowed = applied.code === 0;
   const isAnswer = asked.stdout.startsWith('{');
   if (!isAnswer || isAllowed !== (asked.code === 0)) {
     const printed = `${asked.stdout}${asked.stderr}`.replaceAll(/\s+/g, ' ');
-    return { isAllowed, problems: [`kubectl says: ${applied.stderr.trim() || 'allowed'}; impact -f ends with ${asked.code}: ${printed}`] };
+    return {
+      isAllowed,
+      problems: [
+        `kubectl says: ${applied.stderr.trim() || 'allowed'}; impact -f ends with ${asked.code}: ${printed}`,
+      ],
+    };
   }
   const old = await storedShoot(garden, manifest.metadata?.name ?? '');
   if (!isAllowed || old === undefined) return { isAllowed, problems: [] };
@@ -59,10 +80,17 @@ export async function compareWithApply(garden: Garden, manifest: Shoot): Promise
   const annotations = { ...result.metadata?.annotations, ...manifest.metadata?.annotations };
   const files = {
     '--old': await garden.write('old.json', old),
-    '--new': await garden.write('new.json', { ...result, metadata: { ...result.metadata, annotations } }),
+    '--new': await garden.write('new.json', {
+      ...result,
+      metadata: { ...result.metadata, annotations },
+    }),
     '--cloudprofile': await garden.write('profile.json', await storedProfile(garden, old)),
   };
   const wanted = effectsOf(await plugin('impact', '-o', 'json', ...Object.entries(files).flat()));
   const said = effectsOf(asked);
-  return { isAllowed, problems: said === wanted ? [] : [`impact -f reports ${said}, but kubectl's result means ${wanted}`] };
+  return {
+    isAllowed,
+    problems:
+      said === wanted ? [] : [`impact -f reports ${said}, but kubectl's result means ${wanted}`],
+  };
 }

@@ -11,11 +11,20 @@ export interface Edit {
 
 const poolNames = ['auto', 'manual', 'rolling'] as const;
 
-const withSpec = (shoot: Shoot, spec: Partial<Shoot['spec']>): Shoot => ({ ...shoot, spec: { ...shoot.spec, ...spec } });
+const withSpec = (shoot: Shoot, spec: Partial<Shoot['spec']>): Shoot => ({
+  ...shoot,
+  spec: { ...shoot.spec, ...spec },
+});
 
-const ofPools = (title: string, change: (pools: readonly ShootWorker[]) => readonly ShootWorker[]): Edit => ({
+const ofPools = (
+  title: string,
+  change: (pools: readonly ShootWorker[]) => readonly ShootWorker[],
+): Edit => ({
   title,
-  change: (shoot) => withSpec(shoot, { provider: { ...shoot.spec.provider, workers: change(shoot.spec.provider.workers ?? []) } }),
+  change: (shoot) =>
+    withSpec(shoot, {
+      provider: { ...shoot.spec.provider, workers: change(shoot.spec.provider.workers ?? []) },
+    }),
 });
 
 function ofPool(random: Random, fields: Partial<ShootWorker>): Edit {
@@ -42,7 +51,11 @@ const operation = (value: string): Edit => ({
 export const withNetwork = (workers: string): Edit => ({
   title: `network ${workers}`,
   change: (shoot) => {
-    const infrastructureConfig = { apiVersion: 'metal.example.com/v1', kind: 'InfrastructureConfig', networks: { workers } };
+    const infrastructureConfig = {
+      apiVersion: 'metal.example.com/v1',
+      kind: 'InfrastructureConfig',
+      networks: { workers },
+    };
     return withSpec(shoot, { provider: { ...shoot.spec.provider, infrastructureConfig } });
   },
 });
@@ -65,19 +78,29 @@ const operations = [
   'rollout-workers=auto',
 ];
 
-const machine = (type: string, version: string): Partial<ShootWorker> => ({ machine: { type, image: { name: imageName, version } } });
+const machine = (type: string, version: string): Partial<ShootWorker> => ({
+  machine: { type, image: { name: imageName, version } },
+});
 
 const kinds: readonly ((random: Random) => Edit)[] = [
   (random) => ofKubernetes({ version: random.pick([...kubernetesVersions, '1.35', '1.34.9']) }),
   (random) => ofKubernetes({ kubelet: random.pick(kubelets) }),
   (random) => ofPool(random, machine('large', random.pick(imageVersions))),
-  (random) => ofPool(random, machine('large', random.pick([...imageVersions, '11', '10.1', '13.0.0']))),
+  (random) =>
+    ofPool(random, machine('large', random.pick([...imageVersions, '11', '10.1', '13.0.0']))),
   (random) => ofPool(random, machine('small', '10.1.0')),
   (random) => ofPool(random, { kubernetes: { version: random.pick(kubernetesVersions) } }),
   (random) => ofPool(random, { kubernetes: { kubelet: random.pick(kubelets) } }),
   (random) => ofPool(random, { minimum: random.pick([0, 2, 4]), maximum: random.pick([2, 6]) }),
-  (random) => ofPool(random, { maxSurge: random.pick([0, 1, '50%']), maxUnavailable: random.pick([0, 2, '25%', '113%']) }),
-  (random) => ofPool(random, { zones: random.pick([['rack-a', 'rack-b'], ['rack-b'], ['rack-a', 'rack-x']]) }),
+  (random) =>
+    ofPool(random, {
+      maxSurge: random.pick([0, 1, '50%']),
+      maxUnavailable: random.pick([0, 2, '25%', '113%']),
+    }),
+  (random) =>
+    ofPool(random, {
+      zones: random.pick([['rack-a', 'rack-b'], ['rack-b'], ['rack-a', 'rack-x']]),
+    }),
   (random) => ofPool(random, { updateStrategy: random.pick(strategies) }),
   (random) => ofPool(random, { volume: { size: '80Gi' } }),
   (random) => ofPool(random, { labels: { team: 'shop' } }),
@@ -92,7 +115,10 @@ const kinds: readonly ((random: Random) => Edit)[] = [
   () => ofPools('reverse the pools', (pools) => pools.toReversed()),
   (random) => {
     const enabled = random.chance(0.5);
-    return { title: `hibernation ${enabled}`, change: (shoot) => withSpec(shoot, { hibernation: { enabled } }) };
+    return {
+      title: `hibernation ${enabled}`,
+      change: (shoot) => withSpec(shoot, { hibernation: { enabled } }),
+    };
   },
   () => withNetwork('10.251.0.0/16'),
   () => operation('force-in-place-update'),

@@ -25,7 +25,14 @@ const counts = { judged: 1_000, applied: 150 };
 /** Each image can be reached from the three before it. */
 const profile = profileOf('edits', {
   kubernetes: { versions: kubernetesVersions.map((version) => ({ version })) },
-  machineImages: [{ name: imageName, versions: imageVersions.map((version, index) => inPlaceImage(version, imageVersions[index - 3])) }],
+  machineImages: [
+    {
+      name: imageName,
+      versions: imageVersions.map((version, index) =>
+        inPlaceImage(version, imageVersions[index - 3]),
+      ),
+    },
+  ],
 });
 
 const pools = [
@@ -54,31 +61,55 @@ const states: Readonly<Record<string, Shoot['status']>> = {
 const byHand = {
   spec: {
     kubernetes: { kubelet: { kubeReserved: { memory: '2Gi' } } },
-    provider: { workers: [{ name: 'auto', labels: { team: 'storage' } }, poolOf('extra', 'AutoInPlaceUpdate', '10.1.0')] },
+    provider: {
+      workers: [
+        { name: 'auto', labels: { team: 'storage' } },
+        poolOf('extra', 'AutoInPlaceUpdate', '10.1.0'),
+      ],
+    },
   },
 };
 
 function manifestOf(name: string): Shoot {
   const shoot = withNetwork('10.250.0.0/16').change(shootOf(name, 'edits', '1.34.3', pools));
-  return name === 'hibernated' ? { ...shoot, spec: { ...shoot.spec, hibernation: { enabled: true } } } : shoot;
+  return name === 'hibernated'
+    ? { ...shoot, spec: { ...shoot.spec, hibernation: { enabled: true } } }
+    : shoot;
 }
 
 const versionsOf = ({ spec }: Shoot): string =>
-  JSON.stringify([spec.kubernetes.version, spec.provider.workers?.map((pool) => [pool.kubernetes?.version, pool.machine.image?.version])]);
+  JSON.stringify([
+    spec.kubernetes.version,
+    spec.provider.workers?.map((pool) => [pool.kubernetes?.version, pool.machine.image?.version]),
+  ]);
 
 /** Sends the edited Shoot as a dry run. If both sides allow it, they must also have completed its versions alike. */
-async function compareWithJudge(garden: Garden, asMember: KubeClient, name: string, { change }: Edit): Promise<Comparison> {
+async function compareWithJudge(
+  garden: Garden,
+  asMember: KubeClient,
+  name: string,
+  { change }: Edit,
+): Promise<Comparison> {
   const old = (await storedShoot(garden, name)) ?? manifestOf(name);
   const shoot = change(old);
   const cloudProfile = await storedProfile(garden, old);
-  const ours = judgeShoot({ old, shoot, cloudProfile }, { now: new Date(), featureGates: { InPlaceNodeUpdates: true } });
+  const ours = judgeShoot(
+    { old, shoot, cloudProfile },
+    { now: new Date(), featureGates: { InPlaceNodeUpdates: true } },
+  );
   const said = ours.allowed ? versionsOf(ours.shoot) : JSON.stringify(ours.errors);
   try {
     const stored = versionsOf(await asMember.replace(resources.shoots, shoot, { dryRun: true }));
-    return { isAllowed: true, problems: unless(said === stored, `the server would store ${stored}; we say ${said}`) };
+    return {
+      isAllowed: true,
+      problems: unless(said === stored, `the server would store ${stored}; we say ${said}`),
+    };
   } catch (error) {
     if (!isKubeError(error) || ![400, 403, 422].includes(error.code)) throw error;
-    return { isAllowed: false, problems: unless(!ours.allowed, `we allow it; the server says: ${error.message}`) };
+    return {
+      isAllowed: false,
+      problems: unless(!ours.allowed, `we allow it; the server says: ${error.message}`),
+    };
   }
 }
 
@@ -108,9 +139,23 @@ async function trial(
 
 export async function* editChecks(garden: Garden, random: Random): AsyncIterable<Check> {
   await createProfile(garden, profile);
-  for (const [name, status] of Object.entries(states)) await createShoot(garden, manifestOf(name), status);
-  outputOf(await garden.asMember(['patch', 'shoot', 'edited-by-hand', '-n', projectNamespace, '-p', JSON.stringify(byHand)]));
-  const asMember = await createKubeClient({ kubeconfig: await garden.controlPlane.kubeconfigFor({ user: member }), userAgent: 'garden/1' });
+  for (const [name, status] of Object.entries(states))
+    await createShoot(garden, manifestOf(name), status);
+  outputOf(
+    await garden.asMember([
+      'patch',
+      'shoot',
+      'edited-by-hand',
+      '-n',
+      projectNamespace,
+      '-p',
+      JSON.stringify(byHand),
+    ]),
+  );
+  const asMember = await createKubeClient({
+    kubeconfig: await garden.controlPlane.kubeconfigFor({ user: member }),
+    userAgent: 'garden/1',
+  });
   try {
     yield await trial('judgeShoot agrees with the server', counts.judged, random, (name, edit) =>
       compareWithJudge(garden, asMember, name, edit),
@@ -118,7 +163,10 @@ export async function* editChecks(garden: Garden, random: Random): AsyncIterable
   } finally {
     await asMember.close();
   }
-  yield await trial('impact -f agrees with kubectl apply --dry-run=server', counts.applied, random, (name, { change }) =>
-    compareWithApply(garden, change(manifestOf(name))),
+  yield await trial(
+    'impact -f agrees with kubectl apply --dry-run=server',
+    counts.applied,
+    random,
+    (name, { change }) => compareWithApply(garden, change(manifestOf(name))),
   );
 }

@@ -7,7 +7,9 @@ import { maintenanceCheck } from './maintenance.js';
 import { samplesCheck } from './samples.js';
 
 /** This garden has no seed, so a Shoot stays as it is. Nor has it our webhook, which would lend our verdicts to the server. */
-export async function* predict(context: SceneContext & { readonly seed: number }): AsyncIterable<Check> {
+export async function* predict(
+  context: SceneContext & { readonly seed: number },
+): AsyncIterable<Check> {
   const garden = await startGarden(context);
   yield await samplesCheck(garden);
   yield* editChecks(garden, createRandom(context.seed));

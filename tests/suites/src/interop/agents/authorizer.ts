@@ -16,14 +16,24 @@ import { grant, secretWith, startNodeCluster } from '../test-node/cluster.js';
 import { nodePaths } from '../test-node/disk.js';
 import { clientCertificateOf } from '../test-node/kubeconfig.js';
 import { playStep } from '../test-node/steps.js';
-import { agentIdentity, createTestNode, nodeName, poolSecret, type TestNode } from '../test-node/test-node.js';
+import {
+  agentIdentity,
+  createTestNode,
+  nodeName,
+  poolSecret,
+  type TestNode,
+} from '../test-node/test-node.js';
 import { caRotation, type Edit, first, keyRotation, stepsOf } from './config-sequence.js';
 
 const namespace = 'default';
 
 const edits: readonly Edit[] = [
   first,
-  { name: 'os-and-kubelet', change: () => ({ image: '1592.4.0', kubernetes: '1.36.2' }), needsDrain: true },
+  {
+    name: 'os-and-kubelet',
+    change: () => ({ image: '1592.4.0', kubernetes: '1.36.2' }),
+    needsDrain: true,
+  },
   keyRotation,
   caRotation,
   { name: 'kubelet-patch-version', change: () => ({ kubernetes: '1.36.3' }) },
@@ -45,7 +55,11 @@ async function startUnderAuthorizer(context: SceneContext): Promise<TestNode> {
   const [port = 0] = await freePorts(1);
   await writeFile(join(folder, 'webhook.yaml'), webhookConfig(`http://127.0.0.1:${port}`));
   const cluster = await startNodeCluster(context, {
-    audit: [{ level: 'Metadata', users: [agentIdentity.user] }, { level: 'Metadata', verbs: ['create'] }, { level: 'None' }],
+    audit: [
+      { level: 'Metadata', users: [agentIdentity.user] },
+      { level: 'Metadata', verbs: ['create'] },
+      { level: 'None' },
+    ],
     apiServerFlags: [
       '--enable-bootstrap-token-auth',
       '--authorization-mode=Webhook',
@@ -59,7 +73,11 @@ async function startUnderAuthorizer(context: SceneContext): Promise<TestNode> {
   const kubeconfig = join(cluster.controlPlane.folder ?? '', 'admin.kubeconfig');
   const flags = [`--kubeconfig=${kubeconfig}`, `--namespace=${namespace}`, `--port=${port}`];
   const log = join(node.disk.root, 'authorizer.log');
-  await untilListening(node.programs.start(context.originals('node-agent-authorizer'), flags, log), port, log);
+  await untilListening(
+    node.programs.start(context.originals('node-agent-authorizer'), flags, log),
+    port,
+    log,
+  );
   return node;
 }
 
@@ -74,16 +92,24 @@ async function provision({ cluster, disk }: TestNode): Promise<void> {
   });
   const [id, secret] = [randomBytes(3).toString('hex'), randomBytes(8).toString('hex')];
   const data = { 'token-id': id, 'token-secret': secret, 'usage-bootstrap-authentication': 'true' };
-  await cluster.putSecret({ ...secretWith(`bootstrap-token-${id}`, data), type: 'bootstrap.kubernetes.io/token' });
+  await cluster.putSecret({
+    ...secretWith(`bootstrap-token-${id}`, data),
+    type: 'bootstrap.kubernetes.io/token',
+  });
   await grant(cluster, 'system:node-bootstrapper', ['system:bootstrappers']);
   disk.write(nodePaths.bootstrapToken, `${id}.${secret}`);
 }
 
 /** Without this check, the scene would also pass on a server that allows everything. */
 async function enforcedCheck({ cluster }: TestNode): Promise<Check> {
-  const client = await createKubeClient({ kubeconfig: await cluster.controlPlane.kubeconfigFor(agentIdentity), userAgent: 'interop/1' });
+  const client = await createKubeClient({
+    kubeconfig: await cluster.controlPlane.kubeconfigFor(agentIdentity),
+    userAgent: 'interop/1',
+  });
   const ask = async () => {
-    const answer = await client.get(resources.secrets, { namespace: 'kube-system', name: 'other-pool' }).then(() => 'allowed', String);
+    const answer = await client
+      .get(resources.secrets, { namespace: 'kube-system', name: 'other-pool' })
+      .then(() => 'allowed', String);
     return { problems: unless(answer.includes('can only access secrets'), answer) };
   };
   try {
@@ -96,14 +122,25 @@ async function enforcedCheck({ cluster }: TestNode): Promise<Check> {
 async function dutyProblems(node: TestNode, token: string): Promise<readonly string[]> {
   const { cluster, disk } = node;
   const { metadata, status } = (await node.get()) ?? {};
-  await cluster.client.get(resources.leases, { namespace: 'kube-system', name: `gardener-node-agent-${nodeName}` });
+  await cluster.client.get(resources.leases, {
+    namespace: 'kube-system',
+    name: `gardener-node-agent-${nodeName}`,
+  });
   const reported = metadata?.annotations?.[marks.agentProblems];
   return [
-    ...unless(status?.conditions?.find(({ type }) => type === 'SystemdUnitsReady')?.status === 'True', 'SystemdUnitsReady is not True'),
+    ...unless(
+      status?.conditions?.find(({ type }) => type === 'SystemdUnitsReady')?.status === 'True',
+      'SystemdUnitsReady is not True',
+    ),
     ...unless(reported === undefined, `the Node reports ${reported}`),
     ...unless(disk.read(nodePaths.token) === token, `${nodePaths.token} is out of date`),
-    ...unless((await cluster.client.list(resources.pods)).items.length === 0, 'a pod was not restarted'),
-    ...[nodePaths.bootstrapToken, nodePaths.kubeletBootstrap].filter((path) => disk.has(path)).map((path) => `${path} still exists`),
+    ...unless(
+      (await cluster.client.list(resources.pods)).items.length === 0,
+      'a pod was not restarted',
+    ),
+    ...[nodePaths.bootstrapToken, nodePaths.kubeletBootstrap]
+      .filter((path) => disk.has(path))
+      .map((path) => `${path} still exists`),
   ];
 }
 
@@ -132,7 +169,10 @@ export async function* liveUnderAuthorizer(context: SceneContext): AsyncIterable
   await provision(node);
   yield await enforcedCheck(node);
   await node.run('ours');
-  const certificates = () => [clientCertificateOf(disk.read(nodePaths.agentKubeconfig)), disk.read(nodePaths.kubeletCertificate)];
+  const certificates = () => [
+    clientCertificateOf(disk.read(nodePaths.agentKubeconfig)),
+    disk.read(nodePaths.kubeletCertificate),
+  ];
   let token = 'token-1';
   for (const step of stepsOf(edits)) {
     const before = certificates();
@@ -142,8 +182,13 @@ export async function* liveUnderAuthorizer(context: SceneContext): AsyncIterable
     }
     if (step.name === keyRotation.name) token = 'token-2';
     if (step.name === caRotation.name) {
-      const areNew = certificates().every((certificate) => certificate !== '' && !before.includes(certificate));
-      yield { title: 'the agent and the kubelet have new certificates', problems: unless(areNew, 'one of them was not renewed') };
+      const areNew = certificates().every(
+        (certificate) => certificate !== '' && !before.includes(certificate),
+      );
+      yield {
+        title: 'the agent and the kubelet have new certificates',
+        problems: unless(areNew, 'one of them was not renewed'),
+      };
     }
     const expected = token;
     yield await eventually(

@@ -38,7 +38,9 @@ function createComparison(participants: readonly Participant[]): (title: string)
   return async (title) => {
     const earlier = states;
     const compare = async () => {
-      states = await Promise.all(participants.map(({ node }, index) => stateOf(node, earlierJobs[index] ?? 0)));
+      states = await Promise.all(
+        participants.map(({ node }, index) => stateOf(node, earlierJobs[index] ?? 0)),
+      );
       const [reference = new Map<string, string>()] = states;
       const found = states.flatMap((state, index) =>
         differencesOf(reference, state).map((difference) => ({
@@ -47,8 +49,13 @@ function createComparison(participants: readonly Participant[]): (title: string)
         })),
       );
       return {
-        figures: [`${reference.size} values`, ...new Set(found.flatMap(({ name }) => name ?? []))].join(', '),
-        problems: found.filter(({ name, text }) => name === undefined && !reported.has(text)).map(({ text }) => text),
+        figures: [
+          `${reference.size} values`,
+          ...new Set(found.flatMap(({ name }) => name ?? [])),
+        ].join(', '),
+        problems: found
+          .filter(({ name, text }) => name === undefined && !reported.has(text))
+          .map(({ text }) => text),
       };
     };
     const check = await eventually(title, compare, settleSeconds);
@@ -59,7 +66,11 @@ function createComparison(participants: readonly Participant[]): (title: string)
 }
 
 /** Gives the same configs to three nodes, and compares them whenever their agents have nothing left to do. */
-async function* compareAgents(context: SceneContext, steps: readonly Step[], stepsPerTurn: number): AsyncIterable<Check> {
+async function* compareAgents(
+  context: SceneContext,
+  steps: readonly Step[],
+  stepsPerTurn: number,
+): AsyncIterable<Check> {
   const participants = await Promise.all(
     roles.map(async (role) => {
       const node = await createTestNode(context, await startNodeCluster(context), role.name);
@@ -69,13 +80,17 @@ async function* compareAgents(context: SceneContext, steps: readonly Step[], ste
   );
   const compare = createComparison(participants);
   for (const [index, step] of steps.entries()) {
-    await Promise.all(participants.map(({ node, agentAt }) => node.run(agentAt(Math.floor(index / stepsPerTurn)))));
+    await Promise.all(
+      participants.map(({ node, agentAt }) => node.run(agentAt(Math.floor(index / stepsPerTurn)))),
+    );
     const plays = participants.map(({ node }) => playStep(node, step));
     for (;;) {
       const reached = await Promise.all(plays.map((play) => play.next()));
       const title = reached[0]?.value?.title;
       if (title === undefined) break;
-      const problems = reached.flatMap(({ value }, at) => value?.problems.map((problem) => `${roles[at]?.name}: ${problem}`) ?? []);
+      const problems = reached.flatMap(
+        ({ value }, at) => value?.problems.map((problem) => `${roles[at]?.name}: ${problem}`) ?? [],
+      );
       yield problems.length === 0 ? await compare(title) : { title, problems };
       // Later steps build on this one.
       if (problems.length > 0) return;
@@ -86,7 +101,11 @@ async function* compareAgents(context: SceneContext, steps: readonly Step[], ste
 export async function* compareOnSequence(context: SceneContext): AsyncIterable<Check> {
   const mirror = await startHealth(() => true);
   await context.undo.add(() => mirror.stop());
-  yield* compareAgents(context, stepsOf([...lifeOfANode, ...containerdEdits(new URL(mirror.url('')).origin)]), 3);
+  yield* compareAgents(
+    context,
+    stepsOf([...lifeOfANode, ...containerdEdits(new URL(mirror.url('')).origin)]),
+    3,
+  );
 }
 
 export async function* compareOnGardenletSecrets(context: SceneContext): AsyncIterable<Check> {

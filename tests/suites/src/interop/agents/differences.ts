@@ -33,7 +33,11 @@ export const intended: readonly Intended[] = [
     name: 'own-unit-is-left-alone',
     key: /^(file|mode) \/(etc\/systemd\/system\/gardener-node-agent\.service|opt\/bin\/gardener-node-agent)$/,
   },
-  { name: 'own-unit-is-left-alone', key: /^job enable gardener-node-agent\.service$/, values: { original: '1', ours: undefined } },
+  {
+    name: 'own-unit-is-left-alone',
+    key: /^job enable gardener-node-agent\.service$/,
+    values: { original: '1', ours: undefined },
+  },
   {
     name: 'foreign-drop-ins-stay',
     key: /^(file|mode) \/etc\/systemd\/system\/foreign\.service\.d(\/90-administrator\.conf)?$/,
@@ -45,12 +49,25 @@ export const intended: readonly Intended[] = [
     at: /^first is applied$/,
     values: { original: '1', ours: undefined },
   },
-  { name: 'no-reload-without-changes', key: /^job daemon-reload$/, values: { ours: undefined }, needsSameUnits: true },
+  {
+    name: 'no-reload-without-changes',
+    key: /^job daemon-reload$/,
+    values: { ours: undefined },
+    needsSameUnits: true,
+  },
   { name: 'progress-is-annotated', key: /^annotation inplace\.gardener\.cloud\/attempt$/ },
-  { name: 'progress-is-annotated', key: /^annotation inplace\.gardener\.cloud\/(held-back|staging)$/, at: /waits for the drain$/ },
+  {
+    name: 'progress-is-annotated',
+    key: /^annotation inplace\.gardener\.cloud\/(held-back|staging)$/,
+    at: /waits for the drain$/,
+  },
   { ...afterReboot, values: { original: undefined, ours: '1' } },
   { ...afterReboot, values: { original: '1', ours: '2' } },
-  { name: 'setuid-bits-are-kept', key: /^mode \/etc\/setuid$/, values: { original: '755', ours: '4755' } },
+  {
+    name: 'setuid-bits-are-kept',
+    key: /^mode \/etc\/setuid$/,
+    values: { original: '755', ours: '4755' },
+  },
   {
     name: 'cpu-state-follows-reservations',
     key: /^job stop kubelet\.service$/,
@@ -65,7 +82,11 @@ export const differencesOf = (original: NodeState, ours: NodeState): readonly Di
     .map((key) => ({ key, original: original.get(key), ours: ours.get(key) }));
 
 /** The name under which a difference is documented, if it is intended. */
-export const nameOf = (found: Difference, checkpoint: string, hasSameUnits = false): string | undefined =>
+export const nameOf = (
+  found: Difference,
+  checkpoint: string,
+  hasSameUnits = false,
+): string | undefined =>
   intended.find(
     ({ key, at, values, needsSameUnits = false }) =>
       key.test(found.key) &&
@@ -81,7 +102,10 @@ export const haveSameUnits = (before: NodeState, after: NodeState): boolean =>
 /** Shows the first line that differs. */
 export function describeDifference({ key, original, ours }: Difference): string {
   const [left = [], right = []] = [original, ours].map((text) => text?.split('\n'));
-  const line = (left.length > right.length ? left : right).findIndex((_, index) => left[index] !== right[index]);
-  const shown = (lines: readonly string[]): string => JSON.stringify(lines[line]?.slice(0, 160)) ?? 'nothing';
+  const line = (left.length > right.length ? left : right).findIndex(
+    (_, index) => left[index] !== right[index],
+  );
+  const shown = (lines: readonly string[]): string =>
+    JSON.stringify(lines[line]?.slice(0, 160)) ?? 'nothing';
   return `${key}${line > 0 ? `, line ${line + 1}` : ''}: ${shown(right)}, but gardener-node-agent has ${shown(left)}`;
 }

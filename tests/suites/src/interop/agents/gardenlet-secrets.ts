@@ -25,8 +25,13 @@ const recorded = [
  * Fills in the placeholders of a recorded config: the API server, so that no other host is contacted, the CA bundles, and the
  * Gardener version in the name of the agent's settings. The rest of the text stays as gardenlet wrote it.
  */
-export function fillIn(config: string, server: string, bundles: ReadonlyMap<string, string>): string {
-  const filled = (text: string): string => bundles.get(text) ?? text.replace(/^( +server:) https?:\S+$/m, `$1 ${server}`);
+export function fillIn(
+  config: string,
+  server: string,
+  bundles: ReadonlyMap<string, string>,
+): string {
+  const filled = (text: string): string =>
+    bundles.get(text) ?? text.replace(/^( +server:) https?:\S+$/m, `$1 ${server}`);
   return config
     .replaceAll(/\/var\/lib\/gardener-node-agent\/config-\S+\.yaml/g, agentConfigFile)
     .replaceAll(/(?<=data: )\S+(?=\s+encoding: b64)/g, (data) => base64(filled(fromBase64(data))));
@@ -36,9 +41,12 @@ export function fillIn(config: string, server: string, bundles: ReadonlyMap<stri
  * Five consecutive Secrets of one pool that gardenlet's own code produced. They are not part of this repository.
  * @throws Unavailable if they are missing
  */
-export async function gardenletSteps(upstream = process.env['GARDENER_INPLACE_UPSTREAM'] ?? beside): Promise<readonly Step[]> {
+export async function gardenletSteps(
+  upstream = process.env['GARDENER_INPLACE_UPSTREAM'] ?? beside,
+): Promise<readonly Step[]> {
   const folder = join(upstream, 'gardenlet-secrets');
-  if (!existsSync(folder)) throw new Unavailable(`${folder} does not exist; set GARDENER_INPLACE_UPSTREAM`);
+  if (!existsSync(folder))
+    throw new Unavailable(`${folder} does not exist; set GARDENER_INPLACE_UPSTREAM`);
   const next = await createAuthority();
   return recorded.map(({ name, needsDrain }) => {
     const secret = JSON.parse(readFileSync(join(folder, `${name}.json`), 'utf8')) as Secret;

@@ -22,14 +22,16 @@ const uncompared = [
   /^\/var\/lib\/gardener-node-agent\/(tmp|last-computed-osc-changes\.yaml)$/,
 ];
 
-const canonical = (value: unknown): string => stringify(value, { sortMapEntries: true, lineWidth: 0 });
+const canonical = (value: unknown): string =>
+  stringify(value, { sortMapEntries: true, lineWidth: 0 });
 
 /** Keys differ between nodes, so certificates are compared by their subjects. */
 const subjectOf = (pem: string): string => new X509Certificate(pem).subject;
 
 /** Go omits some empty fields and adds others. Contents are decoded so that the cluster's address and CA can be masked. */
 const reviveConfig = (mask: (text: string) => string) => (key: unknown, value: unknown) => {
-  if (value === '' || JSON.stringify(value) === (key === 'metadata' ? '{}' : '[]')) return undefined;
+  if (value === '' || JSON.stringify(value) === (key === 'metadata' ? '{}' : '[]'))
+    return undefined;
   if (key !== 'inline') return value;
   const { encoding, data } = value as { readonly encoding?: string; readonly data?: string };
   return { encoding, data: encoding === 'b64' ? mask(fromBase64(data)) : data };
@@ -37,13 +39,15 @@ const reviveConfig = (mask: (text: string) => string) => (key: unknown, value: u
 
 /** Files that the agents serialize themselves are compared by meaning, all others by their text. */
 function contentOf({ cluster, disk }: TestNode, path: string): string {
-  const mask = (text: string): string => text.replaceAll(cluster.controlPlane.url, 'SERVER').replaceAll(cluster.authority, 'CA');
+  const mask = (text: string): string =>
+    text.replaceAll(cluster.controlPlane.url, 'SERVER').replaceAll(cluster.authority, 'CA');
   const text = disk.read(path);
   if (text === '') return text;
   if (path.endsWith('.toml')) return canonical(parseToml(text));
   if (path === nodePaths.lastApplied) return canonical(parse(text, reviveConfig(mask)));
   if (path === nodePaths.kubeletCertificate) return subjectOf(text);
-  if (path === nodePaths.agentKubeconfig) return mask(`${serverOf(text)}\n${subjectOf(clientCertificateOf(text))}`);
+  if (path === nodePaths.agentKubeconfig)
+    return mask(`${serverOf(text)}\n${subjectOf(clientCertificateOf(text))}`);
   return path === nodePaths.kubeletBootstrap ? 'credentials' : mask(text);
 }
 
@@ -53,7 +57,9 @@ function filesOf(node: TestNode, folder: string): readonly Entry[] {
     const stats = lstatSync(join(node.disk.root, path), { throwIfNoEntry: false });
     if (stats === undefined || uncompared.some((pattern) => pattern.test(path))) return [];
     const mode: Entry = [`mode ${path}`, (stats.mode & 0o7777).toString(8)];
-    return stats.isDirectory() ? [mode, ...filesOf(node, path)] : [mode, [`file ${path}`, contentOf(node, path)]];
+    return stats.isDirectory()
+      ? [mode, ...filesOf(node, path)]
+      : [mode, [`file ${path}`, contentOf(node, path)]];
   });
 }
 
@@ -63,7 +69,10 @@ function filesOf(node: TestNode, folder: string): readonly Entry[] {
  */
 function jobsOf(disk: Disk, skipped: number): readonly Entry[] {
   const jobs = disk.jobs().slice(skipped);
-  return jobs.map((job) => [`job ${job}`, job === 'daemon-reload' ? 'done' : String(jobs.filter((other) => other === job).length)]);
+  return jobs.map((job) => [
+    `job ${job}`,
+    job === 'daemon-reload' ? 'done' : String(jobs.filter((other) => other === job).length),
+  ]);
 }
 
 /** The checksum depends on the cluster's address. Each step has already checked it against the Secret. */
@@ -84,12 +93,22 @@ async function objectsOf({ cluster: { client } }: TestNode): Promise<readonly En
   const [pods, requests, { metadata, spec }] = await Promise.all([
     client.list(resources.pods),
     client.list(resources.certificateSigningRequests),
-    client.get<Lease>(resources.leases, { namespace: 'kube-system', name: `gardener-node-agent-${nodeName}` }),
+    client.get<Lease>(resources.leases, {
+      namespace: 'kube-system',
+      name: `gardener-node-agent-${nodeName}`,
+    }),
   ]);
   return [
     ['pods', String(pods.items.length)],
     ['certificate requests', String(requests.items.length)],
-    ['heartbeat', canonical([spec?.holderIdentity, spec?.leaseDurationSeconds, metadata?.ownerReferences?.map(({ name }) => name)])],
+    [
+      'heartbeat',
+      canonical([
+        spec?.holderIdentity,
+        spec?.leaseDurationSeconds,
+        metadata?.ownerReferences?.map(({ name }) => name),
+      ]),
+    ],
   ];
 }
 

@@ -20,7 +20,9 @@ const size = 3;
 const token = 'hidden-token';
 
 export const threeManualNodes = (pools: readonly ShootWorker[]): readonly ShootWorker[] =>
-  pools.filter(({ name }) => name === manual).map((pool) => ({ ...pool, minimum: size, maximum: size }));
+  pools
+    .filter(({ name }) => name === manual)
+    .map((pool) => ({ ...pool, minimum: size, maximum: size }));
 
 /** A storage system, which answers the check and receives the hook. */
 interface Storage {
@@ -38,23 +40,42 @@ export async function* conductWithChecks(stage: Stage): AsyncIterable<Check> {
   async function answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
     if (request.headers.authorization !== `Bearer ${token}`) response.statusCode = 401;
     else if (request.method === 'POST') {
-      const { node, when, outcome = when } = (await json(request)) as { node: string; when: string; outcome?: string };
+      const {
+        node,
+        when,
+        outcome = when,
+      } = (await json(request)) as { node: string; when: string; outcome?: string };
       storage.hooks.push({ node, event: outcome, at: Date.now() });
-    } else if (!storage.isHealthy) [response.statusCode, storage.refusals] = [503, storage.refusals + 1];
+    } else if (!storage.isHealthy)
+      [response.statusCode, storage.refusals] = [503, storage.refusals + 1];
     response.end();
   }
   const server = createServer((request, response) => void answer(request, response));
   await once(server.listen(0, '127.0.0.1').unref(), 'listening');
-  const request = { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/$(NODE)`, secret: 'default/storage' };
+  const request = {
+    url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/$(NODE)`,
+    secret: 'default/storage',
+  };
   const secret = { metadata: { namespace: 'default', name: 'storage' }, stringData: { token } };
   await clusters.target.client.create(resources.secrets, secret);
   const policy = join(directory, 'policy.yaml');
-  await writeFile(policy, JSON.stringify({ checks: [{ name: 'storage', ...request }], hooks: [{ name: 'maintenance', ...request }] }));
+  await writeFile(
+    policy,
+    JSON.stringify({
+      checks: [{ name: 'storage', ...request }],
+      hooks: [{ name: 'maintenance', ...request }],
+    }),
+  );
 
   const ending = new AbortController();
   const conductors = await startConductors(stage.landscape, ['--policy', policy]);
   try {
-    for await (const check of acts(stage, storage, conductors, await startObserver(clusters.target.client, ending.signal))) {
+    for await (const check of acts(
+      stage,
+      storage,
+      conductors,
+      await startObserver(clusters.target.client, ending.signal),
+    )) {
       yield check;
       if (check.problems.length > 0) break;
     }
@@ -65,14 +86,22 @@ export async function* conductWithChecks(stage: Stage): AsyncIterable<Check> {
   }
 }
 
-async function* acts(stage: Stage, storage: Storage, conductors: Conductors, observer: Observer): AsyncIterable<Check> {
+async function* acts(
+  stage: Stage,
+  storage: Storage,
+  conductors: Conductors,
+  observer: Observer,
+): AsyncIterable<Check> {
   const { cordons, selections, returns } = observer;
   /** Each of the two conductors asks at least twice more. */
   async function* staysClosed(title: string, started: number): AsyncIterable<Check> {
     const enough = storage.refusals + 6;
     yield await soon('the check keeps failing', () => storage.refusals >= enough);
     const found = `${cordons.length} nodes were cordoned and ${selections.length} selected`;
-    yield { title, problems: unless(cordons.length === started && selections.length === started, found) };
+    yield {
+      title,
+      problems: unless(cordons.length === started && selections.length === started, found),
+    };
   }
   const timeOf = (node: string, event: string): number =>
     storage.hooks.find((each) => each.node === node && each.event === event)?.at ?? NaN;
@@ -87,8 +116,15 @@ async function* acts(stage: Stage, storage: Storage, conductors: Conductors, obs
   yield* staysClosed('no other node starts, also after a kill -9', 1);
   storage.isHealthy = true;
   const names = observer.nodes().map(nameOf);
-  yield await soon('it opens, and the hook learns that every node is updated', () => names.every((node) => timeOf(node, 'updated') > 0));
-  yield await restCheck('every node is updated and clean', stage.landscape.clusters, [manual], limitSeconds);
+  yield await soon('it opens, and the hook learns that every node is updated', () =>
+    names.every((node) => timeOf(node, 'updated') > 0),
+  );
+  yield await restCheck(
+    'every node is updated and clean',
+    stage.landscape.clusters,
+    [manual],
+    limitSeconds,
+  );
 
   yield {
     title: 'each node was cordoned and selected once, between its hooks',
@@ -102,6 +138,11 @@ async function* acts(stage: Stage, storage: Storage, conductors: Conductors, obs
     ],
   };
   const output = await conductors.output();
-  const leaks = [token, '127.0.0.1'].filter((word) => `${output}${JSON.stringify(observer.record())}`.includes(word));
-  yield { title: 'neither the output nor the record has the address or the token', problems: leaks };
+  const leaks = [token, '127.0.0.1'].filter((word) =>
+    `${output}${JSON.stringify(observer.record())}`.includes(word),
+  );
+  yield {
+    title: 'neither the output nor the record has the address or the token',
+    problems: leaks,
+  };
 }

@@ -24,7 +24,12 @@ const hour = 3_600_000;
 export const twelveManualNodes = (pools: readonly ShootWorker[]): readonly ShootWorker[] =>
   pools
     .filter(({ name }) => name === manual)
-    .map((pool) => ({ ...pool, minimum: size, maximum: size, zones: ['rack-a', 'rack-b', 'rack-c'] }));
+    .map((pool) => ({
+      ...pool,
+      minimum: size,
+      maximum: size,
+      zones: ['rack-a', 'rack-b', 'rack-c'],
+    }));
 
 interface Cast {
   readonly stage: Stage;
@@ -48,7 +53,12 @@ export async function* conductRollout(stage: Stage): AsyncIterable<Check> {
   ]);
   const observer = await startObserver(landscape.clusters.target.client, ending.signal);
   const handOverCheck = await followHandOvers(landscape.clusters, ending.signal);
-  const kills = killAtMoments(conductors, observer, () => Date.now() > window.endsAt, ending.signal);
+  const kills = killAtMoments(
+    conductors,
+    observer,
+    () => Date.now() > window.endsAt,
+    ending.signal,
+  );
   try {
     for await (const check of acts({ stage, observer, conductors, window })) {
       yield check;
@@ -56,10 +66,21 @@ export async function* conductRollout(stage: Stage): AsyncIterable<Check> {
     }
     yield await handOverCheck();
     const [most, { length: selections }] = [observer.mostAway(), observer.selections];
-    const errors = (await conductors.output()).split('\n').filter((line) => line.startsWith('error'));
-    yield { title: 'both conductors were killed at eleven moments', problems: kills.missed().map((moment) => `not while ${moment}`) };
-    yield { title: `the limit of ${limit} was reached and never exceeded`, problems: unless(most.length === limit, most.join(', ')) };
-    yield { title: 'each node was selected once', problems: unless(selections === size, `${selections} selections`) };
+    const errors = (await conductors.output())
+      .split('\n')
+      .filter((line) => line.startsWith('error'));
+    yield {
+      title: 'both conductors were killed at eleven moments',
+      problems: kills.missed().map((moment) => `not while ${moment}`),
+    };
+    yield {
+      title: `the limit of ${limit} was reached and never exceeded`,
+      problems: unless(most.length === limit, most.join(', ')),
+    };
+    yield {
+      title: 'each node was selected once',
+      problems: unless(selections === size, `${selections} selections`),
+    };
     yield {
       title: 'each node was cordoned once',
       problems: unless(observer.cordons.length === size, `${observer.cordons.length} cordons`),
@@ -72,12 +93,14 @@ export async function* conductRollout(stage: Stage): AsyncIterable<Check> {
   }
 }
 
-export const soon = (title: string, holds: () => boolean | Promise<boolean>): Promise<Check> => happens(title, holds, limitSeconds);
+export const soon = (title: string, holds: () => boolean | Promise<boolean>): Promise<Check> =>
+  happens(title, holds, limitSeconds);
 
 async function* acts(cast: Cast): AsyncIterable<Check> {
   const { stage, observer, conductors } = cast;
   const { cordons, returns } = observer;
-  const hasPrinted = async (text: string): Promise<boolean> => (await conductors.output()).includes(text);
+  const hasPrinted = async (text: string): Promise<boolean> =>
+    (await conductors.output()).includes(text);
   const [held = ''] = observer.nodes().map(nameOf).sort();
   yield await ownerRuns(stage, ['hold', held, '--until', '1d', '--reason', 'exam']);
   yield await changeCheck(stage, image('1592.4.0'));
@@ -88,11 +111,20 @@ async function* acts(cast: Cast): AsyncIterable<Check> {
   await writeFile(refusal, '');
   yield await soon('more nodes follow', () => cordons.length > 1);
   const soaked = ((cordons[1]?.at ?? 0) - (returns[0]?.at ?? 0)) / 1000;
-  yield { title: 'the canary soaked first', figures: `${soaked.toFixed(0)} s`, problems: unless(soaked >= soakSeconds, 'too short') };
+  yield {
+    title: 'the canary soaked first',
+    figures: `${soaked.toFixed(0)} s`,
+    problems: unless(soaked >= soakSeconds, 'too short'),
+  };
 
-  yield await soon('a node fails, and the conductors say so', () => hasPrinted(`node/${failing} failed`));
+  yield await soon('a node fails, and the conductors say so', () =>
+    hasPrinted(`node/${failing} failed`),
+  );
   yield* closeWindow(cast);
-  yield await soon('in the next window, all but the held and the failed node are updated', () => returns.length === size - 2);
+  yield await soon(
+    'in the next window, all but the held and the failed node are updated',
+    () => returns.length === size - 2,
+  );
   await rm(refusal);
   yield await ownerRuns(stage, ['retry', failing, '--yes']);
   yield await soon('the failed node is updated', () => returns.length === size - 1);
@@ -100,7 +132,12 @@ async function* acts(cast: Cast): AsyncIterable<Check> {
   yield await ownerRuns(stage, ['roll', manual, '--yes'], 3);
   yield await ownerRuns(stage, ['release', held]);
   yield await ownerRuns(stage, ['roll', manual, '--yes']);
-  yield await restCheck('every node is updated and clean', stage.landscape.clusters, [manual], limitSeconds);
+  yield await restCheck(
+    'every node is updated and clean',
+    stage.landscape.clusters,
+    [manual],
+    limitSeconds,
+  );
 }
 
 async function* closeWindow(cast: Cast): AsyncIterable<Check> {
@@ -109,7 +146,10 @@ async function* closeWindow(cast: Cast): AsyncIterable<Check> {
   await setTimeout(8000);
   // A drain that has begun may still end in a selection.
   const begun = observer.cordons.map(({ node }) => node);
-  const isQuiet = (): boolean => observer.nodes().every((node) => !isAway(node) || labelOf(node, marks.updateResult) === 'failed');
+  const isQuiet = (): boolean =>
+    observer
+      .nodes()
+      .every((node) => !isAway(node) || labelOf(node, marks.updateResult) === 'failed');
   yield await soon(
     'the window closes, and running updates finish',
     async () => isQuiet() && (await conductors.output()).includes('the window is closed'),
@@ -118,7 +158,9 @@ async function* closeWindow(cast: Cast): AsyncIterable<Check> {
   const waiting = observer.nodes().filter(isWaiting).length;
   const late = [
     ...observer.cordons.slice(begun.length).map(({ node }) => `${node} was cordoned`),
-    ...observer.selections.flatMap(({ node }) => unless(begun.includes(node), `${node} was selected`)),
+    ...observer.selections.flatMap(({ node }) =>
+      unless(begun.includes(node), `${node} was selected`),
+    ),
   ];
   yield {
     title: 'no node starts while it is closed',
@@ -129,19 +171,43 @@ async function* closeWindow(cast: Cast): AsyncIterable<Check> {
 }
 
 /** Writes the Shoot's maintenance window as gardenlet does. */
-async function endWindowIn({ stage, window }: Pick<Cast, 'stage' | 'window'>, milliseconds: number): Promise<void> {
-  const timeOfDay = (time: number): string => `${new Date(time).toISOString().slice(11, 19).replaceAll(':', '')}+0000`;
+async function endWindowIn(
+  { stage, window }: Pick<Cast, 'stage' | 'window'>,
+  milliseconds: number,
+): Promise<void> {
+  const timeOfDay = (time: number): string =>
+    `${new Date(time).toISOString().slice(11, 19).replaceAll(':', '')}+0000`;
   window.endsAt = Date.now() + milliseconds;
   const metadata = { namespace: 'kube-system', name: 'shoot-info' };
-  const data = { maintenanceBegin: timeOfDay(Date.now() - hour), maintenanceEnd: timeOfDay(window.endsAt) };
+  const data = {
+    maintenanceBegin: timeOfDay(Date.now() - hour),
+    maintenanceEnd: timeOfDay(window.endsAt),
+  };
   const body = { apiVersion: 'v1', kind: 'ConfigMap', metadata, data };
-  await stage.landscape.clusters.target.client.patch(resources.configMaps, metadata, { type: 'apply', body }, { fieldManager: 'interop' });
+  await stage.landscape.clusters.target.client.patch(
+    resources.configMaps,
+    metadata,
+    { type: 'apply', body },
+    { fieldManager: 'interop' },
+  );
 }
 
 /** The owner of a Shoot has access to the cluster of the nodes only. */
-async function ownerRuns({ landscape }: Stage, words: readonly string[], expected = 0): Promise<Check> {
-  const running = landscape.programs.run(programOf('cli'), [...words, '--kubeconfig', await landscape.access('person', 'target')]);
-  const overdue = setTimeout(limitSeconds * 1000, { code: null, output: 'still running' }, { ref: false });
+async function ownerRuns(
+  { landscape }: Stage,
+  words: readonly string[],
+  expected = 0,
+): Promise<Check> {
+  const running = landscape.programs.run(programOf('cli'), [
+    ...words,
+    '--kubeconfig',
+    await landscape.access('person', 'target'),
+  ]);
+  const overdue = setTimeout(
+    limitSeconds * 1000,
+    { code: null, output: 'still running' },
+    { ref: false },
+  );
   const { code, output } = await Promise.race([running, overdue]);
   return {
     title: `kubectl inplace ${words[0]} exits with ${expected}`,

@@ -18,24 +18,37 @@ export const drainMarksOn = (node: Node): readonly string[] => [
 ];
 
 /** Call it before a rollout. Returns the check for its end: machine-controller-manager got no pod but the conductor's own. */
-export async function followHandOvers(clusters: Clusters, signal: AbortSignal): Promise<() => Promise<Check>> {
+export async function followHandOvers(
+  clusters: Clusters,
+  signal: AbortSignal,
+): Promise<() => Promise<Check>> {
   const { client } = clusters.target;
   const recording = await startRecording(client, [resources.nodes, resources.pods], signal);
   const { items: pods } = await client.list<Pod>(resources.pods);
   return () =>
-    eventually('each node was cordoned and empty when it was selected, no pod was deleted, and no mark is left', async () => {
-      const { items: nodes } = await client.list<Node>(resources.nodes);
-      const selections = problemsAtSelection(pods, recording.changes());
-      const writes = (await readWrites(clusters)).filter(({ plural }) => plural === 'pods');
-      return {
-        figures: `${writes.filter(({ subresource }) => subresource === 'eviction').length} evictions`,
-        problems: [
-          ...nodes.map(nameOf).flatMap((name) => selections.get(name) ?? `${name} was not selected`),
-          ...writes.filter(isForeignRemoval).map(({ user, verb, subresource = verb, name }) => `${subresource} of ${name} by ${user}`),
-          ...nodes.flatMap(drainMarksOn),
-        ],
-      };
-    });
+    eventually(
+      'each node was cordoned and empty when it was selected, no pod was deleted, and no mark is left',
+      async () => {
+        const { items: nodes } = await client.list<Node>(resources.nodes);
+        const selections = problemsAtSelection(pods, recording.changes());
+        const writes = (await readWrites(clusters)).filter(({ plural }) => plural === 'pods');
+        return {
+          figures: `${writes.filter(({ subresource }) => subresource === 'eviction').length} evictions`,
+          problems: [
+            ...nodes
+              .map(nameOf)
+              .flatMap((name) => selections.get(name) ?? `${name} was not selected`),
+            ...writes
+              .filter(isForeignRemoval)
+              .map(
+                ({ user, verb, subresource = verb, name }) =>
+                  `${subresource} of ${name} by ${user}`,
+              ),
+            ...nodes.flatMap(drainMarksOn),
+          ],
+        };
+      },
+    );
 }
 
 /** The owner's `roll` is a conductor too. A simulated kubelet deletes a pod that has ended. */
@@ -45,16 +58,22 @@ const isForeignRemoval = ({ verb, subresource, user, name }: AuditedCall): boole
     : verb.startsWith('delete') && user !== 'simulation';
 
 /** Replays what was stored, and returns for each node what was wrong with the first version that was selected. */
-function problemsAtSelection(initial: readonly Pod[], changes: readonly StoredChange[]): ReadonlyMap<string, readonly string[]> {
+function problemsAtSelection(
+  initial: readonly Pod[],
+  changes: readonly StoredChange[],
+): ReadonlyMap<string, readonly string[]> {
   const places = new Map(initial.map((pod) => [pod.metadata?.name ?? '', pod.spec?.nodeName]));
   const found = new Map<string, readonly string[]>();
   for (const { plural, type, object } of changes) {
     const [node, name] = [object as Node, object.metadata?.name ?? ''];
-    if (plural === 'pods') places.set(name, type === 'DELETED' ? undefined : (object as Pod).spec?.nodeName);
+    if (plural === 'pods')
+      places.set(name, type === 'DELETED' ? undefined : (object as Pod).spec?.nodeName);
     else if (isSelected(node) && !found.has(name))
       found.set(name, [
         ...unless(node.spec?.unschedulable === true, `${name} was selected without a cordon`),
-        ...[...places].flatMap(([pod, place]) => unless(place !== name || isConductorPod(pod), `${name} was selected with pod ${pod}`)),
+        ...[...places].flatMap(([pod, place]) =>
+          unless(place !== name || isConductorPod(pod), `${name} was selected with pod ${pod}`),
+        ),
       ]);
   }
   return found;

@@ -1,6 +1,10 @@
 import { marks, type Node, resources } from '@gardener-inplace/api';
 import { createInformer, type KubeClient, keyOf } from '@gardener-inplace/kube-runtime';
-import { conductorLease, type ConductorRecord, readConductorRecord } from '@gardener-inplace/rollout/conductor';
+import {
+  conductorLease,
+  type ConductorRecord,
+  readConductorRecord,
+} from '@gardener-inplace/rollout/conductor';
 import { manual } from '../landscape/example.js';
 import { isCordoned } from '../scenes/history.js';
 
@@ -22,12 +26,17 @@ export interface Observer {
 }
 
 export const nameOf = (node: Node | undefined): string => node?.metadata?.name ?? '';
-export const labelOf = ({ metadata }: Node, key: string): string | undefined => metadata?.labels?.[key];
-const conditionOf = ({ status }: Node, type: string) => status?.conditions?.find((condition) => condition.type === type);
-export const reasonOf = (node: Node): string => conditionOf(node, marks.inPlaceCondition)?.reason ?? '';
+export const labelOf = ({ metadata }: Node, key: string): string | undefined =>
+  metadata?.labels?.[key];
+const conditionOf = ({ status }: Node, type: string) =>
+  status?.conditions?.find((condition) => condition.type === type);
+export const reasonOf = (node: Node): string =>
+  conditionOf(node, marks.inPlaceCondition)?.reason ?? '';
 export const isSelected = (node: Node): boolean => labelOf(node, marks.selected) !== undefined;
-export const isWaiting = (node: Node): boolean => labelOf(node, marks.candidate) !== undefined && !isSelected(node);
-export const isTainted = ({ spec }: Node): boolean => spec?.taints?.some(({ key }) => key === marks.criticalComponentsTaint) === true;
+export const isWaiting = (node: Node): boolean =>
+  labelOf(node, marks.candidate) !== undefined && !isSelected(node);
+export const isTainted = ({ spec }: Node): boolean =>
+  spec?.taints?.some(({ key }) => key === marks.criticalComponentsTaint) === true;
 
 export const isAway = (node: Node): boolean =>
   isSelected(node) ||
@@ -59,5 +68,12 @@ export async function startObserver(client: KubeClient, signal: AbortSignal): Pr
     const read = readConductorRecord(leases.get(keyOf({ metadata: conductorLease(manual) })));
     return read.ok ? read.value : undefined;
   };
-  return { nodes: () => nodes.list(), record, cordons, selections, returns, mostAway: () => mostAway };
+  return {
+    nodes: () => nodes.list(),
+    record,
+    cordons,
+    selections,
+    returns,
+    mostAway: () => mostAway,
+  };
 }

@@ -1,4 +1,8 @@
-import { type ControlPlane, type ControlPlaneOptions, startControlPlane } from '@gardener-inplace-tests/cluster/control-plane';
+import {
+  type ControlPlane,
+  type ControlPlaneOptions,
+  startControlPlane,
+} from '@gardener-inplace-tests/cluster/control-plane';
 import { technicalID } from '@gardener-inplace-tests/cluster';
 import { resources } from '@gardener-inplace/api';
 import { type ClosableKubeClient, createKubeClient } from '@gardener-inplace/kube-runtime';
@@ -26,11 +30,18 @@ const audit: readonly object[] = [
 ];
 
 /** The caller closes the client and stops the control plane. */
-export async function startSide(options: ControlPlaneOptions, namespaces: readonly string[]): Promise<Side> {
+export async function startSide(
+  options: ControlPlaneOptions,
+  namespaces: readonly string[],
+): Promise<Side> {
   const controlPlane = await startControlPlane({ ...options, readyWithinSeconds: 180 });
   try {
-    const client = await createKubeClient({ kubeconfig: controlPlane.kubeconfig(), userAgent: 'interop/1' });
-    for (const name of namespaces) await client.create(resources.namespaces, { metadata: { name } });
+    const client = await createKubeClient({
+      kubeconfig: controlPlane.kubeconfig(),
+      userAgent: 'interop/1',
+    });
+    for (const name of namespaces)
+      await client.create(resources.namespaces, { metadata: { name } });
     return { controlPlane, client };
   } catch (error) {
     await controlPlane.stop();
@@ -42,7 +53,10 @@ export async function startSide(options: ControlPlaneOptions, namespaces: readon
 export async function startClusters(workloadNamespaces: readonly string[]): Promise<Clusters> {
   const starting = [
     startSide({ controllers: ['garbage-collector-controller'], audit }, [technicalID]),
-    startSide({ controllers: ['disruption-controller', 'garbage-collector-controller'], audit }, workloadNamespaces),
+    startSide(
+      { controllers: ['disruption-controller', 'garbage-collector-controller'], audit },
+      workloadNamespaces,
+    ),
   ] as const;
   const stop = async (): Promise<void> => {
     const sides = await Promise.allSettled(starting);

@@ -1,4 +1,11 @@
-import { automatic, manual, poolsOf, readManifests, sampleManifests, technicalID } from '@gardener-inplace-tests/cluster';
+import {
+  automatic,
+  manual,
+  poolsOf,
+  readManifests,
+  sampleManifests,
+  technicalID,
+} from '@gardener-inplace-tests/cluster';
 import type { CloudProfile, Shoot, ShootWorker } from '@gardener-inplace/api';
 import type { KubeObject } from '@gardener-inplace/kube-runtime';
 
@@ -23,7 +30,13 @@ const small = (pool: ShootWorker): ShootWorker => {
   const size = sizes[pool.name] ?? 1;
   const isAutomatic = pool.name === automatic;
   // One zone, so that the budget counts for the whole pool.
-  return { ...pool, minimum: size, maximum: size, zones: ['rack-a'], ...(isAutomatic && { maxUnavailable: 2 }) };
+  return {
+    ...pool,
+    minimum: size,
+    maximum: size,
+    zones: ['rack-a'],
+    ...(isAutomatic && { maxUnavailable: 2 }),
+  };
 };
 
 const workloadOf = (replicas: number, maxUnavailable: number): readonly KubeObject[] => {
@@ -32,8 +45,18 @@ const workloadOf = (replicas: number, maxUnavailable: number): readonly KubeObje
   const containers = [{ name: 'web', image: 'registry.example.com/shop/web:4.2.0' }];
   const template = { metadata: { labels: matchLabels }, spec: { containers } };
   return [
-    { apiVersion: 'apps/v1', kind: 'Deployment', metadata, spec: { replicas, selector: { matchLabels }, template } } as KubeObject,
-    { apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata, spec: { maxUnavailable, selector: { matchLabels } } } as KubeObject,
+    {
+      apiVersion: 'apps/v1',
+      kind: 'Deployment',
+      metadata,
+      spec: { replicas, selector: { matchLabels }, template },
+    } as KubeObject,
+    {
+      apiVersion: 'policy/v1',
+      kind: 'PodDisruptionBudget',
+      metadata,
+      spec: { maxUnavailable, selector: { matchLabels } },
+    } as KubeObject,
   ];
 };
 
@@ -43,19 +66,29 @@ const secretOf = (name: string, data: Readonly<Record<string, string>>): KubeObj
 /** Makes a scene's pools out of the quickstart's. */
 export type PoolLayout = (pools: readonly ShootWorker[]) => readonly ShootWorker[];
 
-export async function readExample(layout: PoolLayout = (pools) => pools.map(small)): Promise<Example> {
+export async function readExample(
+  layout: PoolLayout = (pools) => pools.map(small),
+): Promise<Example> {
   const manifests = await readManifests(sampleManifests);
   const { shoot, cloudProfile } = manifests;
   const pools = layout(poolsOf(manifests));
   return {
-    shoot: { ...shoot, spec: { ...shoot.spec, provider: { ...shoot.spec.provider, workers: pools } } },
+    shoot: {
+      ...shoot,
+      spec: { ...shoot.spec, provider: { ...shoot.spec.provider, workers: pools } },
+    },
     cloudProfile,
     // With two nodes, all pods end up on one. A smaller budget would only make its drain wait.
-    workloads: pools.reduce((sum, { minimum = 0 }) => sum + minimum, 0) > 2 ? workloadOf(8, 4) : workloadOf(2, 2),
+    workloads:
+      pools.reduce((sum, { minimum = 0 }) => sum + minimum, 0) > 2
+        ? workloadOf(8, 4)
+        : workloadOf(2, 2),
     namespaces: ['shop'],
     secrets: [
       secretOf('cloudprovider', { account: 'none' }),
-      ...pools.map(({ name }) => secretOf(`gardener-node-agent-${name}-init`, { userData: 'nothing to do' })),
+      ...pools.map(({ name }) =>
+        secretOf(`gardener-node-agent-${name}-init`, { userData: 'nothing to do' }),
+      ),
     ],
     kubernetesVersion: shoot.spec.kubernetes.version,
   };

@@ -61,9 +61,17 @@ export interface LandscapeOptions {
 }
 
 /** Starts both clusters, the data centre and the simulated parts of Kubernetes. Nothing of Gardener runs yet. */
-export async function startLandscape({ example, originals, agents, undo, keep }: LandscapeOptions): Promise<Landscape> {
+export async function startLandscape({
+  example,
+  originals,
+  agents,
+  undo,
+  keep,
+}: LandscapeOptions): Promise<Landscape> {
   const directory = mkdtempSync(join(tmpdir(), 'interop-'));
-  await undo.add(() => (keep ? undefined : rm(directory, { recursive: true, force: true, maxRetries: 5 })));
+  await undo.add(() =>
+    keep ? undefined : rm(directory, { recursive: true, force: true, maxRetries: 5 }),
+  );
   const logs = logFolder();
   await undo.add(() => copyLogs(directory, logs));
   const clusters = await startClusters(example.namespaces);
@@ -74,7 +82,9 @@ export async function startLandscape({ example, originals, agents, undo, keep }:
     const file = join(directory, `${program}-${side}.kubeconfig`);
     const write = async (): Promise<string> => {
       const identity = { user: program, groups: ['system:masters'] };
-      await writeFile(file, await clusters[side].controlPlane.kubeconfigFor(identity), { mode: 0o600 });
+      await writeFile(file, await clusters[side].controlPlane.kubeconfigFor(identity), {
+        mode: 0o600,
+      });
       return file;
     };
     // Written once: somebody may be reading it.
@@ -83,8 +93,15 @@ export async function startLandscape({ example, originals, agents, undo, keep }:
     return writing;
   };
   const actorOn = async (side: 'control' | 'target') => {
-    const kubeconfig = await clusters[side].controlPlane.kubeconfigFor({ user: 'simulation', groups: ['system:masters'] });
-    const client = await createKubeClient({ kubeconfig, userAgent: 'simulation/1', maximumRequestsInFlight: 50 });
+    const kubeconfig = await clusters[side].controlPlane.kubeconfigFor({
+      user: 'simulation',
+      groups: ['system:masters'],
+    });
+    const client = await createKubeClient({
+      kubeconfig,
+      userAgent: 'simulation/1',
+      maximumRequestsInFlight: 50,
+    });
     await undo.add(() => client.close());
     return client;
   };
@@ -150,7 +167,8 @@ export async function startLandscape({ example, originals, agents, undo, keep }:
     directory,
     access,
     actorOn,
-    startMachineController: () => startOriginal('machine-controller', leadersOptions, [`--machines=${folder}`]),
+    startMachineController: () =>
+      startOriginal('machine-controller', leadersOptions, [`--machines=${folder}`]),
     runningMachines: () => [...machines.keys()],
     bootedMachines: () => [...started.keys()],
     exchangeAgents,
@@ -172,15 +190,29 @@ interface AgentsOptions extends Pick<LandscapeOptions, 'example' | 'originals'> 
   readonly healthURL: (node: string) => string;
 }
 
-async function agentsOf({ example, originals, clusters, healthURL }: AgentsOptions): Promise<Readonly<Record<Leader, MachineAgent>>> {
+async function agentsOf({
+  example,
+  originals,
+  clusters,
+  healthURL,
+}: AgentsOptions): Promise<Readonly<Record<Leader, MachineAgent>>> {
   const systemctl = join(machinePrograms, 'systemctl');
-  const kubeconfig = await clusters.target.controlPlane.kubeconfigFor({ user: 'node-agent', groups: ['system:masters'] });
+  const kubeconfig = await clusters.target.controlPlane.kubeconfigFor({
+    user: 'node-agent',
+    groups: ['system:masters'],
+  });
   const shared = { systemctl, containerd: standIn('containerd'), healthURL };
   const { kubernetesVersion } = example;
   return {
     ours: ownAgent({ ...shared, ground: { kubeconfig: () => kubeconfig } }),
     original: {
-      prepare: (place) => originalAgent({ ...shared, kubeconfig, file: originals('node-agent'), kubernetesVersion }).prepare(place),
+      prepare: (place) =>
+        originalAgent({
+          ...shared,
+          kubeconfig,
+          file: originals('node-agent'),
+          kubernetesVersion,
+        }).prepare(place),
     },
   };
 }

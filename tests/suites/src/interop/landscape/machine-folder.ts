@@ -8,7 +8,11 @@ import { type MachineClass, marks, type Node } from '@gardener-inplace/api';
 interface Order {
   readonly template?: Node;
   readonly class: MachineClass & {
-    readonly nodeTemplate?: { readonly capacity?: Readonly<Record<string, string>>; readonly region?: string; readonly zone?: string };
+    readonly nodeTemplate?: {
+      readonly capacity?: Readonly<Record<string, string>>;
+      readonly region?: string;
+      readonly zone?: string;
+    };
     readonly providerSpec?: { readonly machineImage?: { readonly version?: string } };
   };
 }
@@ -27,7 +31,12 @@ export interface MachineFolderOptions {
 const fileOf = /^([^.].*)\.json$/;
 
 /** The data centre behind the driver: boots a machine for every file, and wipes it when the file goes. */
-export function followMachineFolder({ folder, machines, create, onFailure }: MachineFolderOptions): { stop(): Promise<void> } {
+export function followMachineFolder({
+  folder,
+  machines,
+  create,
+  onFailure,
+}: MachineFolderOptions): { stop(): Promise<void> } {
   let last = Promise.resolve();
   let isStopped = false;
 

@@ -8,15 +8,26 @@ const pauseMilliseconds = 500;
  * Stands in for the part of gardener-resource-manager that lets pods onto a node once its critical components run: takes the taint away
  * from nodes that are ready.
  */
-export function admitReadyNodes(client: KubeClient, signal: AbortSignal): { readonly stopped: Promise<void> } {
+export function admitReadyNodes(
+  client: KubeClient,
+  signal: AbortSignal,
+): { readonly stopped: Promise<void> } {
   const look = async (): Promise<void> => {
     const { items } = await client.list<Node>(resources.nodes, { signal });
     for (const { metadata, spec, status } of items) {
-      const isReady = status?.conditions?.some((condition) => condition.type === 'Ready' && condition.status === 'True') === true;
+      const isReady =
+        status?.conditions?.some(
+          (condition) => condition.type === 'Ready' && condition.status === 'True',
+        ) === true;
       const taints = spec?.taints?.filter(({ key }) => key !== taint);
       if (!isReady || taints === undefined || taints.length === spec?.taints?.length) continue;
       const body = { metadata: { resourceVersion: metadata?.resourceVersion }, spec: { taints } };
-      await client.patch(resources.nodes, { name: metadata?.name ?? '' }, { type: 'merge', body }, { signal });
+      await client.patch(
+        resources.nodes,
+        { name: metadata?.name ?? '' },
+        { type: 'merge', body },
+        { signal },
+      );
     }
   };
   const follow = async (): Promise<void> => {

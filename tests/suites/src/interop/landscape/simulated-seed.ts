@@ -8,10 +8,15 @@ import type { Example } from './example.js';
 import type { Landscape } from './landscape.js';
 
 /** Gives a landscape our CRDs and the simulated gardenlet. The machine controller is Gardener's own, as in every seed. */
-export async function simulateSeed(landscape: Landscape, { secrets, cloudProfile }: Example, undo: Undo): Promise<void> {
+export async function simulateSeed(
+  landscape: Landscape,
+  { secrets, cloudProfile }: Example,
+  undo: Undo,
+): Promise<void> {
   const { client } = landscape.clusters.control;
   const { problems } = await definitionsCheck(client);
-  if (problems.length > 0) throw new Error(`the CRDs of packages/api are not served: ${problems.join('; ')}`);
+  if (problems.length > 0)
+    throw new Error(`the CRDs of packages/api are not served: ${problems.join('; ')}`);
   await client.create(resources.namespaces, { metadata: { name: 'garden-dev' } });
   for (const object of secrets) await client.create<KubeObject>(resources.secrets, object);
   await landscape.startMachineController();

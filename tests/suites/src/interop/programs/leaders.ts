@@ -2,7 +2,12 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { freePorts, retryTakenPorts } from '@gardener-inplace-tests/cluster/control-plane';
-import { type Program, programOf, type Programs, technicalID } from '@gardener-inplace-tests/cluster';
+import {
+  type Program,
+  programOf,
+  type Programs,
+  technicalID,
+} from '@gardener-inplace-tests/cluster';
 import { stringify } from 'yaml';
 import { untilListening } from './listening.js';
 import type { Originals } from './originals.js';
@@ -45,7 +50,11 @@ export const startOriginal = (
       '--v=3',
     ];
     const log = join(directory, `${name}.log`);
-    return untilListening(programs.start(originals(name), [...flags, ...moreFlags], log), port, log);
+    return untilListening(
+      programs.start(originals(name), [...flags, ...moreFlags], log),
+      port,
+      log,
+    );
   });
 
 /** The controller serves its probes on all addresses, as a pod must. This script starts it with that port on loopback. */
@@ -63,9 +72,15 @@ export function createLeaders(options: LeadersOptions): Leaders {
 
   const startOurs = async (): Promise<Program> => {
     const config = join(directory, 'controller.yaml');
-    const [kubeconfig, targetKubeconfig] = await Promise.all([access('controller', 'control'), access('controller', 'target')]);
+    const [kubeconfig, targetKubeconfig] = await Promise.all([
+      access('controller', 'control'),
+      access('controller', 'target'),
+    ]);
     const policy = { taintAfterUpdate: true };
-    await writeFile(config, stringify({ namespace: technicalID, kubeconfig, targetKubeconfig, policy, probePort: 0 }));
+    await writeFile(
+      config,
+      stringify({ namespace: technicalID, kubeconfig, targetKubeconfig, policy, probePort: 0 }),
+    );
     const script = join(directory, 'controller.mjs');
     await writeFile(script, controllerOnLoopback());
     return programs.start(script, ['--config', config], join(directory, 'controller.log'));
@@ -80,7 +95,12 @@ export function createLeaders(options: LeadersOptions): Leaders {
     stop,
     handOver: async (to, ending) => {
       await stop(ending);
-      running = { leader: to, program: await (to === 'ours' ? startOurs() : startOriginal('machine-controller-manager', options)) };
+      running = {
+        leader: to,
+        program: await (to === 'ours'
+          ? startOurs()
+          : startOriginal('machine-controller-manager', options)),
+      };
     },
     get leader() {
       return running?.leader;

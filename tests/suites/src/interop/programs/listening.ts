@@ -8,7 +8,11 @@ const patience = { seconds: 120, pauseMilliseconds: 200 };
  * Waits until one of Gardener's programs answers on its port.
  * @throws Error with the end of its log if it ends first; `retryTakenPorts` looks for the cause there
  */
-export async function untilListening(program: Program, port: number, log: string): Promise<Program> {
+export async function untilListening(
+  program: Program,
+  port: number,
+  log: string,
+): Promise<Program> {
   let hasEnded = false;
   void program.ended.then(() => (hasEnded = true));
   const answers = (): Promise<boolean> =>
@@ -16,7 +20,12 @@ export async function untilListening(program: Program, port: number, log: string
       (answer) => answer.text().then(() => true),
       () => false,
     );
-  const isInTime = await until(log, async () => hasEnded || answers(), patience).then(() => true, falseIfLate);
+  const isInTime = await until(log, async () => hasEnded || answers(), patience).then(
+    () => true,
+    falseIfLate,
+  );
   if (isInTime && !hasEnded) return program;
-  throw new Error(`the program did not start; ${log} ends with:\n${(await readFile(log, 'utf8')).slice(-2_000)}`);
+  throw new Error(
+    `the program did not start; ${log} ends with:\n${(await readFile(log, 'utf8')).slice(-2_000)}`,
+  );
 }

@@ -51,7 +51,10 @@ export const originalAgent = ({
     await mkdir(join(root, 'etc/systemd/system'), { recursive: true });
     await write(kubeconfigFile, kubeconfig);
     await write(`${home}/machine-name`, name);
-    await write(agentConfigFile, configOf(node.metadata?.labels?.[marks.nodeAgentSecretName] ?? '', kubernetesVersion));
+    await write(
+      agentConfigFile,
+      configOf(node.metadata?.labels?.[marks.nodeAgentSecretName] ?? '', kubernetesVersion),
+    );
     const settings = {
       root,
       'host-name': name,
@@ -60,7 +63,10 @@ export const originalAgent = ({
       kubeconfig: join(root, kubeconfigFile),
       'kubelet-health': healthURL(name),
     };
-    return { program: file, args: Object.entries(settings).map(([key, value]) => `--${key}=${value}`) };
+    return {
+      program: file,
+      args: Object.entries(settings).map(([key, value]) => `--${key}=${value}`),
+    };
   },
 });
 
@@ -73,7 +79,10 @@ export const withOriginalAgent =
     const data = configOf(`gardener-node-agent-${pool.name}`, version);
     return {
       ...status,
-      extensionFiles: [...extensionFiles, { path: agentConfigFile, permissions: 0o600, content: { inline: { encoding: '', data } } }],
+      extensionFiles: [
+        ...extensionFiles,
+        { path: agentConfigFile, permissions: 0o600, content: { inline: { encoding: '', data } } },
+      ],
       extensionUnits: [
         ...extensionUnits,
         {

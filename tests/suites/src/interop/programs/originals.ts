@@ -1,5 +1,8 @@
 import { findControlPlane, findGo } from '@gardener-inplace-tests/cluster/control-plane';
-import { buildGardenerProgram, type GardenerProgram } from '@gardener-inplace-tests/oracle/gardener-programs';
+import {
+  buildGardenerProgram,
+  type GardenerProgram,
+} from '@gardener-inplace-tests/oracle/gardener-programs';
 import { Unavailable } from '../../checks/check.js';
 
 /**
@@ -11,8 +14,10 @@ export type Originals = (name: GardenerProgram) => string;
 function requireControlPlane(): void {
   const found = findControlPlane();
   if (found.from === 'nowhere') throw new Unavailable(`no control plane: ${found.reason}`);
-  if (found.from === 'go') throw new Unavailable('the control plane is not built: npm run control-plane');
-  if (found.from === 'kubeconfig') throw new Unavailable('KUBECONFIG is set, and scenes need clusters of their own');
+  if (found.from === 'go')
+    throw new Unavailable('the control plane is not built: npm run control-plane');
+  if (found.from === 'kubeconfig')
+    throw new Unavailable('KUBECONFIG is set, and scenes need clusters of their own');
 }
 
 /**
@@ -29,7 +34,8 @@ export function buildOriginals(names: readonly GardenerProgram[]): Originals {
   }
   return (name) => {
     const file = files.get(name);
-    if (file === undefined) throw new Error(`${name} was not built: add it to the programs of the scene`);
+    if (file === undefined)
+      throw new Error(`${name} was not built: add it to the programs of the scene`);
     return file;
   };
 }

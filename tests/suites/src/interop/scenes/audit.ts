@@ -5,7 +5,9 @@ import type { Clusters } from '../landscape/clusters.js';
 
 /** The writes that both API servers have accepted so far. */
 export async function readWrites({ control, target }: Clusters): Promise<readonly AuditedCall[]> {
-  const logs = [control, target].map(({ controlPlane }) => readAuditLog(join(controlPlane.folder ?? '', 'audit.log')));
+  const logs = [control, target].map(({ controlPlane }) =>
+    readAuditLog(join(controlPlane.folder ?? '', 'audit.log')),
+  );
   return (await Promise.all(logs)).flat().filter(({ code }) => code >= 200 && code < 300);
 }
 
@@ -20,6 +22,8 @@ export function drainersCheck(writes: readonly AuditedCall[]): Check {
   return {
     title: 'each pod was evicted by one program',
     figures: `${evictedBy.size} pods`,
-    problems: [...evictedBy].filter(([, users]) => users.size > 1).map(([pod, users]) => `${pod} by ${[...users].join(' and ')}`),
+    problems: [...evictedBy]
+      .filter(([, users]) => users.size > 1)
+      .map(([pod, users]) => `${pod} by ${[...users].join(' and ')}`),
   };
 }

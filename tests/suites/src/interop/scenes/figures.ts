@@ -26,7 +26,8 @@ const limitSeconds = 300;
 /** Upstream's two programs race and retry, so one update takes them anything from 37 to 45 writes per node. */
 const updatesPerLeader = 3;
 
-const kindOf = ({ plural, subresource }: AuditedCall): string => (subresource === undefined ? plural : `${plural}/${subresource}`);
+const kindOf = ({ plural, subresource }: AuditedCall): string =>
+  subresource === undefined ? plural : `${plural}/${subresource}`;
 
 /** Writes per node by kind, and how many our controller needs of what the two original programs need. */
 export function compare(
@@ -37,7 +38,8 @@ export function compare(
     writes[leader].filter((write) => write.user === user && !uncounted.includes(write.plural)),
   );
   const kinds = [...new Set(counted.flat().map(kindOf))].sort();
-  const row = (title: string, cells: readonly string[]): string => `${title.padEnd(28)}${cells.map((cell) => cell.padStart(10)).join('')}`;
+  const row = (title: string, cells: readonly string[]): string =>
+    `${title.padEnd(28)}${cells.map((cell) => cell.padStart(10)).join('')}`;
   const perNode = (all: readonly AuditedCall[]): string => (all.length / nodes).toFixed(1);
   const [ours = 0, , manager = 0, machines = 0] = counted.map(({ length }) => length);
   const lines = [
@@ -59,16 +61,26 @@ export function compare(
 /** The same updates led by one after the other, on the same nodes with the same agents. */
 export async function* compareWrites(stage: Stage): AsyncIterable<Check> {
   const { clusters, leaders } = stage.landscape;
-  const led = async function* (leader: Leader, firstMebibytes: number): AsyncGenerator<Check, readonly AuditedCall[]> {
+  const led = async function* (
+    leader: Leader,
+    firstMebibytes: number,
+  ): AsyncGenerator<Check, readonly AuditedCall[]> {
     await leaders.handOver(leader);
     const begun = new Date().toISOString();
     for (let update = 0; update < updatesPerLeader; update += 1) {
       const change = reserved(`${firstMebibytes + 10 * update}Mi`);
       yield await changeCheck(stage, change);
-      yield await restCheck(`the automatic pool reaches ${change.title}`, clusters, [automatic], limitSeconds);
+      yield await restCheck(
+        `the automatic pool reaches ${change.title}`,
+        clusters,
+        [automatic],
+        limitSeconds,
+      );
     }
     // Deployments, sets, machines and nodes are all named after their pool.
-    return (await readWrites(clusters)).filter(({ at, name }) => at > begun && name.includes(`-${automatic}-`));
+    return (await readWrites(clusters)).filter(
+      ({ at, name }) => at > begun && name.includes(`-${automatic}-`),
+    );
   };
   const ours = yield* led('ours', 600);
   const original = yield* led('original', 700);

@@ -26,7 +26,12 @@ export async function followNodes({ target }: Clusters): Promise<History> {
       for (const { type, object, revision } of nodes()) {
         const name = object.metadata?.name ?? '';
         const before = last.get(name);
-        if (before !== undefined && type === 'MODIFIED' && revision > from && becomes(before, object as Node))
+        if (
+          before !== undefined &&
+          type === 'MODIFIED' &&
+          revision > from &&
+          becomes(before, object as Node)
+        )
           counts.set(name, (counts.get(name) ?? 0) + 1);
         last.set(name, object as Node);
       }
@@ -40,13 +45,16 @@ export async function followNodes({ target }: Clusters): Promise<History> {
   };
 }
 
-const reasonOf = ({ status }: Node): string | undefined => status?.conditions?.find(({ type }) => type === marks.inPlaceCondition)?.reason;
+const reasonOf = ({ status }: Node): string | undefined =>
+  status?.conditions?.find(({ type }) => type === marks.inPlaceCondition)?.reason;
 
 /** Somebody closed the node to drain it. */
-export const isCordoned = (before: Node, after: Node): boolean => before.spec?.unschedulable !== true && after.spec?.unschedulable === true;
+export const isCordoned = (before: Node, after: Node): boolean =>
+  before.spec?.unschedulable !== true && after.spec?.unschedulable === true;
 /** The agent was told to begin. */
 export const isOrdered = (before: Node, after: Node): boolean =>
   reasonOf(before) !== 'ReadyForUpdate' && reasonOf(after) === 'ReadyForUpdate';
 /** The agent reported that it did so. */
 export const isReported = (before: Node, after: Node): boolean =>
-  before.metadata?.labels?.[marks.updateResult] !== 'successful' && after.metadata?.labels?.[marks.updateResult] === 'successful';
+  before.metadata?.labels?.[marks.updateResult] !== 'successful' &&
+  after.metadata?.labels?.[marks.updateResult] === 'successful';

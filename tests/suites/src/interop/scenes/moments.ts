@@ -12,16 +12,22 @@ export interface Moment {
   holds(node: Node, machine: Machine | undefined): boolean;
 }
 
-const reasonOf = ({ status }: Node): string | undefined => status?.conditions?.find(({ type }) => type === marks.inPlaceCondition)?.reason;
+const reasonOf = ({ status }: Node): string | undefined =>
+  status?.conditions?.find(({ type }) => type === marks.inPlaceCondition)?.reason;
 const bears =
   (mark: string) =>
   ({ metadata }: Node): boolean =>
     metadata?.labels?.[mark] !== undefined;
-const isSuccessful = ({ metadata }: Node): boolean => metadata?.labels?.[marks.updateResult] === 'successful';
+const isSuccessful = ({ metadata }: Node): boolean =>
+  metadata?.labels?.[marks.updateResult] === 'successful';
 /** Until its new set counts it. */
-const isMoved = (machine: Machine | undefined): boolean => machine?.metadata?.labels?.[marks.updateResult] !== undefined;
+const isMoved = (machine: Machine | undefined): boolean =>
+  machine?.metadata?.labels?.[marks.updateResult] !== undefined;
 
-export const ready: Moment = { name: 'ready', holds: (node) => reasonOf(node) === 'ReadyForUpdate' };
+export const ready: Moment = {
+  name: 'ready',
+  holds: (node) => reasonOf(node) === 'ReadyForUpdate',
+};
 
 /** In the order in which a node goes through them. */
 export const moments: readonly Moment[] = [
@@ -32,7 +38,10 @@ export const moments: readonly Moment[] = [
   ready,
   { name: 'reported', holds: isSuccessful },
   { name: 'moved', holds: (node, machine) => isSuccessful(node) && isMoved(machine) },
-  { name: 'uncordoned', holds: ({ spec }, machine) => isMoved(machine) && spec?.unschedulable !== true },
+  {
+    name: 'uncordoned',
+    holds: ({ spec }, machine) => isMoved(machine) && spec?.unschedulable !== true,
+  },
 ];
 
 /**
@@ -47,9 +56,14 @@ export async function actAt(
 ) {
   const stopping = new AbortController();
   const { signal } = stopping;
-  const machines = createInformer<Machine>(control.client, resources.machines, { namespace: technicalID });
-  const nodes = createInformer<Node>(target.client, resources.nodes, { labelSelector: `${marks.pool}=${pool}` });
-  const isThere = (node: Node): boolean => holds(node, machines.get(`${technicalID}/${node.metadata?.labels?.[marks.nodeMachineName]}`));
+  const machines = createInformer<Machine>(control.client, resources.machines, {
+    namespace: technicalID,
+  });
+  const nodes = createInformer<Node>(target.client, resources.nodes, {
+    labelSelector: `${marks.pool}=${pool}`,
+  });
+  const isThere = (node: Node): boolean =>
+    holds(node, machines.get(`${technicalID}/${node.metadata?.labels?.[marks.nodeMachineName]}`));
   let limit: NodeJS.Timeout | undefined;
   const reached = new Promise<boolean>((resolve) => {
     const look = (): void => (nodes.list().some(isThere) ? resolve(true) : undefined);

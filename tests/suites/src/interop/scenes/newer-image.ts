@@ -22,13 +22,22 @@ const limitSeconds = 240;
 export async function* overtake(stage: Stage, first: Change, second: Change): AsyncIterable<Check> {
   const { landscape, history } = stage;
   const { clusters, directory } = landscape;
-  yield await restCheck('every agent has applied its first config', clusters, [automatic], limitSeconds);
+  yield await restCheck(
+    'every agent has applied its first config',
+    clusters,
+    [automatic],
+    limitSeconds,
+  );
   const pidFiles = (await look(clusters))
     .nodes(automatic)
     .map(({ metadata }) => join(directory, 'machines', metadata?.name ?? '', 'run/agent.pid'));
   const agents = await Promise.all(pidFiles.map(pidIn));
   const someNode = (title: string, becomes: typeof isOrdered): Promise<Check> =>
-    eventually(title, async () => ({ problems: unless(history.countOf(becomes).size > 0, 'no node got that far') }), limitSeconds);
+    eventually(
+      title,
+      async () => ({ problems: unless(history.countOf(becomes).size > 0, 'no node got that far') }),
+      limitSeconds,
+    );
   history.mark();
   for (const pid of agents) process.kill(pid, 'SIGSTOP');
   yield await changeCheck(stage, first);
@@ -38,11 +47,18 @@ export async function* overtake(stage: Stage, first: Change, second: Change): As
   for (const pid of agents) process.kill(pid, 'SIGKILL');
   yield await someNode('its agent starts again and reports success', isReported);
   await backdateTemplates(clusters);
-  yield await restCheck(`the pool is brought to ${second.title}, every node clean`, clusters, [automatic], limitSeconds);
+  yield await restCheck(
+    `the pool is brought to ${second.title}, every node clean`,
+    clusters,
+    [automatic],
+    limitSeconds,
+  );
   // Orders are not counted: Gardener's agent reports success before its checksum, and in between the empty node may get another one.
   yield {
     title: 'every node was cordoned once',
-    problems: [...history.countOf(isCordoned)].flatMap(([node, times]) => unless(times === 1, `${node} was cordoned ${times} times`)),
+    problems: [...history.countOf(isCordoned)].flatMap(([node, times]) =>
+      unless(times === 1, `${node} was cordoned ${times} times`),
+    ),
   };
 }
 
@@ -57,8 +73,14 @@ async function backdateTemplates({ control: { client } }: Clusters): Promise<voi
   for (const { metadata } of (await client.list<MachineSet>(resources.machineSets)).items) {
     const [revision, since, ...rest] = metadata?.annotations?.[marks.wantedSince]?.split(' ') ?? [];
     if (since === undefined) continue;
-    const note = [revision, new Date(Date.parse(since) - 10 * 60_000).toISOString(), ...rest].join(' ');
+    const note = [revision, new Date(Date.parse(since) - 10 * 60_000).toISOString(), ...rest].join(
+      ' ',
+    );
     const body = { metadata: { annotations: { [marks.wantedSince]: note } } };
-    await client.patch(resources.machineSets, { namespace: technicalID, name: metadata?.name ?? '' }, { type: 'merge', body });
+    await client.patch(
+      resources.machineSets,
+      { namespace: technicalID, name: metadata?.name ?? '' },
+      { type: 'merge', body },
+    );
   }
 }

@@ -25,29 +25,44 @@ export async function* failAndRetry(stage: Stage, change: Change): AsyncIterable
   yield await eventually(
     'an update fails',
     async () => {
-      const found = (await look(clusters)).nodes(automatic).find(({ metadata }) => metadata?.labels?.[marks.updateResult] === 'failed');
+      const found = (await look(clusters))
+        .nodes(automatic)
+        .find(({ metadata }) => metadata?.labels?.[marks.updateResult] === 'failed');
       failed = found?.metadata?.name ?? '';
-      return { figures: found?.metadata?.annotations?.[marks.updateFailedReason] ?? '', problems: unless(failed !== '', 'none failed') };
+      return {
+        figures: found?.metadata?.annotations?.[marks.updateFailedReason] ?? '',
+        problems: unless(failed !== '', 'none failed'),
+      };
     },
     limitSeconds,
   );
   if (failed === '') return;
-  yield await eventually('kubectl inplace status and explain tell that the node failed, and why', async () => {
-    const said = (await statusOf(landscape, automatic)).find(({ node }) => node === failed);
-    const { output } = await inplace(landscape, 'explain', failed);
-    return {
-      figures: said?.detail ?? '',
-      problems: [
-        ...unless(said?.phase === 'Failed', `status says ${said?.phase}: ${said?.detail}`),
-        ...unless(output.includes('the disk is full'), `explain gives no reason: ${output}`),
-      ],
-    };
-  });
+  yield await eventually(
+    'kubectl inplace status and explain tell that the node failed, and why',
+    async () => {
+      const said = (await statusOf(landscape, automatic)).find(({ node }) => node === failed);
+      const { output } = await inplace(landscape, 'explain', failed);
+      return {
+        figures: said?.detail ?? '',
+        problems: [
+          ...unless(said?.phase === 'Failed', `status says ${said?.phase}: ${said?.detail}`),
+          ...unless(output.includes('the disk is full'), `explain gives no reason: ${output}`),
+        ],
+      };
+    },
+  );
   await Promise.all(refusals.map((file) => rm(file)));
   const isFailed = async (): Promise<readonly string[]> =>
     (await look(clusters))
       .nodes(automatic)
-      .flatMap(({ metadata }) => (metadata?.labels?.[marks.updateResult] === 'failed' ? [metadata.name ?? ''] : []));
+      .flatMap(({ metadata }) =>
+        metadata?.labels?.[marks.updateResult] === 'failed' ? [metadata.name ?? ''] : [],
+      );
   for (const node of await isFailed()) yield await commandCheck(landscape, 'retry', node, '--yes');
-  yield await restCheck(`after the retry the pool is brought to ${change.title}, every node clean`, clusters, [automatic], limitSeconds);
+  yield await restCheck(
+    `after the retry the pool is brought to ${change.title}, every node clean`,
+    clusters,
+    [automatic],
+    limitSeconds,
+  );
 }

@@ -20,27 +20,48 @@ export interface HandOver {
 }
 
 const limitSeconds = 240;
-const called: Readonly<Record<Leader, string>> = { ours: 'our controller', original: 'machine-controller-manager' };
+const called: Readonly<Record<Leader, string>> = {
+  ours: 'our controller',
+  original: 'machine-controller-manager',
+};
 
 /** From the change of the Shoot to rest: the automatic pool first, then a person selects the nodes of the manual one. */
-export async function* rollout(stage: Stage, change: Change, handOver?: HandOver): AsyncIterable<Check> {
+export async function* rollout(
+  stage: Stage,
+  change: Change,
+  handOver?: HandOver,
+): AsyncIterable<Check> {
   const { landscape, history } = stage;
   const { clusters, leaders } = landscape;
-  const before = (await look(clusters)).machines().map(({ metadata }) => `${metadata?.name} ${metadata?.uid}`);
+  const before = (await look(clusters))
+    .machines()
+    .map(({ metadata }) => `${metadata?.name} ${metadata?.uid}`);
   history.mark();
   const begun = new Date().toISOString();
   // At once: a leader may pass the moment before every pool has its template.
-  yield* await Promise.all([changeCheck(stage, change), ...(handOver === undefined ? [] : [handOverCheck(stage, handOver)])]);
+  yield* await Promise.all([
+    changeCheck(stage, change),
+    ...(handOver === undefined ? [] : [handOverCheck(stage, handOver)]),
+  ]);
   yield await truthCheck(landscape, automatic);
   const by = called[leaders.leader ?? 'ours'];
-  yield await restCheck(`${by} brings the automatic pool to ${change.title}, every node clean`, clusters, [automatic], limitSeconds);
+  yield await restCheck(
+    `${by} brings the automatic pool to ${change.title}, every node clean`,
+    clusters,
+    [automatic],
+    limitSeconds,
+  );
   yield* selectByHand(stage, change);
-  const after = (await look(clusters)).machines().map(({ metadata }) => `${metadata?.name} ${metadata?.uid}`);
+  const after = (await look(clusters))
+    .machines()
+    .map(({ metadata }) => `${metadata?.name} ${metadata?.uid}`);
   yield {
     title: 'no machine was lost, made or replaced',
     figures: `${after.length} machines`,
     problems: [
-      ...before.filter((machine) => !after.includes(machine)).map((machine) => `${machine} is gone`),
+      ...before
+        .filter((machine) => !after.includes(machine))
+        .map((machine) => `${machine} is gone`),
       ...after.filter((machine) => !before.includes(machine)).map((machine) => `${machine} is new`),
     ],
   };
@@ -48,18 +69,31 @@ export async function* rollout(stage: Stage, change: Change, handOver?: HandOver
   yield drainersCheck((await readWrites(clusters)).filter(({ at }) => at > begun));
 }
 
-async function handOverCheck({ landscape: { clusters, leaders } }: Stage, { to, ending, at }: HandOver): Promise<Check> {
+async function handOverCheck(
+  { landscape: { clusters, leaders } }: Stage,
+  { to, ending, at }: HandOver,
+): Promise<Check> {
   const title = `a node is ${at.name}; ${called[leaders.leader ?? 'ours']} ends by ${ending}, ${called[to]} takes over`;
-  const isReached = await actAt(at, clusters, automatic, limitSeconds, () => leaders.handOver(to, ending));
+  const isReached = await actAt(at, clusters, automatic, limitSeconds, () =>
+    leaders.handOver(to, ending),
+  );
   return { title, problems: unless(isReached, `no node was ${at.name} within ${limitSeconds} s`) };
 }
 
 /** Each node is emptied, ordered and updated once, whoever led meanwhile. */
 export async function onceCheck({ history }: Stage): Promise<Check> {
-  const watch = await eventually('', async () => ({ problems: unless(await history.isCurrent(), 'the watch of the nodes is behind') }));
-  const events = { cordoned: isCordoned, 'told to begin': isOrdered, 'reported updated': isReported };
+  const watch = await eventually('', async () => ({
+    problems: unless(await history.isCurrent(), 'the watch of the nodes is behind'),
+  }));
+  const events = {
+    cordoned: isCordoned,
+    'told to begin': isOrdered,
+    'reported updated': isReported,
+  };
   const problems = Object.entries(events).flatMap(([what, becomes]) =>
-    [...history.countOf(becomes)].filter(([, times]) => times > 1).map(([node, times]) => `${node} was ${what} ${times} times`),
+    [...history.countOf(becomes)]
+      .filter(([, times]) => times > 1)
+      .map(([node, times]) => `${node} was ${what} ${times} times`),
   );
   const { size } = history.countOf(isReported);
   return {
@@ -81,13 +115,18 @@ export async function changeShoot({ landscape }: Stage, change: Change): Promise
 export async function changeCheck(stage: Stage, change: Change): Promise<Check> {
   const { client } = stage.landscape.clusters.control;
   const classes = async (): Promise<readonly (string | undefined)[]> =>
-    (await client.list<MachineDeployment>(resources.machineDeployments)).items.map(({ spec }) => spec.template.spec.class.name);
+    (await client.list<MachineDeployment>(resources.machineDeployments)).items.map(
+      ({ spec }) => spec.template.spec.class.name,
+    );
   const before = await classes();
   await changeShoot(stage, change);
-  return eventually(`${change.title} is asked for, and every pool gets another template`, async () => {
-    const left = (await classes()).filter((present) => before.includes(present));
-    return { problems: left.map((present) => `${present} is still wanted`) };
-  });
+  return eventually(
+    `${change.title} is asked for, and every pool gets another template`,
+    async () => {
+      const left = (await classes()).filter((present) => before.includes(present));
+      return { problems: left.map((present) => `${present} is still wanted`) };
+    },
+  );
 }
 
 async function* selectByHand({ landscape }: Stage, change: Change): AsyncIterable<Check> {
@@ -96,11 +135,20 @@ async function* selectByHand({ landscape }: Stage, change: Change): AsyncIterabl
     'the manual pool waits for a person',
     async () => {
       const { nodes } = (await look(clusters)).report(manual);
-      return { problems: nodes.flatMap(({ node, phase }) => unless(phase === 'Candidate', `${node} is ${phase}`)) };
+      return {
+        problems: nodes.flatMap(({ node, phase }) =>
+          unless(phase === 'Candidate', `${node} is ${phase}`),
+        ),
+      };
     },
     limitSeconds,
   );
   for (const { metadata } of (await look(clusters)).nodes(manual))
     yield await commandCheck(landscape, 'select', metadata?.name ?? '', '--yes');
-  yield await restCheck(`the manual pool is brought to ${change.title} once its nodes are selected`, clusters, [manual], limitSeconds);
+  yield await restCheck(
+    `the manual pool is brought to ${change.title} once its nodes are selected`,
+    clusters,
+    [manual],
+    limitSeconds,
+  );
 }

@@ -56,7 +56,9 @@ const handOvers: readonly Scene[] = (['original', 'ours'] as const).flatMap((lea
       (['SIGTERM', 'SIGKILL'] as const).map((ending) => {
         const name = `${directions[leader]}-${at.name}-${endings[ending]}`;
         const [from, to] =
-          leader === 'ours' ? ['our controller', 'machine-controller-manager'] : ['machine-controller-manager', 'our controller'];
+          leader === 'ours'
+            ? ['our controller', 'machine-controller-manager']
+            : ['machine-controller-manager', 'our controller'];
         return {
           name,
           title: `${from} is ${endings[ending]} while a node is ${at.name}, and ${to} takes over`,
@@ -73,7 +75,11 @@ const handOvers: readonly Scene[] = (['original', 'ours'] as const).flatMap((lea
 );
 
 /** Our agents read our claims, which machine-controller-manager neither writes nor removes: one without an order, and one with. */
-const withClaims: readonly string[] = ['from-us-cordoned-killed', 'from-us-ready-killed', 'to-us-ready-killed'];
+const withClaims: readonly string[] = [
+  'from-us-cordoned-killed',
+  'from-us-ready-killed',
+  'to-us-ready-killed',
+];
 
 const handOversWithOurAgents: readonly Scene[] = handOvers
   .filter(({ name }) => withClaims.includes(name))
@@ -141,13 +147,15 @@ const singleNodes: readonly Scene[] = [
   },
   {
     name: 'same-values',
-    title: "gardener-node-agent reports no result when a pool's hash changes and the node's values do not",
+    title:
+      "gardener-node-agent reports no result when a pool's hash changes and the node's values do not",
     isDefault: false,
     run: orderWithSameValues,
   },
   {
     name: 'authorizer',
-    title: "our agent bootstraps, updates and rotates credentials under Gardener's node-agent authorizer",
+    title:
+      "our agent bootstraps, updates and rotates credentials under Gardener's node-agent authorizer",
     isDefault: false,
     programs: ['node-agent-authorizer'],
     run: liveUnderAuthorizer,
@@ -196,7 +204,8 @@ export const scenes: readonly Scene[] = [
   },
   {
     name: 'conductor-drain',
-    title: 'a conductor passes budgets that open only after the cordon, and hands machine-controller-manager empty nodes',
+    title:
+      'a conductor passes budgets that open only after the cordon, and hands machine-controller-manager empty nodes',
     leader: 'original',
     agents: 'ours',
     pools: twoManualNodes,
@@ -205,23 +214,33 @@ export const scenes: readonly Scene[] = [
   },
   {
     name: 'checks',
-    title: 'two conductors roll a manual pool under machine-controller-manager, with a check that closes and opens',
+    title:
+      'two conductors roll a manual pool under machine-controller-manager, with a check that closes and opens',
     leader: 'original',
     agents: 'ours',
     pools: threeManualNodes,
     isDefault: false,
     play: conductWithChecks,
   },
-  underOurController('newer-image', 'a newer image is asked for after a node got its order', (stage) =>
-    overtake(stage, image('1592.4.0'), image('1877.2.0')),
+  underOurController(
+    'newer-image',
+    'a newer image is asked for after a node got its order',
+    (stage) => overtake(stage, image('1592.4.0'), image('1877.2.0')),
   ),
-  underOurController('scale-down', 'the cluster autoscaler chooses a machine of a pool at rest', (stage) => scaleDown(stage)),
-  underOurController('scale-down-in-rollout', 'the cluster autoscaler chooses a machine during a rollout', (stage) =>
-    scaleDown(stage, newSystem),
+  underOurController(
+    'scale-down',
+    'the cluster autoscaler chooses a machine of a pool at rest',
+    (stage) => scaleDown(stage),
+  ),
+  underOurController(
+    'scale-down-in-rollout',
+    'the cluster autoscaler chooses a machine during a rollout',
+    (stage) => scaleDown(stage, newSystem),
   ),
   {
     name: 'preservation',
-    title: 'our controller takes over, and keeps failed machines as machine-controller-manager does',
+    title:
+      'our controller takes over, and keeps failed machines as machine-controller-manager does',
     leader: 'original',
     agents: 'ours',
     isDefault: false,

@@ -49,14 +49,19 @@ export async function* playOnStage(scene: StagePlay, context: SceneContext): Asy
 }
 
 /** Two clusters, a leader, a Shoot and its workload. */
-async function raiseStage({ leader, agents, pools }: StagePlay, options: SceneContext): Promise<Stage> {
+async function raiseStage(
+  { leader, agents, pools }: StagePlay,
+  options: SceneContext,
+): Promise<Stage> {
   const example = await readExample(pools);
   const landscape = await startLandscape({ ...options, agents, example });
   await simulateSeed(landscape, example, options.undo);
   await landscape.leaders.handOver(leader);
   const history = await followNodes(landscape.clusters);
   await options.undo.add(() => history.stop());
-  await landscape.clusters.control.client.create(resources.shoots, example.shoot, { fieldValidation: 'Strict' });
+  await landscape.clusters.control.client.create(resources.shoots, example.shoot, {
+    fieldValidation: 'Strict',
+  });
   return { landscape, example, history, report: options.report };
 }
 
@@ -69,12 +74,17 @@ async function birthCheck({ landscape, example }: Stage): Promise<Check> {
     title,
     async () => {
       const world = await look(clusters);
-      const running = world.machines().filter(({ status }) => status?.currentStatus?.phase === 'Running').length;
+      const running = world
+        .machines()
+        .filter(({ status }) => status?.currentStatus?.phase === 'Running').length;
       const { state } = world.shoot()?.status?.lastOperation ?? {};
       return {
         figures: `${running} machines run, ${world.nodes().length} nodes`,
         problems: [
-          ...unless(running === wanted && world.nodes().length === wanted, `${running} machines run, ${world.nodes().length} nodes stand`),
+          ...unless(
+            running === wanted && world.nodes().length === wanted,
+            `${running} machines run, ${world.nodes().length} nodes stand`,
+          ),
           ...unless(state === 'Succeeded', `the Shoot's operation is ${state}`),
         ],
       };

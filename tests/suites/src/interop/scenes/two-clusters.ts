@@ -20,7 +20,9 @@ interface Event extends KubeObject {
 async function eventSubjects({ client }: Side): Promise<readonly string[]> {
   const { items } = await client.list<Event>(resources.events);
   return items
-    .filter(({ reportingController }) => reportingController === 'inplace.gardener.cloud/controller')
+    .filter(
+      ({ reportingController }) => reportingController === 'inplace.gardener.cloud/controller',
+    )
     .map(({ regarding }) => `${regarding?.kind}/${regarding?.name}`);
 }
 
@@ -29,12 +31,20 @@ const isNode = (subject: string): boolean => subject.startsWith('Node/');
 /** After a rollout that our controller led. */
 export const eventsCheck = ({ landscape: { clusters } }: Stage): Promise<Check> =>
   eventually('each event is in the cluster of the object that it is about', async () => {
-    const [world, control, target] = await Promise.all([look(clusters), eventSubjects(clusters.control), eventSubjects(clusters.target)]);
+    const [world, control, target] = await Promise.all([
+      look(clusters),
+      eventSubjects(clusters.control),
+      eventSubjects(clusters.target),
+    ]);
     const misplaced = [...control.filter(isNode), ...target.filter((subject) => !isNode(subject))];
     return {
       figures: `${target.length} with the nodes, ${control.length} with the machines`,
       problems: [
-        ...world.nodes().flatMap(({ metadata }) => unless(target.includes(`Node/${metadata?.name}`), `${metadata?.name} has no event`)),
+        ...world
+          .nodes()
+          .flatMap(({ metadata }) =>
+            unless(target.includes(`Node/${metadata?.name}`), `${metadata?.name} has no event`),
+          ),
         ...unless(control.length > 0, 'the cluster of the machines has no event'),
         ...misplaced.map((subject) => `an event about ${subject} is in the wrong cluster`),
       ],
@@ -43,16 +53,31 @@ export const eventsCheck = ({ landscape: { clusters } }: Stage): Promise<Check> 
 
 /** Only the cluster of the machines serves Gardener's kinds. */
 const answerable: Readonly<Record<'control' | 'target', readonly WebhookQuestion[]>> = {
-  control: ['cloudprofiles', 'declared-features', 'machinedeployments', 'namespacedcloudprofiles', 'shoots'],
+  control: [
+    'cloudprofiles',
+    'declared-features',
+    'machinedeployments',
+    'namespacedcloudprofiles',
+    'shoots',
+  ],
   target: ['declared-features'],
 };
 
 /** Starts the webhook on one cluster, without telling it which questions to answer. */
-export async function webhookCheck({ landscape, example }: Stage, side: 'control' | 'target'): Promise<Check> {
+export async function webhookCheck(
+  { landscape, example }: Stage,
+  side: 'control' | 'target',
+): Promise<Check> {
   const { directory, programs, access } = landscape;
-  const [config, log] = [join(directory, `admission-${side}.yaml`), join(directory, `admission-${side}.log`)];
+  const [config, log] = [
+    join(directory, `admission-${side}.yaml`),
+    join(directory, `admission-${side}.log`),
+  ];
   const kubeconfig = await access('admission', side);
-  await writeFile(config, stringify({ kubernetesVersion: example.kubernetesVersion, kubeconfig, port: 0, probePort: 0 }));
+  await writeFile(
+    config,
+    stringify({ kubernetesVersion: example.kubernetesVersion, kubeconfig, port: 0, probePort: 0 }),
+  );
   await writeFile(log, '');
   const program = programs.start(programOf('admission'), ['--config', config], log);
   const check = await eventually(
@@ -61,7 +86,11 @@ export async function webhookCheck({ landscape, example }: Stage, side: 'control
       const text = await readFile(log, 'utf8');
       const answered = text
         .split('\n')
-        .flatMap((line) => (line.includes('"Question is answered"') ? (/"question":"([^"]+)"/.exec(line)?.[1] ?? []) : []));
+        .flatMap((line) =>
+          line.includes('"Question is answered"')
+            ? (/"question":"([^"]+)"/.exec(line)?.[1] ?? [])
+            : [],
+        );
       const [said, wanted] = [answered.sort().join(', '), answerable[side].join(', ')];
       return {
         figures: said,

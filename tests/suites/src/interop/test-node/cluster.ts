@@ -1,6 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type ControlPlaneOptions, startControlPlane } from '@gardener-inplace-tests/cluster/control-plane';
+import {
+  type ControlPlaneOptions,
+  startControlPlane,
+} from '@gardener-inplace-tests/cluster/control-plane';
 import { resources, type Secret } from '@gardener-inplace/api';
 import { createInformer, createKubeClient, type KubeObject } from '@gardener-inplace/kube-runtime';
 import type { Side } from '../landscape/clusters.js';
@@ -22,17 +25,35 @@ export const secretWith = (name: string, data: Readonly<Record<string, string>>)
   data: Object.fromEntries(Object.entries(data).map(([key, value]) => [key, base64(value)])),
 });
 
-export async function startNodeCluster({ undo, report }: SceneContext, options: ControlPlaneOptions = {}): Promise<NodeCluster> {
+export async function startNodeCluster(
+  { undo, report }: SceneContext,
+  options: ControlPlaneOptions = {},
+): Promise<NodeCluster> {
   const controllers = ['certificatesigningrequest-signing-controller'];
-  const controlPlane = await startControlPlane({ controllers, readyWithinSeconds: 180, ...options });
+  const controlPlane = await startControlPlane({
+    controllers,
+    readyWithinSeconds: 180,
+    ...options,
+  });
   await undo.add(() => controlPlane.stop());
-  const client = await createKubeClient({ kubeconfig: controlPlane.kubeconfig(), userAgent: 'interop/1', fieldManager: 'interop' });
+  const client = await createKubeClient({
+    kubeconfig: controlPlane.kubeconfig(),
+    userAgent: 'interop/1',
+    fieldManager: 'interop',
+  });
   await undo.add(() => client.close());
 
   const approve = ({ metadata }: KubeObject): void => {
-    const body = { status: { conditions: [{ type: 'Approved', status: 'True', reason: 'Interop' }] } };
+    const body = {
+      status: { conditions: [{ type: 'Approved', status: 'True', reason: 'Interop' }] },
+    };
     client
-      .patch(resources.certificateSigningRequests, { name: metadata?.name ?? '' }, { type: 'merge', body }, { subresource: 'approval' })
+      .patch(
+        resources.certificateSigningRequests,
+        { name: metadata?.name ?? '' },
+        { type: 'merge', body },
+        { subresource: 'approval' },
+      )
       .catch((error: Error) => report(`     cannot approve ${metadata?.name}: ${error.message}`));
   };
   const stopping = new AbortController();
@@ -50,16 +71,30 @@ export async function startNodeCluster({ undo, report }: SceneContext, options: 
     authority: await readFile(join(controlPlane.folder ?? '', 'authority.crt'), 'utf8'),
     putSecret: async (secret) => {
       const body = { apiVersion: 'v1', kind: 'Secret', ...secret };
-      await client.patch(resources.secrets, { namespace: 'kube-system', name: secret.metadata?.name ?? '' }, { type: 'apply', body });
+      await client.patch(
+        resources.secrets,
+        { namespace: 'kube-system', name: secret.metadata?.name ?? '' },
+        { type: 'apply', body },
+      );
     },
   };
 }
 
 const apiGroup = 'rbac.authorization.k8s.io';
-const bindings = { group: apiGroup, version: 'v1', plural: 'clusterrolebindings', kind: 'ClusterRoleBinding', namespaced: false };
+const bindings = {
+  group: apiGroup,
+  version: 'v1',
+  plural: 'clusterrolebindings',
+  kind: 'ClusterRoleBinding',
+  namespaced: false,
+};
 
 /** Binds a ClusterRole to groups. */
-export async function grant({ client }: NodeCluster, role: string, groups: readonly string[]): Promise<void> {
+export async function grant(
+  { client }: NodeCluster,
+  role: string,
+  groups: readonly string[],
+): Promise<void> {
   await client.create(bindings, {
     metadata: { generateName: 'interop-' },
     roleRef: { apiGroup, kind: 'ClusterRole', name: role },

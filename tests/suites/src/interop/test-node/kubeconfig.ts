@@ -12,10 +12,12 @@ interface Kubeconfig {
 
 const read = (text: string): Kubeconfig => (parse(text) as Kubeconfig | null) ?? {};
 
-export const serverOf = (kubeconfig: string): string | undefined => read(kubeconfig).clusters?.[0].cluster['server'];
+export const serverOf = (kubeconfig: string): string | undefined =>
+  read(kubeconfig).clusters?.[0].cluster['server'];
 
 /** In PEM; empty if there is none. */
-export const clientCertificateOf = (kubeconfig: string): string => fromBase64(read(kubeconfig).users?.[0].user['client-certificate-data']);
+export const clientCertificateOf = (kubeconfig: string): string =>
+  fromBase64(read(kubeconfig).users?.[0].user['client-certificate-data']);
 
 /** Makes a kubeconfig of the node usable outside it, by embedding the CA file that it names. */
 export function withEmbeddedAuthority(disk: Disk, text: string): string {

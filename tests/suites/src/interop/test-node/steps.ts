@@ -22,7 +22,11 @@ const limitSeconds = 240;
 /** The log is the only place where gardener-node-agent shows that it waits for a drain. */
 const waitsForDrain = /not ready for in-place update|"for":"ready\b/;
 
-async function checkpoint(node: TestNode, title: string, holds: () => Promise<boolean>): Promise<Checkpoint> {
+async function checkpoint(
+  node: TestNode,
+  title: string,
+  holds: () => Promise<boolean>,
+): Promise<Checkpoint> {
   const { problems } = await happens(title, holds, limitSeconds);
   const log = problems.length === 0 ? [] : node.disk.agentLog().trim().split('\n').slice(-4);
   return { title, problems: [...problems, ...node.failures, ...log] };
@@ -30,7 +34,15 @@ async function checkpoint(node: TestNode, title: string, holds: () => Promise<bo
 
 async function setCondition({ cluster }: TestNode, reason: string): Promise<void> {
   const now = new Date().toISOString();
-  const conditions = [{ type: marks.inPlaceCondition, status: 'True', reason, lastTransitionTime: now, lastHeartbeatTime: now }];
+  const conditions = [
+    {
+      type: marks.inPlaceCondition,
+      status: 'True',
+      reason,
+      lastTransitionTime: now,
+      lastHeartbeatTime: now,
+    },
+  ];
   await cluster.client.patch(
     resources.nodes,
     { name: nodeName },
@@ -44,9 +56,16 @@ export async function orderUpdate(node: TestNode): Promise<void> {
   const { client } = node.cluster;
   await client.create(resources.pods, {
     metadata: { generateName: 'daemon-', namespace: 'kube-system' },
-    spec: { nodeName, terminationGracePeriodSeconds: 0, containers: [{ name: 'main', image: 'registry.example.com/daemon:1' }] },
+    spec: {
+      nodeName,
+      terminationGracePeriodSeconds: 0,
+      containers: [{ name: 'main', image: 'registry.example.com/daemon:1' }],
+    },
   });
-  const body = { metadata: { labels: { [marks.candidate]: 'true', [marks.selected]: 'true' } }, spec: { unschedulable: true } };
+  const body = {
+    metadata: { labels: { [marks.candidate]: 'true', [marks.selected]: 'true' } },
+    spec: { unschedulable: true },
+  };
   await client.patch(resources.nodes, { name: nodeName }, { type: 'merge', body });
   await setCondition(node, 'ReadyForUpdate');
 }
@@ -62,17 +81,25 @@ export async function release(node: TestNode): Promise<void> {
 }
 
 /** Publishes the step's config and, if it needs a drain, orders the update. The node stays at a checkpoint until the next is asked for. */
-export async function* playStep(node: TestNode, { name, needsDrain, prepare }: Step): AsyncGenerator<Checkpoint, undefined> {
+export async function* playStep(
+  node: TestNode,
+  { name, needsDrain, prepare }: Step,
+): AsyncGenerator<Checkpoint, undefined> {
   const secret = await prepare(node);
   const logged = node.disk.agentLog().length;
   await node.cluster.putSecret(secret);
   if (needsDrain) {
-    yield await checkpoint(node, `${name} waits for the drain`, async () => waitsForDrain.test(node.disk.agentLog().slice(logged)));
+    yield await checkpoint(node, `${name} waits for the drain`, async () =>
+      waitsForDrain.test(node.disk.agentLog().slice(logged)),
+    );
     await orderUpdate(node);
   }
   yield await checkpoint(node, `${name} is applied`, async () => {
     const found = (await node.get()) ?? {};
-    return isApplied(found, [secret]) && (!needsDrain || found.metadata?.labels?.[marks.updateResult] === 'successful');
+    return (
+      isApplied(found, [secret]) &&
+      (!needsDrain || found.metadata?.labels?.[marks.updateResult] === 'successful')
+    );
   });
   if (needsDrain) await release(node);
 }

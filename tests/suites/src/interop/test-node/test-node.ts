@@ -41,13 +41,20 @@ export const nodeName = 'worker-1';
 export const poolSecret = 'gardener-node-agent-pool';
 /** One of the Secrets that Gardener's authorizer lets every agent read. */
 export const tokenSecret = 'gardener-valitail';
-export const agentIdentity = { user: `gardener.cloud:node-agent:machine:${nodeName}`, groups: ['gardener.cloud:node-agents'] };
+export const agentIdentity = {
+  user: `gardener.cloud:node-agent:machine:${nodeName}`,
+  groups: ['gardener.cloud:node-agents'],
+};
 export const firstVersions = { kubernetes: '1.35.4', image: '1443.8.0' };
 
 const manifest: Node = {
   metadata: {
     name: nodeName,
-    labels: { 'kubernetes.io/hostname': nodeName, [marks.pool]: 'pool', [marks.nodeAgentSecretName]: poolSecret },
+    labels: {
+      'kubernetes.io/hostname': nodeName,
+      [marks.pool]: 'pool',
+      [marks.nodeAgentSecretName]: poolSecret,
+    },
   },
   status: { conditions: [{ type: 'Ready', status: 'True' }] },
 };
@@ -55,7 +62,10 @@ const manifest: Node = {
 const systemctl = join(machinePrograms, 'systemctl');
 
 /** Writes gardener-node-agent's settings, which both agents read. */
-export function writeAgentSettings({ cluster, disk }: Pick<TestNode, 'cluster' | 'disk'>, kubernetesVersion: string): void {
+export function writeAgentSettings(
+  { cluster, disk }: Pick<TestNode, 'cluster' | 'disk'>,
+  kubernetesVersion: string,
+): void {
   const settings = {
     apiVersion: 'nodeagent.config.gardener.cloud/v1alpha1',
     kind: 'NodeAgentConfiguration',
@@ -100,7 +110,11 @@ function originalArguments(disk: Disk, kubeletHealthURL: string): readonly strin
 }
 
 /** A machine that is switched off and has no credentials yet. */
-export async function createTestNode(context: SceneContext, cluster: NodeCluster, name: string): Promise<TestNode> {
+export async function createTestNode(
+  context: SceneContext,
+  cluster: NodeCluster,
+  name: string,
+): Promise<TestNode> {
   const { undo, keep, originals, report } = context;
   const disk = diskAt(await mkdtemp(join(tmpdir(), `interop-${name}-`)));
   if (keep) report(`     files and logs are in ${disk.root}`);
@@ -118,13 +132,17 @@ export async function createTestNode(context: SceneContext, cluster: NodeCluster
 
   const programs = createPrograms();
   await undo.add(() => programs.stop());
-  const health = await startHealth(() => machine.isHealthy() && disk.has(nodePaths.kubeletCertificate));
+  const health = await startHealth(
+    () => machine.isHealthy() && disk.has(nodePaths.kubeletCertificate),
+  );
   await undo.add(() => health.stop());
   const failures: string[] = [];
   const onFailure = (error: unknown): void => void failures.push(String(error));
   let kubelet = Promise.resolve();
   const restart = (): void => {
-    kubelet = kubelet.then(async () => startKubelet(cluster, disk, manifest, await machine.facts())).catch(onFailure);
+    kubelet = kubelet
+      .then(async () => startKubelet(cluster, disk, manifest, await machine.facts()))
+      .catch(onFailure);
   };
   let running: Leader | undefined;
   const prepare = async () =>

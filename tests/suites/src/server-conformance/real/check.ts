@@ -1,5 +1,9 @@
 import type { ControlPlane } from '@gardener-inplace-tests/cluster/control-plane';
-import { createKubeClient, type ClosableKubeClient, type KubeObject } from '@gardener-inplace/kube-runtime';
+import {
+  createKubeClient,
+  type ClosableKubeClient,
+  type KubeObject,
+} from '@gardener-inplace/kube-runtime';
 
 /** Something that has to hold on the real server alone: it breaks that server on purpose, or asks what test-cluster has not. Throws where it does not. */
 export interface Check {
@@ -7,8 +11,20 @@ export interface Check {
   readonly run: (plane: ControlPlane) => Promise<void>;
 }
 
-export const configMaps = { group: '', version: 'v1', plural: 'configmaps', kind: 'ConfigMap', namespaced: true } as const;
-const namespaces = { group: '', version: 'v1', plural: 'namespaces', kind: 'Namespace', namespaced: false } as const;
+export const configMaps = {
+  group: '',
+  version: 'v1',
+  plural: 'configmaps',
+  kind: 'ConfigMap',
+  namespaced: true,
+} as const;
+const namespaces = {
+  group: '',
+  version: 'v1',
+  plural: 'namespaces',
+  kind: 'Namespace',
+  namespaced: false,
+} as const;
 
 /** For `until`: these checks ask a server that may be down. */
 export const amidOutages = { mayThrow: true };
@@ -23,7 +39,10 @@ export async function withNamespace(
   name: string,
   work: (client: ClosableKubeClient, namespace: string) => Promise<void>,
 ): Promise<void> {
-  const client = await createKubeClient({ kubeconfig: plane.kubeconfig(), userAgent: 'server-conformance/1.0.0' });
+  const client = await createKubeClient({
+    kubeconfig: plane.kubeconfig(),
+    userAgent: 'server-conformance/1.0.0',
+  });
   try {
     await client.create<KubeObject>(namespaces, { metadata: { name } });
     await work(client, name);

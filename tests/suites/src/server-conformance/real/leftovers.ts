@@ -29,10 +29,17 @@ export const leftovers: readonly Check[] = [
       const child = spawn(process.execPath, [program], { stdio: ['ignore', 'pipe', 'inherit'] });
       try {
         const [folder] = (await once(createInterface({ input: child.stdout }), 'line')) as [string];
-        demand(existsSync(folder) && (process.platform !== 'linux' || processesOf(folder).length === 4), `it did not run in ${folder}`);
+        demand(
+          existsSync(folder) && (process.platform !== 'linux' || processesOf(folder).length === 4),
+          `it did not run in ${folder}`,
+        );
         child.kill('SIGKILL');
         await until('the folder is gone', () => !existsSync(folder), amidOutages);
-        if (process.platform === 'linux') demand(processesOf(folder).length === 0, `processes ${processesOf(folder).join()} are left`);
+        if (process.platform === 'linux')
+          demand(
+            processesOf(folder).length === 0,
+            `processes ${processesOf(folder).join()} are left`,
+          );
       } finally {
         child.kill('SIGKILL');
       }

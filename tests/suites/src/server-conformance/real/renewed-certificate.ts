@@ -11,13 +11,21 @@ const identity = { user: 'renewed', groups: ['system:masters'] };
 
 interface Kubeconfig {
   readonly users: readonly [
-    { readonly name: string; readonly user: Readonly<Record<'client-certificate-data' | 'client-key-data', string>> },
+    {
+      readonly name: string;
+      readonly user: Readonly<Record<'client-certificate-data' | 'client-key-data', string>>;
+    },
   ];
 }
 
 /** A kubeconfig that names certificate and key as files, as a kubelet's does. The certificate is written last. */
-async function issue(plane: ControlPlane, folder: string, validForSeconds: number): Promise<string> {
-  const write = async (name: string, content: string | Buffer): Promise<void> => writeFile(join(folder, name), content, { mode: 0o600 });
+async function issue(
+  plane: ControlPlane,
+  folder: string,
+  validForSeconds: number,
+): Promise<string> {
+  const write = async (name: string, content: string | Buffer): Promise<void> =>
+    writeFile(join(folder, name), content, { mode: 0o600 });
   const given = parse(await plane.kubeconfigFor({ ...identity, validForSeconds })) as Kubeconfig;
   const [{ name, user }] = given.users;
   const byFile = { name, user: { 'client-certificate': 'client.crt', 'client-key': 'client.key' } };
@@ -28,11 +36,15 @@ async function issue(plane: ControlPlane, folder: string, validForSeconds: numbe
 }
 
 export const renewedCertificate: Check = {
-  title: 'client certificate: expired under a kept connection, a new one in its file is taken up by the same client',
+  title:
+    'client certificate: expired under a kept connection, a new one in its file is taken up by the same client',
   run: async (plane) => {
     const folder = await mkdtemp(join(tmpdir(), 'renewed-certificate-'));
     try {
-      const client = await createKubeClient({ kubeconfig: await issue(plane, folder, 4), userAgent: 'server-conformance/1.0.0' });
+      const client = await createKubeClient({
+        kubeconfig: await issue(plane, folder, 4),
+        userAgent: 'server-conformance/1.0.0',
+      });
       const code = async (): Promise<number> =>
         client.list(configMaps, { namespace: 'default', limit: 1 }).then(
           () => 200,

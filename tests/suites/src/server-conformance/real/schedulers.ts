@@ -3,11 +3,20 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { json } from 'node:stream/consumers';
 import { until } from '@gardener-inplace-tests/cluster/until';
-import { type ControlPlane, startControlPlane } from '@gardener-inplace-tests/cluster/control-plane';
+import {
+  type ControlPlane,
+  startControlPlane,
+} from '@gardener-inplace-tests/cluster/control-plane';
 import { createKubeClient, type KubeObject } from '@gardener-inplace/kube-runtime';
 import { amidOutages, type Check, demand } from './check.js';
 
-const nodes = { group: '', version: 'v1', plural: 'nodes', kind: 'Node', namespaced: false } as const;
+const nodes = {
+  group: '',
+  version: 'v1',
+  plural: 'nodes',
+  kind: 'Node',
+  namespaced: false,
+} as const;
 const pods = { group: '', version: 'v1', plural: 'pods', kind: 'Pod', namespaced: true } as const;
 const wanted = 'second';
 
@@ -27,7 +36,10 @@ const createExtender = (): Server =>
 
 /** Two nodes alike and a pod. */
 async function placePod(plane: ControlPlane): Promise<void> {
-  const client = await createKubeClient({ kubeconfig: plane.kubeconfig(), userAgent: 'server-conformance/1.0.0' });
+  const client = await createKubeClient({
+    kubeconfig: plane.kubeconfig(),
+    userAgent: 'server-conformance/1.0.0',
+  });
   try {
     for (const name of ['first', wanted]) {
       const resources = { cpu: '4', memory: '8Gi', pods: '10' };
@@ -39,8 +51,12 @@ async function placePod(plane: ControlPlane): Promise<void> {
       await client.patch(nodes, { name }, { type: 'merge', body: { spec: { taints: null } } });
     }
     const at = { name: 'a', namespace: 'default' };
-    await client.create<Pod>(pods, { metadata: at, spec: { containers: [{ name: 'main', image: 'registry.invalid/main:1' }] } });
-    const nodeName = async (): Promise<string | undefined> => (await client.get<Pod>(pods, at)).spec.nodeName;
+    await client.create<Pod>(pods, {
+      metadata: at,
+      spec: { containers: [{ name: 'main', image: 'registry.invalid/main:1' }] },
+    });
+    const nodeName = async (): Promise<string | undefined> =>
+      (await client.get<Pod>(pods, at)).spec.nodeName;
     await until('the pod has a node', async () => (await nodeName()) !== undefined, amidOutages);
     demand((await nodeName()) === wanted, 'the pod went where the extender said no');
   } finally {
@@ -58,7 +74,11 @@ export const schedulers: readonly Check[] = [
         const urlPrefix = `http://127.0.0.1:${(extender.address() as AddressInfo).port}`;
         const plane = await startControlPlane({
           controllers: [],
-          scheduler: { extenders: [{ urlPrefix, filterVerb: 'filter', nodeCacheCapable: true, enableHTTPS: false }] },
+          scheduler: {
+            extenders: [
+              { urlPrefix, filterVerb: 'filter', nodeCacheCapable: true, enableHTTPS: false },
+            ],
+          },
         });
         try {
           await placePod(plane);

@@ -16,7 +16,9 @@ export interface BothServers {
 const refusedIn = (seen: readonly Seen[]): readonly number[] =>
   seen.flatMap(({ what, answer }) => {
     const code = at(answer, 'code');
-    return typeof code === 'number' && (code >= 400 || (what.startsWith('kubectl ') && code > 0)) ? [code] : [];
+    return typeof code === 'number' && (code >= 400 || (what.startsWith('kubectl ') && code > 0))
+      ? [code]
+      : [];
   });
 
 async function seenBy(session: Session, { run }: Row): Promise<readonly Seen[]> {
@@ -31,22 +33,33 @@ async function seenBy(session: Session, { run }: Row): Promise<readonly Seen[]> 
 }
 
 /** In jest's report of a difference, "Expected" is the second server and "Received" the first. */
-export async function connect(servers: readonly [mine: Server, real: Server], kubectlFile: string): Promise<BothServers> {
+export async function connect(
+  servers: readonly [mine: Server, real: Server],
+  kubectlFile: string,
+): Promise<BothServers> {
   const sides = await Promise.all(
-    servers.map(async (server) => ({ server, http: httpTo(server), kubectl: await createKubectl(kubectlFile, server.kubeconfig) })),
+    servers.map(async (server) => ({
+      server,
+      http: httpTo(server),
+      kubectl: await createKubectl(kubectlFile, server.kubeconfig),
+    })),
   );
   const run = Date.now().toString(36);
   let rows = 0;
   return {
     compare: async (row) => {
       const name = `conformance-${run}-${rows++}`;
-      const asked = sides.map(({ server, http, kubectl }) => seenBy(new Session(server, http, name, kubectl.run), row));
+      const asked = sides.map(({ server, http, kubectl }) =>
+        seenBy(new Session(server, http, name, kubectl.run), row),
+      );
       // Each side cleans up, even if the other has failed.
       await Promise.allSettled(asked);
       const [mine, real = []] = await Promise.all(asked);
       // Requests name versions, which differ between servers. They only say where in the row an answer belongs.
       expect(mine?.map((seen, index) => ({ ...seen, what: real[index]?.what }))).toEqual(real);
-      const [refused, wanted] = [refusedIn(real), refusals[row.title] ?? []].map((codes) => codes.join(', ') || 'nothing');
+      const [refused, wanted] = [refusedIn(real), refusals[row.title] ?? []].map(
+        (codes) => codes.join(', ') || 'nothing',
+      );
       if (refused !== wanted) throw new Error(`both refuse ${refused}; refusals.ts says ${wanted}`);
     },
     close: async () => {

@@ -4,14 +4,22 @@ import { configMap } from './objects.js';
 import type { Row } from './row.js';
 
 /** Three config maps, and the version of the list before the history was forgotten. */
-const forgotten = async (on: Session): Promise<{ readonly path: string; readonly version: string; readonly token: string }> => {
+const forgotten = async (
+  on: Session,
+): Promise<{ readonly path: string; readonly version: string; readonly token: string }> => {
   const path = `${await on.inNamespace()}/configmaps`;
   for (const name of ['one', 'two', 'three'])
-    await on.made('POST', path, { body: configMap(name, { metadata: { name, labels: { a: 'b' } } }) });
+    await on.made('POST', path, {
+      body: configMap(name, { metadata: { name, labels: { a: 'b' } } }),
+    });
   const { body } = await on.quietly('GET', `${path}?limit=1&labelSelector=a`);
   await on.made('DELETE', `${path}/two`);
   await on.forget();
-  return { path, version: String(at(body, 'metadata.resourceVersion')), token: encodeURIComponent(String(at(body, 'metadata.continue'))) };
+  return {
+    path,
+    version: String(at(body, 'metadata.resourceVersion')),
+    token: encodeURIComponent(String(at(body, 'metadata.continue'))),
+  };
 };
 
 /** What is told when the history is gone. These rows forget it for every other one, so they come last. */
@@ -20,14 +28,20 @@ export const compacted: readonly Row[] = [
     title: 'compacted: a list of exactly a forgotten version',
     run: async (on) => {
       const { path, version } = await forgotten(on);
-      await on.outcome('GET', `${path}?limit=500&resourceVersion=${version}&resourceVersionMatch=Exact`);
+      await on.outcome(
+        'GET',
+        `${path}?limit=500&resourceVersion=${version}&resourceVersionMatch=Exact`,
+      );
     },
   },
   {
     title: 'compacted: the next page of a forgotten list',
     run: async (on) => {
       const { path, token } = await forgotten(on);
-      const { code, body } = await on.quietly('GET', `${path}?limit=1&labelSelector=a&continue=${token}`);
+      const { code, body } = await on.quietly(
+        'GET',
+        `${path}?limit=1&labelSelector=a&continue=${token}`,
+      );
       on.record('next page', {
         code,
         reason: at(body, 'reason') ?? null,
@@ -38,7 +52,9 @@ export const compacted: readonly Row[] = [
       const rest = await on.quietly('GET', `${path}?limit=500&labelSelector=a&continue=${another}`);
       on.record(
         'the rest as it is now',
-        (at(rest.body, 'items') as readonly Json[]).map((item) => at(item, 'metadata.name') ?? null),
+        (at(rest.body, 'items') as readonly Json[]).map(
+          (item) => at(item, 'metadata.name') ?? null,
+        ),
       );
     },
   },
@@ -46,7 +62,10 @@ export const compacted: readonly Row[] = [
     title: 'compacted: a watch from a forgotten version',
     run: async (on) => {
       const { path, version } = await forgotten(on);
-      const [event] = await on.watch(`${path}?watch=true&resourceVersion=${version}&timeoutSeconds=5`, { count: 1 });
+      const [event] = await on.watch(
+        `${path}?watch=true&resourceVersion=${version}&timeoutSeconds=5`,
+        { count: 1 },
+      );
       on.record('event', event ?? null);
     },
   },

@@ -12,7 +12,16 @@ export const contents: readonly Row[] = [
     title: 'create config map: keys and values of its data',
     run: async (on) => {
       const path = `${await on.inNamespace()}/configmaps`;
-      const data = [{ 'bad key': 'x' }, { '': 'x' }, { '..': 'x' }, { '..a': 'x' }, { ['k'.repeat(254)]: 'x' }, { a: 5 }, 'text', []];
+      const data = [
+        { 'bad key': 'x' },
+        { '': 'x' },
+        { '..': 'x' },
+        { '..a': 'x' },
+        { ['k'.repeat(254)]: 'x' },
+        { a: 5 },
+        'text',
+        [],
+      ];
       await tried(
         on,
         path,
@@ -21,7 +30,9 @@ export const contents: readonly Row[] = [
       await tried(
         on,
         path,
-        [{ b: 'no!' }, { b: 'AAE' }, { a: 'AAE=' }].map((binaryData) => configMap('a', { data: { a: '1' }, binaryData })),
+        [{ b: 'no!' }, { b: 'AAE' }, { a: 'AAE=' }].map((binaryData) =>
+          configMap('a', { data: { a: '1' }, binaryData }),
+        ),
       );
       await on.post(path, configMap('a', { data: {}, binaryData: { b: 'AAE=' } }));
       await on.post(path, configMap('b', { data: { a: null } }));
@@ -31,28 +42,52 @@ export const contents: readonly Row[] = [
     title: 'change config map and secret: immutable ones',
     run: async (on) => {
       const path = await on.inNamespace();
-      await on.made('POST', `${path}/configmaps`, { body: configMap('a', { data: { a: '1' }, immutable: true }) });
-      await on.made('POST', `${path}/secrets`, { body: { metadata: { name: 'a' }, data: { a: 'YQ==' }, immutable: true } });
+      await on.made('POST', `${path}/configmaps`, {
+        body: configMap('a', { data: { a: '1' }, immutable: true }),
+      });
+      await on.made('POST', `${path}/secrets`, {
+        body: { metadata: { name: 'a' }, data: { a: 'YQ==' }, immutable: true },
+      });
       for (const kind of ['configmaps', 'secrets'])
-        for (const body of [{ data: { a: 'Yg==' } }, { data: null }, { immutable: false }, { metadata: { labels: { a: 'b' } } }])
+        for (const body of [
+          { data: { a: 'Yg==' } },
+          { data: null },
+          { immutable: false },
+          { metadata: { labels: { a: 'b' } } },
+        ])
           await on.outcome('PATCH', `${path}/${kind}/a`, { type: merge, body });
-      await on.outcome('PATCH', `${path}/secrets/a`, { type: merge, body: { type: 'example.org/x' } });
+      await on.outcome('PATCH', `${path}/secrets/a`, {
+        type: merge,
+        body: { type: 'example.org/x' },
+      });
     },
   },
   {
     title: 'create secret: what its type needs',
     run: async (on) => {
-      const types = ['tls', 'basic-auth', 'ssh-auth', 'dockerconfigjson', 'service-account-token'].map((type) => `kubernetes.io/${type}`);
+      const types = [
+        'tls',
+        'basic-auth',
+        'ssh-auth',
+        'dockerconfigjson',
+        'service-account-token',
+      ].map((type) => `kubernetes.io/${type}`);
       const path = `${await on.inNamespace()}/secrets`;
       await tried(
         on,
         path,
-        [...types, 'Opaque', '', 'example.org/x'].map((type) => ({ metadata: { name: 'a' }, type })),
+        [...types, 'Opaque', '', 'example.org/x'].map((type) => ({
+          metadata: { name: 'a' },
+          type,
+        })),
       );
       await tried(
         on,
         path,
-        [{ a: 'no!' }, { 'bad key': '' }, { a: 5 }].map((data) => ({ metadata: { name: 'a' }, data })),
+        [{ a: 'no!' }, { 'bad key': '' }, { a: 5 }].map((data) => ({
+          metadata: { name: 'a' },
+          data,
+        })),
       );
       await on.post(path, {
         metadata: { name: 'a' },
@@ -120,7 +155,9 @@ export const contents: readonly Row[] = [
   {
     title: 'change node: provider, network and addresses once they are set',
     run: async (on) => {
-      await on.made('POST', nodes, { body: node(on.name, { spec: { podCIDRs: ['10.1.0.0/24'], providerID: 'p:///1' } }) });
+      await on.made('POST', nodes, {
+        body: node(on.name, { spec: { podCIDRs: ['10.1.0.0/24'], providerID: 'p:///1' } }),
+      });
       for (const spec of [
         { providerID: 'p:///2' },
         { providerID: null },
@@ -129,8 +166,14 @@ export const contents: readonly Row[] = [
       ])
         await on.outcome('PATCH', `${nodes}/${on.name}`, { type: merge, body: { spec } });
       const address = { type: 'InternalIP', address: '10.0.0.1' };
-      await on.outcome('PATCH', `${nodes}/${on.name}/status`, { type: merge, body: { status: { addresses: [address, address] } } });
-      await on.outcome('PATCH', `${nodes}/${on.name}/status`, { type: merge, body: { status: { declaredFeatures: ['B', 'A'] } } });
+      await on.outcome('PATCH', `${nodes}/${on.name}/status`, {
+        type: merge,
+        body: { status: { addresses: [address, address] } },
+      });
+      await on.outcome('PATCH', `${nodes}/${on.name}/status`, {
+        type: merge,
+        body: { status: { declaredFeatures: ['B', 'A'] } },
+      });
     },
   },
   {
@@ -164,11 +207,26 @@ export const contents: readonly Row[] = [
       );
       await on.post(
         path,
-        pod('odd', { spec: { terminationGracePeriodSeconds: -1, restartPolicy: '', hostNetwork: false, initContainers: [] } }),
+        pod('odd', {
+          spec: {
+            terminationGracePeriodSeconds: -1,
+            restartPolicy: '',
+            hostNetwork: false,
+            initContainers: [],
+          },
+        }),
       );
-      await on.post(path, pod('gated', { spec: { schedulingGates: [{ name: 'example.org/gate' }] } }));
-      const resources = { limits: { cpu: '1', memory: '1Gi' }, requests: { cpu: '1000m', memory: '1024Mi' } };
-      const { body } = await on.quietly('POST', path, { body: pod('sure', { spec: { containers: [{ ...main, resources }] } }) });
+      await on.post(
+        path,
+        pod('gated', { spec: { schedulingGates: [{ name: 'example.org/gate' }] } }),
+      );
+      const resources = {
+        limits: { cpu: '1', memory: '1Gi' },
+        requests: { cpu: '1000m', memory: '1024Mi' },
+      };
+      const { body } = await on.quietly('POST', path, {
+        body: pod('sure', { spec: { containers: [{ ...main, resources }] } }),
+      });
       on.record('class', at(body, 'status.qosClass') ?? null);
     },
   },
@@ -193,17 +251,23 @@ export const contents: readonly Row[] = [
       ])
         await on.outcome('PATCH', `${path}/a`, { type: merge, body: { spec: change } });
       await on.made('POST', path, { body: pod('b') });
-      await on.outcome('PUT', `${path}/b`, { body: pod('b', { metadata: { name: 'b', labels: { a: 'b' } } }) });
+      await on.outcome('PUT', `${path}/b`, {
+        body: pod('b', { metadata: { name: 'b', labels: { a: 'b' } } }),
+      });
     },
   },
   {
     title: 'change the status of a pod: its class and its owners stay',
     run: async (on) => {
       const path = `${await on.inNamespace()}/pods`;
-      const made = (await on.made('POST', path, { body: pod('a', { spec: { nodeName: 'somewhere' } }) })) as { readonly metadata: object };
+      const made = (await on.made('POST', path, {
+        body: pod('a', { spec: { nodeName: 'somewhere' } }),
+      })) as { readonly metadata: object };
       const ownerReferences = [{ apiVersion: 'example.org/v1', kind: 'A', name: 'a', uid: 'x' }];
       const status = { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] };
-      await on.call('PUT', `${path}/a/status`, { body: { ...made, metadata: { ...made.metadata, ownerReferences }, status } });
+      await on.call('PUT', `${path}/a/status`, {
+        body: { ...made, metadata: { ...made.metadata, ownerReferences }, status },
+      });
     },
   },
   {
@@ -217,7 +281,9 @@ export const contents: readonly Row[] = [
         { key: 'not good!', operator: 'Exists' },
       ];
       await tried(on, `/apis/policy/v1/namespaces/${on.name}/poddisruptionbudgets`, [
-        ...expressions.map((expression) => budget('a', {}, { selector: { matchExpressions: [expression] } })),
+        ...expressions.map((expression) =>
+          budget('a', {}, { selector: { matchExpressions: [expression] } }),
+        ),
         budget('a', { a: 'not good!' }, { minAvailable: 1 }),
         budget('a', {}, { unhealthyPodEvictionPolicy: 'Odd' }),
         budget('a', {}, { minAvailable: true }),

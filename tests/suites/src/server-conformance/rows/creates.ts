@@ -7,19 +7,30 @@ const nodes = '/api/v1/nodes';
 export const creates: readonly Row[] = [
   {
     title: 'create node: taint of a node that has not reported',
-    run: (on) => on.post(nodes, node(on.name, { metadata: { name: on.name, labels: { pool: 'a' } } })),
+    run: (on) =>
+      on.post(nodes, node(on.name, { metadata: { name: on.name, labels: { pool: 'a' } } })),
   },
   {
     title: 'create node: with its status',
     run: (on) =>
       on.post(
         nodes,
-        node(on.name, { status: { capacity: { cpu: '4' }, allocatable: { cpu: '4' }, nodeInfo: { kubeletVersion: 'v1.35.4' } } }),
+        node(on.name, {
+          status: {
+            capacity: { cpu: '4' },
+            allocatable: { cpu: '4' },
+            nodeInfo: { kubeletVersion: 'v1.35.4' },
+          },
+        }),
       ),
   },
   {
     title: 'create node: declared features in its status',
-    run: (on) => on.post(nodes, node(on.name, { status: { declaredFeatures: ['RestartAllContainersOnContainerExits'] } })),
+    run: (on) =>
+      on.post(
+        nodes,
+        node(on.name, { status: { declaredFeatures: ['RestartAllContainersOnContainerExits'] } }),
+      ),
   },
   {
     title: 'create node: it is there already',
@@ -29,30 +40,48 @@ export const creates: readonly Row[] = [
     },
   },
   { title: 'create node: a name that is none', run: (on) => on.post(nodes, node('Not_A_Name')) },
-  { title: 'create node: no name', run: (on) => on.post(nodes, { apiVersion: 'v1', kind: 'Node', metadata: {} }) },
+  {
+    title: 'create node: no name',
+    run: (on) => on.post(nodes, { apiVersion: 'v1', kind: 'Node', metadata: {} }),
+  },
   {
     title: 'create node: a label that is none',
-    run: (on) => on.post(nodes, node('a', { metadata: { name: 'a', labels: { 'a/b/c': 'x', good: 'not good!' } } })),
+    run: (on) =>
+      on.post(
+        nodes,
+        node('a', { metadata: { name: 'a', labels: { 'a/b/c': 'x', good: 'not good!' } } }),
+      ),
   },
   {
     title: 'create node: an annotation key that is none',
-    run: (on) => on.post(nodes, node('a', { metadata: { name: 'a', annotations: { 'not good': 'x' } } })),
+    run: (on) =>
+      on.post(nodes, node('a', { metadata: { name: 'a', annotations: { 'not good': 'x' } } })),
   },
   { title: 'create node: body of another kind', run: (on) => on.post(nodes, configMap('a')) },
   {
     title: 'create node: body of another version',
     run: (on) => on.post(nodes, { apiVersion: 'v2', kind: 'Node', metadata: { name: 'a' } }),
   },
-  { title: 'create node: body without kind', run: (on) => on.post(nodes, { metadata: { name: on.name } }) },
+  {
+    title: 'create node: body without kind',
+    run: (on) => on.post(nodes, { metadata: { name: on.name } }),
+  },
   {
     title: 'create node: with a resourceVersion',
     run: (on) => on.post(nodes, node('a', { metadata: { name: 'a', resourceVersion: '1' } })),
   },
-  { title: 'create config map: not JSON', run: (on) => on.call('POST', '/api/v1/namespaces/default/configmaps', { body: '{' }) },
-  { title: 'create config map: no body', run: (on) => on.call('POST', '/api/v1/namespaces/default/configmaps', { body: '' }) },
+  {
+    title: 'create config map: not JSON',
+    run: (on) => on.call('POST', '/api/v1/namespaces/default/configmaps', { body: '{' }),
+  },
+  {
+    title: 'create config map: no body',
+    run: (on) => on.call('POST', '/api/v1/namespaces/default/configmaps', { body: '' }),
+  },
   {
     title: 'create config map: a media type that is none',
-    run: (on) => on.call('POST', '/api/v1/namespaces/default/configmaps', { body: '{}', type: 'text/plain' }),
+    run: (on) =>
+      on.call('POST', '/api/v1/namespaces/default/configmaps', { body: '{}', type: 'text/plain' }),
   },
   {
     title: 'create config map: dry run',
@@ -93,7 +122,11 @@ export const creates: readonly Row[] = [
   },
   {
     title: 'create config map: another namespace in its metadata',
-    run: async (on) => on.post(`${await on.inNamespace()}/configmaps`, configMap('a', { metadata: { name: 'a', namespace: 'default' } })),
+    run: async (on) =>
+      on.post(
+        `${await on.inNamespace()}/configmaps`,
+        configMap('a', { metadata: { name: 'a', namespace: 'default' } }),
+      ),
   },
   {
     title: 'create config map: uid, generation and times of the client are not taken',
@@ -115,34 +148,51 @@ export const creates: readonly Row[] = [
     title: 'create config map: finalizers and owners',
     run: async (on) => {
       const path = `${await on.inNamespace()}/configmaps`;
-      await on.post(path, configMap('a', { metadata: { name: 'a', finalizers: ['example.org/keep'] } }));
+      await on.post(
+        path,
+        configMap('a', { metadata: { name: 'a', finalizers: ['example.org/keep'] } }),
+      );
       await on.post(path, configMap('b', { metadata: { name: 'b', finalizers: ['unqualified'] } }));
       await on.post(
         path,
-        configMap('c', { metadata: { name: 'c', ownerReferences: [{ apiVersion: 'v1', kind: 'ConfigMap', name: 'a' }] } }),
+        configMap('c', {
+          metadata: {
+            name: 'c',
+            ownerReferences: [{ apiVersion: 'v1', kind: 'ConfigMap', name: 'a' }],
+          },
+        }),
       );
       await on.merge(`${path}/a`, { metadata: { finalizers: null } });
     },
   },
   {
     title: 'create pod: bound to a node at once',
-    run: async (on) => on.post(`${await on.inNamespace()}/pods`, pod('a', { spec: { nodeName: 'somewhere' } })),
+    run: async (on) =>
+      on.post(`${await on.inNamespace()}/pods`, pod('a', { spec: { nodeName: 'somewhere' } })),
   },
   {
     title: 'create pod: no containers',
-    run: async (on) => on.post(`${await on.inNamespace()}/pods`, pod('a', { spec: { containers: [] } })),
+    run: async (on) =>
+      on.post(`${await on.inNamespace()}/pods`, pod('a', { spec: { containers: [] } })),
   },
   {
     title: 'create pod: its status is not taken',
-    run: async (on) => on.post(`${await on.inNamespace()}/pods`, { ...pod('a'), status: { phase: 'Running' } }),
+    run: async (on) =>
+      on.post(`${await on.inNamespace()}/pods`, { ...pod('a'), status: { phase: 'Running' } }),
   },
   {
     title: 'create disruption budget',
     run: async (on) => {
       const path = `/apis/policy/v1/namespaces/${on.name}/poddisruptionbudgets`;
       await on.inNamespace();
-      const { code, body } = await on.quietly('POST', path, { body: budget('a', { app: 'a' }, { minAvailable: 1 }) });
-      on.record('created', { code, metadata: at(body, 'metadata') ?? null, spec: at(body, 'spec') ?? null });
+      const { code, body } = await on.quietly('POST', path, {
+        body: budget('a', { app: 'a' }, { minAvailable: 1 }),
+      });
+      on.record('created', {
+        code,
+        metadata: at(body, 'metadata') ?? null,
+        spec: at(body, 'spec') ?? null,
+      });
       await on.post(path, budget('b', { app: 'a' }, { minAvailable: 1, maxUnavailable: 1 }));
       await on.post(path, budget('c', { app: 'a' }, { minAvailable: '150%' }));
       await on.post(path, budget('d', { app: 'a' }, { minAvailable: -1 }));

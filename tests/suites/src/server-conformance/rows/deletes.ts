@@ -13,7 +13,13 @@ const owned = (name: string, owner: unknown, block = false): object =>
     metadata: {
       name,
       ownerReferences: [
-        { apiVersion: 'v1', kind: 'ConfigMap', name: 'owner', uid: at(owner, 'metadata.uid'), ...(block && { blockOwnerDeletion: true }) },
+        {
+          apiVersion: 'v1',
+          kind: 'ConfigMap',
+          name: 'owner',
+          uid: at(owner, 'metadata.uid'),
+          ...(block && { blockOwnerDeletion: true }),
+        },
       ],
     },
   });
@@ -33,10 +39,20 @@ export const deletes: readonly Row[] = [
     title: 'delete node: uid and version as preconditions',
     run: async (on) => {
       const made = await on.made('POST', nodes, { body: node(on.name) });
-      const [uid, resourceVersion] = [at(made, 'metadata.uid'), at(made, 'metadata.resourceVersion')];
-      await on.made('PATCH', `${nodes}/${on.name}`, { type: 'application/merge-patch+json', body: { metadata: { labels: { a: 'b' } } } });
-      await on.call('DELETE', `${nodes}/${on.name}`, { body: options({ preconditions: { uid: other } }) });
-      await on.call('DELETE', `${nodes}/${on.name}`, { body: options({ preconditions: { uid, resourceVersion } }) });
+      const [uid, resourceVersion] = [
+        at(made, 'metadata.uid'),
+        at(made, 'metadata.resourceVersion'),
+      ];
+      await on.made('PATCH', `${nodes}/${on.name}`, {
+        type: 'application/merge-patch+json',
+        body: { metadata: { labels: { a: 'b' } } },
+      });
+      await on.call('DELETE', `${nodes}/${on.name}`, {
+        body: options({ preconditions: { uid: other } }),
+      });
+      await on.call('DELETE', `${nodes}/${on.name}`, {
+        body: options({ preconditions: { uid, resourceVersion } }),
+      });
       await on.call('DELETE', `${nodes}/${on.name}`, { body: options({ preconditions: { uid } }) });
     },
   },
@@ -53,10 +69,14 @@ export const deletes: readonly Row[] = [
     title: 'delete config map: a finalizer holds it',
     run: async (on) => {
       const path = await mapsOf(on);
-      await on.made('POST', path, { body: configMap('a', { metadata: { name: 'a', finalizers: ['example.org/hold'] } }) });
+      await on.made('POST', path, {
+        body: configMap('a', { metadata: { name: 'a', finalizers: ['example.org/hold'] } }),
+      });
       await on.call('DELETE', `${path}/a`);
       await on.call('DELETE', `${path}/a`);
-      await on.merge(`${path}/a`, { metadata: { finalizers: ['example.org/hold', 'example.org/more'] } });
+      await on.merge(`${path}/a`, {
+        metadata: { finalizers: ['example.org/hold', 'example.org/more'] },
+      });
       await on.merge(`${path}/a`, { metadata: { labels: { a: 'b' } } });
       await on.merge(`${path}/a`, { metadata: { finalizers: null } });
       await on.call('GET', `${path}/a`);
@@ -105,7 +125,9 @@ export const deletes: readonly Row[] = [
     title: 'delete pod: the grace of its spec',
     run: async (on) => {
       const path = `${await on.inNamespace()}/pods`;
-      await on.made('POST', path, { body: pod('a', { spec: { nodeName: 'somewhere', terminationGracePeriodSeconds: 7 } }) });
+      await on.made('POST', path, {
+        body: pod('a', { spec: { nodeName: 'somewhere', terminationGracePeriodSeconds: 7 } }),
+      });
       await on.call('DELETE', `${path}/a`);
     },
   },
@@ -114,7 +136,10 @@ export const deletes: readonly Row[] = [
     run: async (on) => {
       const path = `${await on.inNamespace()}/pods`;
       await on.made('POST', path, { body: pod('a', { spec: { nodeName: 'somewhere' } }) });
-      await on.made('PATCH', `${path}/a/status`, { type: 'application/merge-patch+json', body: { status: { phase: 'Succeeded' } } });
+      await on.made('PATCH', `${path}/a/status`, {
+        type: 'application/merge-patch+json',
+        body: { status: { phase: 'Succeeded' } },
+      });
       await on.call('DELETE', `${path}/a`);
       await on.call('GET', `${path}/a`);
     },
@@ -133,7 +158,9 @@ export const deletes: readonly Row[] = [
     run: async (on) => {
       const path = await mapsOf(on);
       for (const [name, a] of Object.entries({ one: 'b', two: 'b', three: 'c' }))
-        await on.made('POST', path, { body: configMap(name, { metadata: { name, labels: { a } } }) });
+        await on.made('POST', path, {
+          body: configMap(name, { metadata: { name, labels: { a } } }),
+        });
       const { code } = await on.quietly('DELETE', `${path}?labelSelector=a%3Db`);
       on.record('code', code);
       await on.call('GET', `${path}?labelSelector=a`);
@@ -145,7 +172,9 @@ export const deletes: readonly Row[] = [
       const path = await mapsOf(on);
       const owner = await on.made('POST', path, { body: configMap('owner') });
       await on.made('POST', path, { body: owned('owned', owner) });
-      await on.call('DELETE', `${path}/owner`, { body: options({ propagationPolicy: 'Background' }) });
+      await on.call('DELETE', `${path}/owner`, {
+        body: options({ propagationPolicy: 'Background' }),
+      });
       await on.until(`${path}/owned`, gone);
     },
   },
@@ -156,11 +185,19 @@ export const deletes: readonly Row[] = [
       const owner = await on.made('POST', path, { body: configMap('owner') });
       await on.made('POST', path, {
         body: configMap('held', {
-          metadata: { ...(owned('held', owner, true) as { readonly metadata: object }).metadata, finalizers: ['example.org/hold'] },
+          metadata: {
+            ...(owned('held', owner, true) as { readonly metadata: object }).metadata,
+            finalizers: ['example.org/hold'],
+          },
         }),
       });
-      await on.call('DELETE', `${path}/owner`, { body: options({ propagationPolicy: 'Foreground' }) });
-      await on.until(`${path}/held`, ({ body }) => at(body, 'metadata.deletionTimestamp') !== undefined);
+      await on.call('DELETE', `${path}/owner`, {
+        body: options({ propagationPolicy: 'Foreground' }),
+      });
+      await on.until(
+        `${path}/held`,
+        ({ body }) => at(body, 'metadata.deletionTimestamp') !== undefined,
+      );
       await on.call('GET', `${path}/owner`);
       await on.merge(`${path}/held`, { metadata: { finalizers: null } });
       await on.until(`${path}/owner`, gone);
@@ -173,8 +210,14 @@ export const deletes: readonly Row[] = [
       const owner = await on.made('POST', path, { body: configMap('owner') });
       await on.made('POST', path, { body: owned('owned', owner) });
       await on.call('DELETE', `${path}/owner`, { body: options({ propagationPolicy: 'Orphan' }) });
-      const { body } = await on.until(`${path}/owned`, ({ body: owned }) => at(owned, 'metadata.ownerReferences') === undefined);
-      on.record('owned', { owners: at(body, 'metadata.ownerReferences') ?? null, finalizers: at(body, 'metadata.finalizers') ?? null });
+      const { body } = await on.until(
+        `${path}/owned`,
+        ({ body: owned }) => at(owned, 'metadata.ownerReferences') === undefined,
+      );
+      on.record('owned', {
+        owners: at(body, 'metadata.ownerReferences') ?? null,
+        finalizers: at(body, 'metadata.finalizers') ?? null,
+      });
       await on.until(`${path}/owner`, gone);
     },
   },
@@ -197,16 +240,20 @@ export const deletes: readonly Row[] = [
       await on.call('GET', `${path}/a`);
     },
   })),
-  ...['gracePeriodSeconds=', 'gracePeriodSeconds=1e3', 'gracePeriodSeconds=abc', 'propagationPolicy=bogus', 'limit=abc'].map(
-    (query): Row => ({
-      title: `delete config map: ${query} in the query`,
-      run: async (on) => {
-        const path = await mapsOf(on);
-        await on.made('POST', path, { body: configMap('a') });
-        await on.call('DELETE', `${path}?${query}`);
-        await on.call('DELETE', `${path}/a?${query}`);
-        await on.call('GET', `${path}/a`);
-      },
-    }),
-  ),
+  ...[
+    'gracePeriodSeconds=',
+    'gracePeriodSeconds=1e3',
+    'gracePeriodSeconds=abc',
+    'propagationPolicy=bogus',
+    'limit=abc',
+  ].map((query): Row => ({
+    title: `delete config map: ${query} in the query`,
+    run: async (on) => {
+      const path = await mapsOf(on);
+      await on.made('POST', path, { body: configMap('a') });
+      await on.call('DELETE', `${path}?${query}`);
+      await on.call('DELETE', `${path}/a?${query}`);
+      await on.call('GET', `${path}/a`);
+    },
+  })),
 ];

@@ -4,7 +4,11 @@ import type { Session } from '../session/session.js';
 import type { Row } from './row.js';
 
 const groupVersions = [
-  ...new Set(Object.values(resources).map(({ group, version }) => (group === '' ? '/api/v1' : `/apis/${group}/${version}`))),
+  ...new Set(
+    Object.values(resources).map(({ group, version }) =>
+      group === '' ? '/api/v1' : `/apis/${group}/${version}`,
+    ),
+  ),
 ];
 const list = (value: Json | undefined): readonly Json[] => (Array.isArray(value) ? value : []);
 const subresources = ['status', 'eviction', 'binding', 'approval'];
@@ -14,7 +18,9 @@ const isOurs = (groupVersion: string, name: string): boolean => {
   const [plural, subresource] = name.split('/');
   const known = Object.values(resources).some(
     (resource) =>
-      resource.plural === plural && groupVersion === (resource.group === '' ? resource.version : `${resource.group}/${resource.version}`),
+      resource.plural === plural &&
+      groupVersion ===
+        (resource.group === '' ? resource.version : `${resource.group}/${resource.version}`),
   );
   return known && (subresource === undefined || subresources.includes(subresource));
 };
@@ -33,11 +39,19 @@ const served = (on: Session, path: string) => async (): Promise<void> => {
       },
     ])
     .filter(([name]) => isOurs(groupVersion, name));
-  on.record(path, { code, kind: at(body, 'kind') ?? null, groupVersion, entries: Object.fromEntries(entries) });
+  on.record(path, {
+    code,
+    kind: at(body, 'kind') ?? null,
+    groupVersion,
+    entries: Object.fromEntries(entries),
+  });
 };
 
 export const discovery: readonly Row[] = [
-  ...groupVersions.map((path): Row => ({ title: `discovery: ${path}`, run: (on) => served(on, path)() })),
+  ...groupVersions.map((path): Row => ({
+    title: `discovery: ${path}`,
+    run: (on) => served(on, path)(),
+  })),
   {
     title: 'discovery: our groups',
     run: async (on) => {
@@ -47,7 +61,10 @@ export const discovery: readonly Row[] = [
         'groups',
         list(at(body, 'groups'))
           .filter((group) => wanted.has(String(at(group, 'name'))))
-          .map((group) => ({ name: at(group, 'name') ?? null, preferred: at(group, 'preferredVersion.version') ?? null }))
+          .map((group) => ({
+            name: at(group, 'name') ?? null,
+            preferred: at(group, 'preferredVersion.version') ?? null,
+          }))
           .toSorted((left, right) => (String(left.name) < String(right.name) ? -1 : 1)),
       );
     },
@@ -55,7 +72,8 @@ export const discovery: readonly Row[] = [
   {
     title: 'probes: readyz, livez, healthz',
     run: async (on) => {
-      for (const path of ['/readyz', '/livez', '/healthz']) on.record(path, (await on.quietly('GET', path)).code);
+      for (const path of ['/readyz', '/livez', '/healthz'])
+        on.record(path, (await on.quietly('GET', path)).code);
     },
   },
 ];

@@ -4,30 +4,46 @@ import type { Session } from '../session/session.js';
 import { budget, node, pod, running } from './objects.js';
 import type { Row } from './row.js';
 
-const eviction = (name: string, more: object = {}): object => ({ apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name }, ...more });
+const eviction = (name: string, more: object = {}): object => ({
+  apiVersion: 'policy/v1',
+  kind: 'Eviction',
+  metadata: { name },
+  ...more,
+});
 const labels = { app: 'a' };
 const merge = 'application/merge-patch+json';
 
 const podOnNode = async (on: Session, name: string, status: object = running): Promise<unknown> => {
   const path = `/api/v1/namespaces/${on.name}/pods`;
-  const made = await on.made('POST', path, { body: pod(name, { metadata: { name, labels }, spec: { nodeName: 'somewhere' } }) });
+  const made = await on.made('POST', path, {
+    body: pod(name, { metadata: { name, labels }, spec: { nodeName: 'somewhere' } }),
+  });
   await on.made('PATCH', `${path}/${name}/status`, { type: merge, body: status });
   return made;
 };
 
 /** Waits until the controller has counted, or where `healthy` is given, has counted so many. */
-const budgetFor = async (on: Session, spec: object, healthy?: number, name = 'budget'): Promise<string> => {
+const budgetFor = async (
+  on: Session,
+  spec: object,
+  healthy?: number,
+  name = 'budget',
+): Promise<string> => {
   const path = `/apis/policy/v1/namespaces/${on.name}/poddisruptionbudgets`;
   await on.made('POST', path, { body: budget(name, labels, spec) });
   await on.until(
     `${path}/${name}`,
-    ({ body }) => at(body, 'status.observedGeneration') === 1 && (healthy === undefined || at(body, 'status.currentHealthy') === healthy),
+    ({ body }) =>
+      at(body, 'status.observedGeneration') === 1 &&
+      (healthy === undefined || at(body, 'status.currentHealthy') === healthy),
   );
   return `${path}/${name}`;
 };
 
 const evict = (on: Session, name: string, more: object = {}, query = '') =>
-  on.call('POST', `/api/v1/namespaces/${on.name}/pods/${name}/eviction${query}`, { body: eviction(name, more) });
+  on.call('POST', `/api/v1/namespaces/${on.name}/pods/${name}/eviction${query}`, {
+    body: eviction(name, more),
+  });
 
 export const evictions: readonly Row[] = [
   {
@@ -78,7 +94,9 @@ export const evictions: readonly Row[] = [
     run: async (on) => {
       await on.inNamespace();
       await podOnNode(on, 'a');
-      await evict(on, 'a', { deleteOptions: { preconditions: { uid: '11111111-2222-3333-4444-555555555555' } } });
+      await evict(on, 'a', {
+        deleteOptions: { preconditions: { uid: '11111111-2222-3333-4444-555555555555' } },
+      });
     },
   },
   {
@@ -87,7 +105,9 @@ export const evictions: readonly Row[] = [
       await on.inNamespace();
       await podOnNode(on, 'a');
       await budgetFor(on, { minAvailable: 1 }, 1);
-      await evict(on, 'a', { deleteOptions: { preconditions: { uid: '11111111-2222-3333-4444-555555555555' } } });
+      await evict(on, 'a', {
+        deleteOptions: { preconditions: { uid: '11111111-2222-3333-4444-555555555555' } },
+      });
     },
   },
   {
@@ -177,7 +197,9 @@ export const evictions: readonly Row[] = [
       const path = await budgetFor(on, { maxUnavailable: 1 }, 1);
       const { body } = await on.until(
         path,
-        ({ body: budget }) => at(budget, 'status.conditions.0') !== undefined || Array.isArray(at(budget, 'status.conditions')),
+        ({ body: budget }) =>
+          at(budget, 'status.conditions.0') !== undefined ||
+          Array.isArray(at(budget, 'status.conditions')),
       );
       on.record('budget', { status: at(body, 'status') ?? null });
       await evict(on, 'a');
@@ -189,7 +211,10 @@ export const evictions: readonly Row[] = [
       await on.inNamespace();
       await podOnNode(on, 'a');
       await on.made('DELETE', `/api/v1/namespaces/${on.name}`);
-      await on.until(`/api/v1/namespaces/${on.name}/pods/a`, ({ body }) => at(body, 'metadata.deletionTimestamp') !== undefined);
+      await on.until(
+        `/api/v1/namespaces/${on.name}/pods/a`,
+        ({ body }) => at(body, 'metadata.deletionTimestamp') !== undefined,
+      );
       await evict(on, 'a');
     },
   },
@@ -204,7 +229,10 @@ export const evictions: readonly Row[] = [
         const other = '11111111-2222-3333-4444-555555555555';
         const told = async (name: string, uid?: string): Promise<void> => {
           const { outcome, ...facts } = await evictPod(client, { namespace: on.name, name, uid });
-          on.record(`evictPod ${name}`, { outcome, budget: 'budget' in facts ? (facts.budget ?? null) : null });
+          on.record(`evictPod ${name}`, {
+            outcome,
+            budget: 'budget' in facts ? (facts.budget ?? null) : null,
+          });
         };
         await told('none');
         await told('a', other);
@@ -220,7 +248,9 @@ export const evictions: readonly Row[] = [
     run: async (on) => {
       const path = `${await on.inNamespace()}/pods`;
       await on.made('POST', path, { body: pod('a') });
-      await on.made('POST', path, { body: pod('gated', { spec: { schedulingGates: [{ name: 'example.org/wait' }] } }) });
+      await on.made('POST', path, {
+        body: pod('gated', { spec: { schedulingGates: [{ name: 'example.org/wait' }] } }),
+      });
       const target = { kind: 'Node', name: 'n' };
       for (const body of [
         { metadata: { name: 'a', uid: 'other' }, target },
@@ -232,10 +262,17 @@ export const evictions: readonly Row[] = [
         { metadata: { name: 'a' }, target: 'n' },
       ])
         await on.outcome('POST', `${path}/a/binding`, { body });
-      await on.call('POST', `${path}/gated/binding`, { body: { metadata: { name: 'gated' }, target } });
-      for (const body of [{ metadata: { name: 'a', labels: { a: 5 } } }, { metadata: { name: 'a' }, deleteOptions: 'x' }])
+      await on.call('POST', `${path}/gated/binding`, {
+        body: { metadata: { name: 'gated' }, target },
+      });
+      for (const body of [
+        { metadata: { name: 'a', labels: { a: 5 } } },
+        { metadata: { name: 'a' }, deleteOptions: 'x' },
+      ])
         await on.outcome('POST', `${path}/a/eviction`, { body });
-      await on.call('POST', `${path}/a/binding`, { body: { metadata: { name: 'a', labels: { noted: '1' } }, target } });
+      await on.call('POST', `${path}/a/binding`, {
+        body: { metadata: { name: 'a', labels: { noted: '1' } }, target },
+      });
       const { body } = await on.quietly('GET', `${path}/a`);
       on.record('labels', at(body, 'metadata.labels') ?? null);
     },
@@ -260,7 +297,9 @@ export const evictions: readonly Row[] = [
         status: { conditions: at(body, 'status.conditions') ?? null },
       });
       await on.call('POST', `${path}/a/binding`, { body: binding });
-      await on.call('POST', `${path}/none/binding`, { body: { ...binding, metadata: { name: 'none' } } });
+      await on.call('POST', `${path}/none/binding`, {
+        body: { ...binding, metadata: { name: 'none' } },
+      });
     },
   },
 ];

@@ -38,7 +38,9 @@ const certificateRequest = async (name: string, more: object = {}): Promise<obje
   kind: 'CertificateSigningRequest',
   metadata: { name },
   spec: {
-    request: Buffer.from((await signingRequest({ user: 'conformance' })).request).toString('base64'),
+    request: Buffer.from((await signingRequest({ user: 'conformance' })).request).toString(
+      'base64',
+    ),
     signerName: 'kubernetes.io/kube-apiserver-client',
     usages: ['digital signature', 'client auth'],
     expirationSeconds: 3600,
@@ -59,13 +61,17 @@ export const kinds: readonly Row[] = [
     title: 'signing request: a lifetime that is none',
     run: async (on) => {
       for (const expirationSeconds of ['soon', 1.5, 1e300, 2 ** 31, 599, -1])
-        await on.outcome('POST', requests, { body: await certificateRequest('none', { expirationSeconds }) });
+        await on.outcome('POST', requests, {
+          body: await certificateRequest('none', { expirationSeconds }),
+        });
     },
   },
   {
     title: 'signing request: create, approve; its status says so',
     run: async (on) => {
-      const { code, body } = await on.quietly('POST', requests, { body: await certificateRequest(on.name) });
+      const { code, body } = await on.quietly('POST', requests, {
+        body: await certificateRequest(on.name),
+      });
       on.record('created', {
         code,
         signer: at(body, 'spec.signerName') ?? null,
@@ -75,9 +81,16 @@ export const kinds: readonly Row[] = [
       const approved = await on.quietly('PUT', `${requests}/${on.name}/approval`, {
         body: { ...(body as object), status: { conditions: [approval('Told')] } },
       });
-      on.record('approved', { code: approved.code, conditions: at(approved.body, 'status.conditions') ?? null });
-      await on.outcome('POST', requests, { body: await certificateRequest('none', { usages: [] }) });
-      await on.outcome('POST', requests, { body: await certificateRequest('none', { signerName: '' }) });
+      on.record('approved', {
+        code: approved.code,
+        conditions: at(approved.body, 'status.conditions') ?? null,
+      });
+      await on.outcome('POST', requests, {
+        body: await certificateRequest('none', { usages: [] }),
+      });
+      await on.outcome('POST', requests, {
+        body: await certificateRequest('none', { signerName: '' }),
+      });
     },
   },
   {
@@ -87,7 +100,12 @@ export const kinds: readonly Row[] = [
       const path = `/apis/coordination.k8s.io/v1/namespaces/${on.name}/leases`;
       const { body } = await on.post(path, lease());
       const resourceVersion = at(body, 'metadata.resourceVersion');
-      await on.call('PUT', `${path}/l`, { body: lease({ resourceVersion }, { ...leaseSpec, renewTime: '2026-01-01T00:00:05.000000Z' }) });
+      await on.call('PUT', `${path}/l`, {
+        body: lease(
+          { resourceVersion },
+          { ...leaseSpec, renewTime: '2026-01-01T00:00:05.000000Z' },
+        ),
+      });
       await on.call('PUT', `${path}/l`, { body: lease({ resourceVersion }) });
       await on.call('PUT', `${path}/l`, { body: lease() });
     },
@@ -96,7 +114,9 @@ export const kinds: readonly Row[] = [
     title: 'lease: put creates one that is not there',
     run: async (on) => {
       await on.inNamespace();
-      await on.call('PUT', `/apis/coordination.k8s.io/v1/namespaces/${on.name}/leases/l`, { body: lease() });
+      await on.call('PUT', `/apis/coordination.k8s.io/v1/namespaces/${on.name}/leases/l`, {
+        body: lease(),
+      });
     },
   },
   {
@@ -104,7 +124,9 @@ export const kinds: readonly Row[] = [
     run: async (on) => {
       await on.inNamespace();
       const path = `/apis/coordination.k8s.io/v1/namespaces/${on.name}/leases`;
-      const { code, body } = await on.quietly('POST', path, { body: lease({}, { ...leaseSpec, renewTime: '2026-01-01 00:00' }) });
+      const { code, body } = await on.quietly('POST', path, {
+        body: lease({}, { ...leaseSpec, renewTime: '2026-01-01 00:00' }),
+      });
       on.record('a time that is none', { code, reason: at(body, 'reason') ?? null });
       await on.post(path, lease({}, { ...leaseSpec, leaseDurationSeconds: 0 }));
     },
@@ -115,7 +137,9 @@ export const kinds: readonly Row[] = [
       await on.inNamespace();
       const path = `/apis/coordination.k8s.io/v1/namespaces/${on.name}/leases`;
       const made = (await on.made('POST', path, { body: lease() })) as object;
-      await on.call('PUT', `${path}/l`, { body: { ...made, spec: { ...leaseSpec, holderIdentity: '', leaseDurationSeconds: 1 } } });
+      await on.call('PUT', `${path}/l`, {
+        body: { ...made, spec: { ...leaseSpec, holderIdentity: '', leaseDurationSeconds: 1 } },
+      });
     },
   },
   {
@@ -123,9 +147,19 @@ export const kinds: readonly Row[] = [
     run: async (on) => {
       await on.inNamespace();
       const path = `/apis/events.k8s.io/v1/namespaces/${on.name}/events`;
-      await on.post(path, event({ regarding: { apiVersion: 'v1', kind: 'ConfigMap', name: 'a', namespace: on.name } }));
-      await on.merge(`${path}/e`, { series: { count: 2, lastObservedTime: '2026-01-01T00:00:05.000000Z' } });
-      await on.outcome('PATCH', `${path}/e`, { body: { reason: 'Another' }, type: 'application/merge-patch+json' });
+      await on.post(
+        path,
+        event({
+          regarding: { apiVersion: 'v1', kind: 'ConfigMap', name: 'a', namespace: on.name },
+        }),
+      );
+      await on.merge(`${path}/e`, {
+        series: { count: 2, lastObservedTime: '2026-01-01T00:00:05.000000Z' },
+      });
+      await on.outcome('PATCH', `${path}/e`, {
+        body: { reason: 'Another' },
+        type: 'application/merge-patch+json',
+      });
     },
   },
   {
@@ -135,7 +169,8 @@ export const kinds: readonly Row[] = [
       const path = `/apis/events.k8s.io/v1/namespaces/${on.name}/events`;
       const regarding = { apiVersion: 'v1', kind: 'ConfigMap', name: 'a', namespace: on.name };
       const tooMany = [{ note: 'ä'.repeat(513) }, { reason: 'ä'.repeat(65) }];
-      for (const text of tooMany) await on.outcome('POST', path, { body: event({ regarding, ...text }) });
+      for (const text of tooMany)
+        await on.outcome('POST', path, { body: event({ regarding, ...text }) });
     },
   },
   {
@@ -143,7 +178,10 @@ export const kinds: readonly Row[] = [
     run: async (on) =>
       on.post(
         '/apis/events.k8s.io/v1/namespaces/default/events',
-        event({ metadata: { name: on.name }, regarding: { apiVersion: 'v1', kind: 'Node', name: on.name, uid: on.name } }),
+        event({
+          metadata: { name: on.name },
+          regarding: { apiVersion: 'v1', kind: 'Node', name: on.name, uid: on.name },
+        }),
       ),
   },
   {
@@ -152,7 +190,9 @@ export const kinds: readonly Row[] = [
       await on.inNamespace();
       await on.post(
         `/apis/events.k8s.io/v1/namespaces/${on.name}/events`,
-        event({ regarding: { apiVersion: 'v1', kind: 'ConfigMap', name: 'a', namespace: 'default' } }),
+        event({
+          regarding: { apiVersion: 'v1', kind: 'ConfigMap', name: 'a', namespace: 'default' },
+        }),
       );
     },
   },
@@ -161,7 +201,13 @@ export const kinds: readonly Row[] = [
     run: async (on) => {
       await on.inNamespace();
       await on.outcome('POST', `/apis/events.k8s.io/v1/namespaces/${on.name}/events`, {
-        body: event({ regarding: { namespace: on.name }, reason: '', action: '', reportingController: '', type: 'Odd' }),
+        body: event({
+          regarding: { namespace: on.name },
+          reason: '',
+          action: '',
+          reportingController: '',
+          type: 'Odd',
+        }),
       });
     },
   },
@@ -175,11 +221,16 @@ export const kinds: readonly Row[] = [
         spec: at(body, 'spec') ?? null,
         status: at(body, 'status') ?? null,
       });
-      await on.made('POST', `${path}/configmaps`, { body: configMap('a', { metadata: { name: 'a', finalizers: ['example.org/hold'] } }) });
+      await on.made('POST', `${path}/configmaps`, {
+        body: configMap('a', { metadata: { name: 'a', finalizers: ['example.org/hold'] } }),
+      });
       const deleted = await on.quietly('DELETE', path);
       on.record('deleted', { code: deleted.code, kind: at(deleted.body, 'kind') ?? null });
       await on.post(`${path}/configmaps`, configMap('b'));
-      await on.until(`${path}/configmaps/a`, ({ body: held }) => at(held, 'metadata.deletionTimestamp') !== undefined);
+      await on.until(
+        `${path}/configmaps/a`,
+        ({ body: held }) => at(held, 'metadata.deletionTimestamp') !== undefined,
+      );
       await on.merge(`${path}/configmaps/a`, { metadata: { finalizers: null } });
       await on.until(path, ({ code }) => code === 404);
     },
@@ -188,7 +239,13 @@ export const kinds: readonly Row[] = [
     title: 'secret: stringData becomes data',
     run: async (on) => {
       const path = `${await on.inNamespace()}/secrets`;
-      await on.post(path, { apiVersion: 'v1', kind: 'Secret', metadata: { name: 's' }, stringData: { a: 'b' }, data: { c: 'ZA==' } });
+      await on.post(path, {
+        apiVersion: 'v1',
+        kind: 'Secret',
+        metadata: { name: 's' },
+        stringData: { a: 'b' },
+        data: { c: 'ZA==' },
+      });
       await on.call('GET', `${path}/s`);
     },
   },

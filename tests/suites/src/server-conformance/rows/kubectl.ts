@@ -8,10 +8,20 @@ import type { Row } from './row.js';
 const nodes = '/api/v1/nodes';
 const merge = 'application/merge-patch+json';
 const ready = {
-  conditions: [{ type: 'Ready', status: 'True', lastHeartbeatTime: '2026-01-01T00:00:00Z', lastTransitionTime: '2026-01-01T00:00:00Z' }],
+  conditions: [
+    {
+      type: 'Ready',
+      status: 'True',
+      lastHeartbeatTime: '2026-01-01T00:00:00Z',
+      lastTransitionTime: '2026-01-01T00:00:00Z',
+    },
+  ],
 };
 
-const onNode = (title: string, commands: (name: string) => readonly (readonly string[])[]): Row => ({
+const onNode = (
+  title: string,
+  commands: (name: string) => readonly (readonly string[])[],
+): Row => ({
   title: `kubectl ${title}`,
   run: async (on) => {
     await on.made('POST', nodes, { body: node(on.name, { status: ready }) });
@@ -38,7 +48,9 @@ const withKubelet = async (on: Session, work: () => Promise<unknown>): Promise<v
       const { body } = await on.quietly('GET', path);
       for (const item of at(body, 'items') as readonly Json[]) {
         if (at(item, 'metadata.deletionTimestamp') === undefined) continue;
-        await on.quietly('DELETE', `${path}/${String(at(item, 'metadata.name'))}`, { body: { gracePeriodSeconds: 0 } });
+        await on.quietly('DELETE', `${path}/${String(at(item, 'metadata.name'))}`, {
+          body: { gracePeriodSeconds: 0 },
+        });
       }
       await sleep(200);
     }
@@ -62,7 +74,14 @@ export const kubectl: readonly Row[] = [
   onNode('patch: three kinds, and the status', (name) => [
     ['patch', 'node', name, '--type=merge', '-p', '{"spec":{"unschedulable":true}}'],
     ['patch', 'node', name, '--type=json', '-p', '[{"op":"remove","path":"/spec/unschedulable"}]'],
-    ['patch', 'node', name, '--type=strategic', '-p', '{"spec":{"taints":[{"key":"a","effect":"NoSchedule"}]}}'],
+    [
+      'patch',
+      'node',
+      name,
+      '--type=strategic',
+      '-p',
+      '{"spec":{"taints":[{"key":"a","effect":"NoSchedule"}]}}',
+    ],
     [
       'patch',
       'node',
@@ -105,7 +124,8 @@ export const kubectl: readonly Row[] = [
     title: 'kubectl apply: create, change, nothing to change',
     run: async (on) => {
       await on.inNamespace();
-      const object = (data: object): object => configMap('a', { data, metadata: { name: 'a', namespace: on.name } });
+      const object = (data: object): object =>
+        configMap('a', { data, metadata: { name: 'a', namespace: on.name } });
       await apply(on, object({ one: '1', two: '2' }));
       await apply(on, object({ two: '2', three: '3' }));
       await apply(on, object({ two: '2', three: '3' }));
@@ -124,7 +144,15 @@ export const kubectl: readonly Row[] = [
       });
       await apply(on, machine('c'));
       await apply(on, machine('d'));
-      await on.kubectl(['get', 'machine', 'm', '-n', on.name, '-o', 'jsonpath={.spec.class.name} {.metadata.generation}']);
+      await on.kubectl([
+        'get',
+        'machine',
+        'm',
+        '-n',
+        on.name,
+        '-o',
+        'jsonpath={.spec.class.name} {.metadata.generation}',
+      ]);
       await on.kubectl(['get', 'mc', '-n', on.name, '-o', 'name']);
     },
   },
@@ -132,7 +160,15 @@ export const kubectl: readonly Row[] = [
     title: 'kubectl create secret: by way of JSON, as test-cluster advises',
     run: async (on) => {
       await on.inNamespace();
-      const command = ['create', 'secret', 'generic', 'chat', '-n', on.name, '--from-literal=url=a'];
+      const command = [
+        'create',
+        'secret',
+        'generic',
+        'chat',
+        '-n',
+        on.name,
+        '--from-literal=url=a',
+      ];
       const { stdout } = await on.kubectlQuietly([...command, '--dry-run=client', '-o', 'json']);
       await on.kubectl(['create', '-f', '-'], { input: JSON.parse(stdout) });
       await on.kubectl(['get', 'secret', 'chat', '-n', on.name, '-o', 'jsonpath={.data}']);
@@ -142,18 +178,32 @@ export const kubectl: readonly Row[] = [
     title: 'kubectl get --watch: every change',
     run: async (on) => {
       const path = await on.inNamespace();
-      await on.made('POST', `${path}/configmaps`, { body: configMap('a', { metadata: { name: 'a', labels: { seen: 'yes' } } }) });
+      await on.made('POST', `${path}/configmaps`, {
+        body: configMap('a', { metadata: { name: 'a', labels: { seen: 'yes' } } }),
+      });
       const stop = new AbortController();
       let said = '';
       const lines = (): readonly string[] => said.split('\n').filter(Boolean);
       const format = 'jsonpath={.type} {.object.metadata.name}{"\\n"}';
       const watching = on.kubectlQuietly(
-        ['get', 'configmaps', '-n', on.name, '-l', 'seen', '--watch', '--output-watch-events', '-o', format],
+        [
+          'get',
+          'configmaps',
+          '-n',
+          on.name,
+          '-l',
+          'seen',
+          '--watch',
+          '--output-watch-events',
+          '-o',
+          format,
+        ],
         { signal: stop.signal, onOutput: (text) => void (said += text) },
       );
       let isOver = false;
       void watching.then(() => (isOver = true));
-      const printed = (count: number): Promise<void> => until(`${count} events`, () => lines().length >= count || isOver);
+      const printed = (count: number): Promise<void> =>
+        until(`${count} events`, () => lines().length >= count || isOver);
       await printed(1);
       await on.made('PATCH', `${path}/configmaps/a`, { type: merge, body: { data: { a: 'b' } } });
       await on.made('DELETE', `${path}/configmaps/a`);
@@ -170,14 +220,19 @@ export const kubectl: readonly Row[] = [
       const pods = `${await on.inNamespace()}/pods`;
       await on.made('POST', nodes, { body: node(on.name, { status: ready }) });
       const add = async (name: string, nodeName: string): Promise<void> => {
-        await on.made('POST', pods, { body: pod(name, { metadata: { name, labels: { app: 'a' } }, spec: { nodeName } }) });
+        await on.made('POST', pods, {
+          body: pod(name, { metadata: { name, labels: { app: 'a' } }, spec: { nodeName } }),
+        });
         await on.made('PATCH', `${pods}/${name}/status`, { type: merge, body: running });
       };
       await add('a', on.name);
       await add('b', on.name);
       const budgets = `/apis/policy/v1/namespaces/${on.name}/poddisruptionbudgets`;
       await on.made('POST', budgets, { body: budget('budget', { app: 'a' }, { minAvailable: 1 }) });
-      await on.until(`${budgets}/budget`, ({ body }) => at(body, 'status.disruptionsAllowed') === 1);
+      await on.until(
+        `${budgets}/budget`,
+        ({ body }) => at(body, 'status.disruptionsAllowed') === 1,
+      );
       await withKubelet(on, async () => {
         const draining = on.kubectlQuietly(['drain', on.name, '--force', '--timeout=35s']);
         await on.until(pods, ({ body }) => (at(body, 'items') as readonly Json[]).length === 1);
@@ -186,7 +241,9 @@ export const kubectl: readonly Row[] = [
         await add('c', 'elsewhere');
         const { code, stdout, stderr } = await draining;
         demand(code === 0, `the drain came to no end: ${stderr}`);
-        const evicted = stdout.split('\n').filter((line) => line.startsWith('pod/') || line.startsWith('node/'));
+        const evicted = stdout
+          .split('\n')
+          .filter((line) => line.startsWith('pod/') || line.startsWith('node/'));
         on.record('drained', {
           code,
           said: evicted.map((line) => line.replace(/pod\/[ab] /, 'pod/P ')).toSorted(),
@@ -206,7 +263,8 @@ export const kubectl: readonly Row[] = [
       on.record('drain', {
         code,
         why:
-          stderr.includes('cannot delete cannot delete Pods that declare no controller') || stderr.includes('that declare no controller'),
+          stderr.includes('cannot delete cannot delete Pods that declare no controller') ||
+          stderr.includes('that declare no controller'),
       });
     },
   },
@@ -214,18 +272,26 @@ export const kubectl: readonly Row[] = [
     title: 'kubectl delete: a finalizer holds it up; wait for its end',
     run: async (on) => {
       const path = `${await on.inNamespace()}/configmaps`;
-      await on.made('POST', path, { body: configMap('a', { metadata: { name: 'a', finalizers: ['example.org/hold'] } }) });
+      await on.made('POST', path, {
+        body: configMap('a', { metadata: { name: 'a', finalizers: ['example.org/hold'] } }),
+      });
       await on.kubectl(['delete', 'configmap', 'a', '-n', on.name, '--wait=false']);
       // kubectl prints nothing if the object is gone before it looks. With -v=6 it logs each request, so we know when it watches.
       let [logged, isOver] = ['', false];
       const waiting = on
-        .kubectlQuietly(['wait', 'configmap/a', '-n', on.name, '--for=delete', '--timeout=20s', '-v=6'], {
-          onErrorOutput: (text) => void (logged += text),
-        })
+        .kubectlQuietly(
+          ['wait', 'configmap/a', '-n', on.name, '--for=delete', '--timeout=20s', '-v=6'],
+          {
+            onErrorOutput: (text) => void (logged += text),
+          },
+        )
         .finally(() => (isOver = true));
       const isWatching = (): boolean => logged.includes('watch=true');
       await until('the watch of kubectl', () => isWatching() || isOver);
-      await on.made('PATCH', `${path}/a`, { type: merge, body: { metadata: { finalizers: null } } });
+      await on.made('PATCH', `${path}/a`, {
+        type: merge,
+        body: { metadata: { finalizers: null } },
+      });
       const { code, stdout, stderr } = await waiting;
       demand(isWatching(), `kubectl never watched: ${stderr}`);
       const complained = stderr.split('\n').filter((line) => line !== '' && !/^I\d{4} /.test(line));

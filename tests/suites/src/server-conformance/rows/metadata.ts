@@ -18,14 +18,24 @@ const wrongOrOdd: readonly object[] = [
     { ['k'.repeat(64)]: 'x' },
     { a: 5 },
   ].map((labels) => ({ labels })),
-  ...[{ 'Example.org/Upper': 'x' }, { '': 'x' }, { a: 5 }, { a: 'x'.repeat(262_145) }].map((annotations) => ({ annotations })),
-  ...[['unqualified'], [''], ['orphan', 'foregroundDeletion'], 'text', [5]].map((finalizers) => ({ finalizers })),
+  ...[{ 'Example.org/Upper': 'x' }, { '': 'x' }, { a: 5 }, { a: 'x'.repeat(262_145) }].map(
+    (annotations) => ({ annotations }),
+  ),
+  ...[['unqualified'], [''], ['orphan', 'foregroundDeletion'], 'text', [5]].map((finalizers) => ({
+    finalizers,
+  })),
   ...[
     [{}],
     {},
     [{ apiVersion: 'v1', kind: 'Event', name: 'a', uid: 'x' }],
     [{ apiVersion: 'a/b/c', kind: 'A', name: 'a', uid: 'x' }],
-    ['a', 'b'].map((name) => ({ apiVersion: 'example.org/v1', kind: 'A', name, uid: name, controller: true })),
+    ['a', 'b'].map((name) => ({
+      apiVersion: 'example.org/v1',
+      kind: 'A',
+      name,
+      uid: name,
+      controller: true,
+    })),
   ].map((ownerReferences) => ({ ownerReferences })),
   ...['made-', 'm.', 'Bad_', '-x'].map((generateName) => ({ generateName })),
   { creationTimestamp: 'yesterday' },
@@ -69,7 +79,14 @@ export const metadata: readonly Row[] = [
       await on.post(
         path,
         configMap('a', {
-          metadata: { name: 'a', labels: { x: null }, annotations: {}, finalizers: null, uid: '', ownerReferences: [owner, owner] },
+          metadata: {
+            name: 'a',
+            labels: { x: null },
+            annotations: {},
+            finalizers: null,
+            uid: '',
+            ownerReferences: [owner, owner],
+          },
         }),
       );
     },
@@ -77,7 +94,10 @@ export const metadata: readonly Row[] = [
   {
     title: 'create and patch node: in a namespace, and with a generation of nothing',
     run: async (on) => {
-      await on.post('/api/v1/nodes', node(on.name, { metadata: { name: on.name, namespace: 'other', generation: 0 } }));
+      await on.post(
+        '/api/v1/nodes',
+        node(on.name, { metadata: { name: on.name, namespace: 'other', generation: 0 } }),
+      );
       await on.merge(`/api/v1/nodes/${on.name}`, { metadata: { namespace: 'other' } });
     },
   },
@@ -85,7 +105,9 @@ export const metadata: readonly Row[] = [
     title: 'create config map: one of its name is on its way out',
     run: async (on) => {
       const path = `${await on.inNamespace()}/configmaps`;
-      await on.made('POST', path, { body: configMap('a', { metadata: { name: 'a', finalizers: ['example.org/hold'] } }) });
+      await on.made('POST', path, {
+        body: configMap('a', { metadata: { name: 'a', finalizers: ['example.org/hold'] } }),
+      });
       await on.made('DELETE', `${path}/a`);
       await on.post(path, configMap('a'));
     },
@@ -94,9 +116,15 @@ export const metadata: readonly Row[] = [
     title: 'lease: a put with the version of one that is gone makes another, one with none breaks',
     run: async (on) => {
       await on.inNamespace();
-      const body = { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata: { name: 'l', resourceVersion: '1' } };
+      const body = {
+        apiVersion: 'coordination.k8s.io/v1',
+        kind: 'Lease',
+        metadata: { name: 'l', resourceVersion: '1' },
+      };
       const path = `/apis/coordination.k8s.io/v1/namespaces/${on.name}/leases/l`;
-      await on.call('PUT', path, { body: { ...body, metadata: { name: 'l', resourceVersion: 'x' } } });
+      await on.call('PUT', path, {
+        body: { ...body, metadata: { name: 'l', resourceVersion: 'x' } },
+      });
       await on.call('PUT', path, { body });
     },
   },
@@ -105,9 +133,14 @@ export const metadata: readonly Row[] = [
     run: async (on) => {
       const path = `${await on.inNamespace()}/configmaps`;
       await on.made('POST', path, { body: configMap('a') });
-      await on.call('PUT', `${path}/a`, { body: configMap('a', { metadata: { name: 'a', resourceVersion: 'x' } }) });
+      await on.call('PUT', `${path}/a`, {
+        body: configMap('a', { metadata: { name: 'a', resourceVersion: 'x' } }),
+      });
       await on.outcome('PUT', `${path}/a`, { body: { metadata: {} } });
-      await on.outcome('PATCH', `${path}/a`, { type: merge, body: { metadata: { deletionGracePeriodSeconds: 5 } } });
+      await on.outcome('PATCH', `${path}/a`, {
+        type: merge,
+        body: { metadata: { deletionGracePeriodSeconds: 5 } },
+      });
     },
   },
   {
@@ -124,11 +157,15 @@ export const metadata: readonly Row[] = [
           { metadata: { name: null } },
         ])
           await on.outcome('PATCH', `${path}/a`, { type, body });
-      await on.outcome('PATCH', `${path}/a`, { type: strategic, body: { metadata: { annotations: { '': 'x' } } } });
+      await on.outcome('PATCH', `${path}/a`, {
+        type: strategic,
+        body: { metadata: { annotations: { '': 'x' } } },
+      });
     },
   },
   {
-    title: 'json patch config map: what replaces nothing is added, and nothing is tested for as null',
+    title:
+      'json patch config map: what replaces nothing is added, and nothing is tested for as null',
     run: async (on) => {
       const path = `${await on.inNamespace()}/configmaps`;
       await on.made('POST', path, { body: configMap('a', { data: { a: '1' } }) });
@@ -149,8 +186,12 @@ export const metadata: readonly Row[] = [
     title: 'json patch node: items of a list that are not there',
     run: async (on) => {
       const taint = { key: 'b', effect: 'NoSchedule' };
-      const taints = [{ key: 'a', effect: 'NoSchedule', timeAdded: '2026-01-01T01:00:00.000+01:00' }];
-      const made = await on.made('POST', '/api/v1/nodes', { body: node(on.name, { spec: { taints } }) });
+      const taints = [
+        { key: 'a', effect: 'NoSchedule', timeAdded: '2026-01-01T01:00:00.000+01:00' },
+      ];
+      const made = await on.made('POST', '/api/v1/nodes', {
+        body: node(on.name, { spec: { taints } }),
+      });
       on.record('time of a taint', String(at(made, 'spec.taints.0.timeAdded')).length);
       for (const operation of [
         { op: 'replace', path: '/spec/taints/5', value: taint },
@@ -160,7 +201,10 @@ export const metadata: readonly Row[] = [
         { op: 'test', path: '/spec/taints/-', value: null },
         { op: 'add', path: '/spec/taints/-', value: taint },
       ])
-        await on.outcome('PATCH', `/api/v1/nodes/${on.name}?dryRun=All`, { type: json, body: [operation] });
+        await on.outcome('PATCH', `/api/v1/nodes/${on.name}?dryRun=All`, {
+          type: json,
+          body: [operation],
+        });
     },
   },
   {
@@ -169,7 +213,10 @@ export const metadata: readonly Row[] = [
       await on.inNamespace();
       const path = `/apis/machine.sapcloud.io/v1alpha1/namespaces/${on.name}/machines`;
       await on.made('POST', path, { body: machine('a') });
-      const body = { metadata: { uid: 'other', labels: { a: 'b' } }, status: { currentStatus: { phase: 'Running' } } };
+      const body = {
+        metadata: { uid: 'other', labels: { a: 'b' } },
+        status: { currentStatus: { phase: 'Running' } },
+      };
       await on.merge(`${path}/a/status`, body);
     },
   },

@@ -1,7 +1,15 @@
 /** The least of each kind that both servers accept; rows add what they are about. */
-export const node = (name: string, more: object = {}): object => ({ apiVersion: 'v1', kind: 'Node', metadata: { name }, ...more });
+export const node = (name: string, more: object = {}): object => ({
+  apiVersion: 'v1',
+  kind: 'Node',
+  metadata: { name },
+  ...more,
+});
 
-export const pod = (name: string, more: { readonly metadata?: object; readonly spec?: object } = {}): object => ({
+export const pod = (
+  name: string,
+  more: { readonly metadata?: object; readonly spec?: object } = {},
+): object => ({
   apiVersion: 'v1',
   kind: 'Pod',
   metadata: { name, ...more.metadata },
@@ -23,5 +31,8 @@ export const budget = (name: string, labels: object, spec: object): object => ({
 });
 
 export const running = {
-  status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'True', lastTransitionTime: '2026-01-01T00:00:00Z' }] },
+  status: {
+    phase: 'Running',
+    conditions: [{ type: 'Ready', status: 'True', lastTransitionTime: '2026-01-01T00:00:00Z' }],
+  },
 };

@@ -92,8 +92,10 @@ export const options: readonly Row[] = [
         five: { n: '1.5' },
         six: { n: '0x2' },
       };
-      for (const [name, labels] of Object.entries(labelled)) await on.made('POST', path, { body: { metadata: { name, labels } } });
-      for (const selector of labelSelectors) await on.call('GET', `${path}?labelSelector=${text(selector)}`);
+      for (const [name, labels] of Object.entries(labelled))
+        await on.made('POST', path, { body: { metadata: { name, labels } } });
+      for (const selector of labelSelectors)
+        await on.call('GET', `${path}?labelSelector=${text(selector)}`);
     },
   },
   {
@@ -101,7 +103,8 @@ export const options: readonly Row[] = [
     run: async (on) => {
       const path = `${await on.inNamespace()}/secrets`;
       for (const name of ['a', 'b']) await on.made('POST', path, { body: { metadata: { name } } });
-      for (const selector of fieldSelectors) await on.call('GET', `${path}?fieldSelector=${text(selector)}`);
+      for (const selector of fieldSelectors)
+        await on.call('GET', `${path}?fieldSelector=${text(selector)}`);
     },
   },
   {
@@ -131,13 +134,19 @@ export const options: readonly Row[] = [
     },
   },
   {
-    title: 'delete config maps: the answer is their list, a page of them alone where there is a limit',
+    title:
+      'delete config maps: the answer is their list, a page of them alone where there is a limit',
     run: async (on) => {
       const path = `${await on.inNamespace()}/configmaps`;
       const before = await on.quietly('GET', path);
       for (const name of ['a', 'b', 'c'])
-        await on.made('POST', path, { body: configMap(name, { metadata: { name, labels: { x: 'y' } } }) });
-      await on.call('DELETE', `${path}?labelSelector=x&resourceVersion=${String(at(before.body, 'metadata.resourceVersion'))}`);
+        await on.made('POST', path, {
+          body: configMap(name, { metadata: { name, labels: { x: 'y' } } }),
+        });
+      await on.call(
+        'DELETE',
+        `${path}?labelSelector=x&resourceVersion=${String(at(before.body, 'metadata.resourceVersion'))}`,
+      );
       await on.call('DELETE', `${path}?limit=1&labelSelector=x`);
       await on.call('GET', `${path}?labelSelector=x`);
       await on.call('DELETE', `${path}?labelSelector=x&dryRun=All`);
@@ -203,7 +212,9 @@ export const options: readonly Row[] = [
     run: async (on) => {
       const path = `${await on.inNamespace()}/configmaps`;
       await on.made('POST', path, {
-        body: configMap('a', { metadata: { name: 'a', finalizers: ['foregroundDeletion', 'example.org/hold'] } }),
+        body: configMap('a', {
+          metadata: { name: 'a', finalizers: ['foregroundDeletion', 'example.org/hold'] },
+        }),
       });
       await on.call('DELETE', `${path}/a?propagationPolicy=Background`);
     },
@@ -215,13 +226,18 @@ export const options: readonly Row[] = [
       await on.made('POST', path, { body: pod('a') });
       for (const metadata of [{}, { name: 'b' }, { name: 'a', namespace: 'default' }]) {
         await on.outcome('POST', `${path}/a/eviction`, { body: { metadata } });
-        await on.outcome('POST', `${path}/a/binding`, { body: { metadata, target: { name: 'n' } } });
+        await on.outcome('POST', `${path}/a/binding`, {
+          body: { metadata, target: { name: 'n' } },
+        });
       }
-      await on.outcome('POST', `${path}/a/eviction`, { body: { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'a' } } });
+      await on.outcome('POST', `${path}/a/eviction`, {
+        body: { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'a' } },
+      });
       await on.outcome('POST', `${path}/a/binding`, {
         body: { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'a' }, target: { name: 'n' } },
       });
-      for (const method of ['PUT', 'DELETE']) await on.outcome(method, `${path}/a/eviction`, { body: {} });
+      for (const method of ['PUT', 'DELETE'])
+        await on.outcome(method, `${path}/a/eviction`, { body: {} });
     },
   },
   {
@@ -240,13 +256,19 @@ export const options: readonly Row[] = [
     title: 'bind pod: what is noted on the binding is noted on the pod',
     run: async (on) => {
       const path = `${await on.inNamespace()}/pods`;
-      await on.made('POST', path, { body: pod('a', { metadata: { name: 'a', annotations: { own: '1' } } }) });
-      await on.call('POST', `${path}/a/binding`, { body: { metadata: { name: 'a', annotations: { noted: '2' } }, target: { name: 'n' } } });
+      await on.made('POST', path, {
+        body: pod('a', { metadata: { name: 'a', annotations: { own: '1' } } }),
+      });
+      await on.call('POST', `${path}/a/binding`, {
+        body: { metadata: { name: 'a', annotations: { noted: '2' } }, target: { name: 'n' } },
+      });
       const { body } = await on.quietly('GET', `${path}/a`);
       on.record('annotations', at(body, 'metadata.annotations') ?? null);
       await on.made('POST', path, { body: pod('b') });
       const deleteOptions = { kind: 'Other', apiVersion: 'v1' };
-      await on.outcome('POST', `${path}/b/eviction`, { body: { metadata: { name: 'b' }, deleteOptions } });
+      await on.outcome('POST', `${path}/b/eviction`, {
+        body: { metadata: { name: 'b' }, deleteOptions },
+      });
     },
   },
   {
@@ -255,7 +277,10 @@ export const options: readonly Row[] = [
       const path = `${await on.inNamespace()}/pods`;
       const made = await on.made('POST', path, { body: pod('a') });
       const deleted = await on.quietly('DELETE', `${path}/a`);
-      const events = await on.watch(`${path}?watch=1&resourceVersion=${String(at(made, 'metadata.resourceVersion'))}`, { count: 2 });
+      const events = await on.watch(
+        `${path}?watch=1&resourceVersion=${String(at(made, 'metadata.resourceVersion'))}`,
+        { count: 2 },
+      );
       on.record('events and answer', [
         ...events.map((event) => [at(event, 'type') ?? null, at(event, 'object.metadata') ?? null]),
         at(deleted.body, 'metadata') ?? null,
@@ -270,7 +295,10 @@ export const options: readonly Row[] = [
       const events = await on.watch(`${path}?watch=1&allowWatchBookmarks=true`, { count: 2 });
       on.record(
         'events',
-        events.map((event) => [at(event, 'type') ?? null, at(event, 'object.metadata.annotations') ?? null]),
+        events.map((event) => [
+          at(event, 'type') ?? null,
+          at(event, 'object.metadata.annotations') ?? null,
+        ]),
       );
     },
   },

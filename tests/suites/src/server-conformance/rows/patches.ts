@@ -26,7 +26,8 @@ const onNode = (
   title,
   run: async (on) => {
     await on.made('POST', nodes, { body: node(on.name, start) });
-    for (const { type, body, path = '' } of patches) await on.call('PATCH', `${nodes}/${on.name}${path}`, { type, body });
+    for (const { type, body, path = '' } of patches)
+      await on.call('PATCH', `${nodes}/${on.name}${path}`, { type, body });
   },
 });
 
@@ -46,8 +47,20 @@ const machine = async (on: Session): Promise<string> => {
 
 export const patches: readonly Row[] = [
   onNode('merge patch node: labels, annotations and cordon together', [
-    { type: merge, body: { metadata: { labels: { a: 'b' }, annotations: { c: 'd' } }, spec: { unschedulable: true } } },
-    { type: merge, body: { metadata: { labels: { a: null }, annotations: { c: null } }, spec: { unschedulable: null } } },
+    {
+      type: merge,
+      body: {
+        metadata: { labels: { a: 'b' }, annotations: { c: 'd' } },
+        spec: { unschedulable: true },
+      },
+    },
+    {
+      type: merge,
+      body: {
+        metadata: { labels: { a: null }, annotations: { c: null } },
+        spec: { unschedulable: null },
+      },
+    },
   ]),
   onNode('merge patch node: nothing changes, so its version stays', [
     { type: merge, body: { metadata: { labels: { a: 'b' } } } },
@@ -81,13 +94,27 @@ export const patches: readonly Row[] = [
         status: { conditions: [condition('Ready', 'True'), condition('InPlaceUpdate', 'False')] },
       },
     },
-    { type: strategic, path: '/status', body: { status: { conditions: [{ $patch: 'delete', type: 'Ready' }] } } },
+    {
+      type: strategic,
+      path: '/status',
+      body: { status: { conditions: [{ $patch: 'delete', type: 'Ready' }] } },
+    },
   ]),
   onNode('merge patch nodes/status: its spec is not taken', [
-    { type: merge, path: '/status', body: { spec: { unschedulable: true }, status: { phase: 'Running' } } },
+    {
+      type: merge,
+      path: '/status',
+      body: { spec: { unschedulable: true }, status: { phase: 'Running' } },
+    },
   ]),
   onNode('merge patch node: its status is not taken', [
-    { type: merge, body: { metadata: { labels: { a: 'b' } }, status: { conditions: [condition('Ready', 'True')] } } },
+    {
+      type: merge,
+      body: {
+        metadata: { labels: { a: 'b' } },
+        status: { conditions: [condition('Ready', 'True')] },
+      },
+    },
   ]),
   onNode('merge patch nodes/status: declared features and node info', [
     {
@@ -102,7 +129,10 @@ export const patches: readonly Row[] = [
     },
   ]),
   onNode('strategic merge patch node: taints merge by key', [
-    { type: strategic, body: { spec: { taints: [{ key: 'a', value: '1', effect: 'NoSchedule' }] } } },
+    {
+      type: strategic,
+      body: { spec: { taints: [{ key: 'a', value: '1', effect: 'NoSchedule' }] } },
+    },
     {
       type: strategic,
       body: {
@@ -122,8 +152,12 @@ export const patches: readonly Row[] = [
     { type: merge, body: { spec: { taints: [] } } },
     { type: merge, body: { spec: { taints: null } } },
   ]),
-  onNode('merge patch node: a taint that is none', [{ type: merge, body: { spec: { taints: [{ key: 'a', effect: 'Sometimes' }] } } }]),
-  onNode('merge patch node: a label that is none', [{ type: merge, body: { metadata: { labels: { a: 'not good!' } } } }]),
+  onNode('merge patch node: a taint that is none', [
+    { type: merge, body: { spec: { taints: [{ key: 'a', effect: 'Sometimes' }] } } },
+  ]),
+  onNode('merge patch node: a label that is none', [
+    { type: merge, body: { metadata: { labels: { a: 'not good!' } } } },
+  ]),
   onNode('json patch node: add, replace, test, remove', [
     {
       type: json,
@@ -141,8 +175,12 @@ export const patches: readonly Row[] = [
       ],
     },
   ]),
-  onNode('json patch node: a test fails', [{ type: json, body: [{ op: 'test', path: '/metadata/name', value: 'another' }] }]),
-  onNode('json patch node: what is removed is not there', [{ type: json, body: [{ op: 'remove', path: '/metadata/labels/none' }] }]),
+  onNode('json patch node: a test fails', [
+    { type: json, body: [{ op: 'test', path: '/metadata/name', value: 'another' }] },
+  ]),
+  onNode('json patch node: what is removed is not there', [
+    { type: json, body: [{ op: 'remove', path: '/metadata/labels/none' }] },
+  ]),
   onNode('json patch node: what is replaced is not there', [
     { type: json, body: [{ op: 'replace', path: '/metadata/labels/none', value: 'a' }] },
   ]),
@@ -157,23 +195,37 @@ export const patches: readonly Row[] = [
       const resourceVersion = at(before, 'metadata.resourceVersion');
       await on.merge(`${nodes}/${on.name}`, { metadata: { resourceVersion, labels: { a: 'b' } } });
       await on.merge(`${nodes}/${on.name}`, { metadata: { resourceVersion, labels: { a: 'c' } } });
-      await on.merge(`${nodes}/${on.name}/status`, { metadata: { resourceVersion }, status: { conditions: [condition('Ready', 'True')] } });
+      await on.merge(`${nodes}/${on.name}/status`, {
+        metadata: { resourceVersion },
+        status: { conditions: [condition('Ready', 'True')] },
+      });
     },
   },
   {
     title: 'merge patch node: a stale resourceVersion, and nothing would change',
     run: async (on) => {
-      const before = await on.made('POST', nodes, { body: node(on.name, { metadata: { name: on.name, labels: { a: 'b' } } }) });
-      await on.made('PATCH', `${nodes}/${on.name}`, { type: merge, body: { metadata: { labels: { c: 'd' } } } });
-      await on.merge(`${nodes}/${on.name}`, { metadata: { resourceVersion: at(before, 'metadata.resourceVersion'), labels: { a: 'b' } } });
+      const before = await on.made('POST', nodes, {
+        body: node(on.name, { metadata: { name: on.name, labels: { a: 'b' } } }),
+      });
+      await on.made('PATCH', `${nodes}/${on.name}`, {
+        type: merge,
+        body: { metadata: { labels: { c: 'd' } } },
+      });
+      await on.merge(`${nodes}/${on.name}`, {
+        metadata: { resourceVersion: at(before, 'metadata.resourceVersion'), labels: { a: 'b' } },
+      });
     },
   },
   {
     title: 'merge patch node: uid as a precondition',
     run: async (on) => {
       const before = await on.made('POST', nodes, { body: node(on.name) });
-      await on.merge(`${nodes}/${on.name}`, { metadata: { uid: at(before, 'metadata.uid'), labels: { a: 'b' } } });
-      await on.merge(`${nodes}/${on.name}`, { metadata: { uid: '11111111-2222-3333-4444-555555555555', labels: { a: 'c' } } });
+      await on.merge(`${nodes}/${on.name}`, {
+        metadata: { uid: at(before, 'metadata.uid'), labels: { a: 'b' } },
+      });
+      await on.merge(`${nodes}/${on.name}`, {
+        metadata: { uid: '11111111-2222-3333-4444-555555555555', labels: { a: 'c' } },
+      });
     },
   },
   {
@@ -181,8 +233,14 @@ export const patches: readonly Row[] = [
     run: async (on) => {
       const before = await on.made('POST', nodes, { body: node(on.name) });
       const resourceVersion = at(before, 'metadata.resourceVersion');
-      await on.call('PATCH', `${nodes}/${on.name}`, { type: strategic, body: { metadata: { resourceVersion, labels: { a: 'b' } } } });
-      await on.call('PATCH', `${nodes}/${on.name}`, { type: strategic, body: { metadata: { resourceVersion, labels: { a: 'c' } } } });
+      await on.call('PATCH', `${nodes}/${on.name}`, {
+        type: strategic,
+        body: { metadata: { resourceVersion, labels: { a: 'b' } } },
+      });
+      await on.call('PATCH', `${nodes}/${on.name}`, {
+        type: strategic,
+        body: { metadata: { resourceVersion, labels: { a: 'c' } } },
+      });
     },
   },
   { title: 'merge patch node: it is not there', run: (on) => on.merge(`${nodes}/${on.name}`, {}) },
@@ -190,12 +248,16 @@ export const patches: readonly Row[] = [
     title: 'merge patch node: dry run',
     run: async (on) => {
       await on.made('POST', nodes, { body: node(on.name) });
-      await on.call('PATCH', `${nodes}/${on.name}?dryRun=All`, { type: merge, body: { spec: { unschedulable: true } } });
+      await on.call('PATCH', `${nodes}/${on.name}?dryRun=All`, {
+        type: merge,
+        body: { spec: { unschedulable: true } },
+      });
       await on.call('GET', `${nodes}/${on.name}`);
     },
   },
   {
-    title: 'merge patch node: generation and creation are kept, deletion and name cannot be changed',
+    title:
+      'merge patch node: generation and creation are kept, deletion and name cannot be changed',
     run: async (on) => {
       await on.made('POST', nodes, { body: node(on.name) });
       const path = `${nodes}/${on.name}`;
@@ -246,7 +308,8 @@ export const patches: readonly Row[] = [
   },
   {
     title: 'merge patch machine: its status is not taken',
-    run: async (on) => on.merge(await machine(on), { status: { currentStatus: { phase: 'Running' } } }),
+    run: async (on) =>
+      on.merge(await machine(on), { status: { currentStatus: { phase: 'Running' } } }),
   },
   {
     title: 'json patch machine: test and replace',
@@ -269,11 +332,19 @@ export const patches: readonly Row[] = [
       const path = `${await on.inNamespace()}/pods`;
       await on.made('POST', path, { body: pod('a', { spec: { nodeName: 'somewhere' } }) });
       await on.merge(`${path}/a/status`, {
-        status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'True', lastTransitionTime: when }], startTime: when },
+        status: {
+          phase: 'Running',
+          conditions: [{ type: 'Ready', status: 'True', lastTransitionTime: when }],
+          startTime: when,
+        },
       });
       await on.call('PATCH', `${path}/a/status`, {
         type: strategic,
-        body: { status: { conditions: [{ type: 'ContainersReady', status: 'True', lastTransitionTime: when }] } },
+        body: {
+          status: {
+            conditions: [{ type: 'ContainersReady', status: 'True', lastTransitionTime: when }],
+          },
+        },
       });
     },
   },

@@ -59,7 +59,9 @@ export const refusals: Readonly<Record<string, readonly number[]>> = {
   'delete pod: finished, it is gone at once': [404],
   'delete pod: not yet on a node, it is gone at once': [404],
   'delete pod: on a node, it stays until its grace is over': [404],
-  'bind and evict pod: another than is there, one with gates, and bodies that are none': [409, 409, 400, 400, 500, 500, 400, 409, 400, 400],
+  'bind and evict pod: another than is there, one with gates, and bodies that are none': [
+    409, 409, 400, 400, 500, 500, 400, 409, 400, 400,
+  ],
   'event: texts whose bytes are too many': [422, 422],
   'event: create, count on in its series, change its reason': [422],
   'event: what is required is missing': [422],
@@ -101,7 +103,9 @@ export const refusals: Readonly<Record<string, readonly number[]>> = {
   'merge patch node: a label that is none': [422],
   'merge patch node: a stale resourceVersion, and nothing would change': [409],
   'merge patch node: a taint that is none': [422],
-  'merge patch node: generation and creation are kept, deletion and name cannot be changed': [422, 400],
+  'merge patch node: generation and creation are kept, deletion and name cannot be changed': [
+    422, 400,
+  ],
   'merge patch node: it is not there': [404],
   'merge patch node: no object': [400],
   'merge patch node: not JSON': [400],
@@ -125,24 +129,34 @@ export const refusals: Readonly<Record<string, readonly number[]>> = {
   'watch: no such resource': [404],
   'webhook over TLS: it is asked, allows and denies': [422],
   'webhook that nobody serves: failurePolicy Fail': [500],
-  'list secrets: every kind of label selector': [400, 400, 400, 400, 400, 400, 400, 400, 400, 400, 400, 400, 400, 400, 400, 400, 400],
+  'list secrets: every kind of label selector': [
+    400, 400, 400, 400, 400, 400, 400, 400, 400, 400, 400, 400, 400, 400, 400, 400, 400,
+  ],
   'list secrets: every kind of field selector': [400, 400, 400, 400, 400, 400],
-  "list and delete config maps: options that don't go together": [422, 422, 422, 422, 400, 400, 422, 422, 400, 400],
+  "list and delete config maps: options that don't go together": [
+    422, 422, 422, 422, 400, 400, 422, 422, 400, 400,
+  ],
   'write a config map: options that mean nothing, before anybody looks for it': [
     422, 422, 422, 422, 422, 422, 404, 404, 422, 422, 422, 404, 404, 400, 400, 400, 422,
   ],
-  'write a config map that is not there: what is wrong with the request is said before': [400, 400, 404, 404, 404, 404, 400, 400],
+  'write a config map that is not there: what is wrong with the request is said before': [
+    400, 400, 404, 404, 404, 404, 400, 400,
+  ],
   'delete config map: orphanDependents, and bodies that are no options': [422, 400, 422, 400],
   'delete config map: uid and version in the query': [409, 409],
-  'evict and bind pod: bodies about something else': [400, 400, 400, 400, 400, 400, 400, 400, 405, 405],
+  'evict and bind pod: bodies about something else': [
+    400, 400, 400, 400, 400, 400, 400, 400, 405, 405,
+  ],
   'get config map: a version that is none, a method and a path that nobody serves': [500, 404, 405],
   'create config map and machine: every kind of metadata that is none': [
-    422, 422, 422, 422, 422, 422, 422, 400, 422, 400, 422, 422, 422, 422, 400, 400, 422, 400, 422, 422, 422, 422, 422, 422, 400, 400, 422,
-    400, 400, 422, 422, 422, 422, 422, 422, 422, 400, 422, 400, 422, 422, 422, 400, 400, 422, 400, 422, 422, 422, 422, 422, 422, 400, 400,
-    400, 400,
+    422, 422, 422, 422, 422, 422, 422, 400, 422, 400, 422, 422, 422, 422, 400, 400, 422, 400, 422,
+    422, 422, 422, 422, 422, 400, 400, 422, 400, 400, 422, 422, 422, 422, 422, 422, 422, 400, 422,
+    400, 422, 422, 422, 400, 400, 422, 400, 422, 422, 422, 422, 422, 422, 400, 400, 400, 400,
   ],
   'create config map: one of its name is on its way out': [409],
-  'create config map: keys and values of its data': [422, 422, 422, 422, 422, 400, 400, 400, 400, 400, 422],
+  'create config map: keys and values of its data': [
+    422, 422, 422, 422, 422, 400, 400, 400, 400, 400, 422,
+  ],
   'change config map and secret: immutable ones': [422, 422, 422, 422, 422, 422, 422],
   'create secret: what its type needs': [422, 422, 422, 422, 422, 400, 422, 400],
   'create node: taints, features, amounts and types that are none': [
@@ -150,11 +164,17 @@ export const refusals: Readonly<Record<string, readonly number[]>> = {
   ],
   'change node: provider, network and addresses once they are set': [422, 422, 422, 422, 422],
   'change pod: what may change, and how': [422, 422, 422, 422, 422, 422, 422],
-  'create disruption budget: selectors and policies that are none': [422, 422, 422, 422, 422, 422, 400],
+  'create disruption budget: selectors and policies that are none': [
+    422, 422, 422, 422, 422, 422, 400,
+  ],
   'put config map: a version that is no number, no name, another grace': [500, 400, 422],
   'patch config map: into something that is none': [422, 422, 422, 422, 400, 422, 422, 400, 422],
-  'json patch config map: what replaces nothing is added, and nothing is tested for as null': [422, 422, 400, 422],
-  'create pod: containers and policies that are none; scheduling gates; its class': [422, 422, 422, 422, 422, 422, 422, 400, 422, 422],
+  'json patch config map: what replaces nothing is added, and nothing is tested for as null': [
+    422, 422, 400, 422,
+  ],
+  'create pod: containers and policies that are none; scheduling gates; its class': [
+    422, 422, 422, 422, 422, 422, 422, 400, 422, 422,
+  ],
   'json patch node: items of a list that are not there': [422, 422, 422, 422, 422],
   'put config map: one that is leaving, with its times written otherwise': [422],
   'lease: a put with the version of one that is gone makes another, one with none breaks': [500],

@@ -26,10 +26,17 @@ async function get(on: Session, ...args: readonly string[]): Promise<void> {
 }
 
 /** Records the header, the object, and the object again after the change. */
-async function watch(on: Session, args: readonly string[], change: () => Promise<unknown>): Promise<void> {
+async function watch(
+  on: Session,
+  args: readonly string[],
+  change: () => Promise<unknown>,
+): Promise<void> {
   const stop = new AbortController();
   let said = '';
-  const watching = on.kubectlQuietly(['get', ...args, '--watch'], { signal: stop.signal, onOutput: (text) => void (said += text) });
+  const watching = on.kubectlQuietly(['get', ...args, '--watch'], {
+    signal: stop.signal,
+    onOutput: (text) => void (said += text),
+  });
   try {
     await until('the first table', () => said.split('\n').length > 2);
     await change();
@@ -43,10 +50,20 @@ async function watch(on: Session, args: readonly string[], change: () => Promise
 
 const ready = (status: string) => [{ type: 'Ready', status }];
 
-const nodeStates: readonly { readonly labels?: object; readonly spec?: object; readonly status?: object }[] = [
+const nodeStates: readonly {
+  readonly labels?: object;
+  readonly spec?: object;
+  readonly status?: object;
+}[] = [
   {},
   { spec: { unschedulable: true }, status: { conditions: ready('False') } },
-  { labels: { 'kubernetes.io/role': 'b', 'node-role.kubernetes.io/a': '', 'node-role.kubernetes.io/b': '' } },
+  {
+    labels: {
+      'kubernetes.io/role': 'b',
+      'node-role.kubernetes.io/a': '',
+      'node-role.kubernetes.io/b': '',
+    },
+  },
   { status: { conditions: ready('Unknown'), nodeInfo: { architecture: 'arm64' } } },
   {
     status: {
@@ -56,15 +73,27 @@ const nodeStates: readonly { readonly labels?: object; readonly spec?: object; r
         { type: 'ExternalIP', address: '192.0.2.1' },
         { type: 'InternalIP', address: '192.0.2.2' },
       ],
-      nodeInfo: { kubeletVersion: 'v1.36.2', osImage: 'Debian 13', kernelVersion: '6.12.1', containerRuntimeVersion: 'containerd://2.1.0' },
+      nodeInfo: {
+        kubeletVersion: 'v1.36.2',
+        osImage: 'Debian 13',
+        kernelVersion: '6.12.1',
+        containerRuntimeVersion: 'containerd://2.1.0',
+      },
     },
   },
 ];
 
-const eventStates: readonly { readonly note?: string; readonly regarding?: object; readonly series?: object }[] = [
+const eventStates: readonly {
+  readonly note?: string;
+  readonly regarding?: object;
+  readonly series?: object;
+}[] = [
   {},
   { note: ' padded\n', regarding: { kind: 'Pod', name: 'p', fieldPath: 'spec.containers{main}' } },
-  { regarding: { kind: 'Node' }, series: { count: 3, lastObservedTime: '2011-01-01T00:00:00.000000Z' } },
+  {
+    regarding: { kind: 'Node' },
+    series: { count: 3, lastObservedTime: '2011-01-01T00:00:00.000000Z' },
+  },
 ];
 
 export const tables: readonly Row[] = [
@@ -79,7 +108,9 @@ export const tables: readonly Row[] = [
       await get(on, 'nodes', '-l', `row=${on.name}`, '-o', 'wide', '--show-labels');
       await get(on, 'nodes', '-l', `row=${on.name}`, '--sort-by=.status.nodeInfo.kubeletVersion');
       const name = `${on.name}-4`;
-      await watch(on, ['node', name], () => on.made('PATCH', `${nodes}/${name}`, { type, body: { spec: { unschedulable: true } } }));
+      await watch(on, ['node', name], () =>
+        on.made('PATCH', `${nodes}/${name}`, { type, body: { spec: { unschedulable: true } } }),
+      );
     },
   },
   {
@@ -94,8 +125,13 @@ export const tables: readonly Row[] = [
       }
       await get(on, 'pods', '-n', on.name, '-o', 'wide');
       await get(on, 'pods', '-A', '-l', `row=${on.name}`);
-      const fail = () => on.made('PATCH', `${pods}/new/status`, { type, body: { status: { phase: 'Failed' } } });
-      await watch(on, ['pods', '-A', '-l', `row=${on.name}`, '--field-selector=metadata.name=new'], fail);
+      const fail = () =>
+        on.made('PATCH', `${pods}/new/status`, { type, body: { status: { phase: 'Failed' } } });
+      await watch(
+        on,
+        ['pods', '-A', '-l', `row=${on.name}`, '--field-selector=metadata.name=new'],
+        fail,
+      );
     },
   },
   {
@@ -118,10 +154,15 @@ export const tables: readonly Row[] = [
       }
       await get(on, 'events', '-n', on.name, '-o', 'wide', '--field-selector=reason=Failed');
       await on.kubectl(['events', '-n', on.name, '--for=pod/p']);
-      await on.call('GET', `/api/v1/namespaces/${on.name}/events?fieldSelector=involvedObject.kind=Node`);
+      await on.call(
+        'GET',
+        `/api/v1/namespaces/${on.name}/events?fieldSelector=involvedObject.kind=Node`,
+      );
       const budgets = `/apis/policy/v1/namespaces/${on.name}/poddisruptionbudgets`;
       await on.made('POST', budgets, { body: budget('a', { app: 'a' }, { minAvailable: 2 }) });
-      await on.made('POST', budgets, { body: budget('b', { app: 'b' }, { maxUnavailable: '10%' }) });
+      await on.made('POST', budgets, {
+        body: budget('b', { app: 'b' }, { maxUnavailable: '10%' }),
+      });
       await get(on, 'pdb', '-n', on.name);
     },
   },
@@ -130,14 +171,33 @@ export const tables: readonly Row[] = [
     run: async (on) => {
       const spec = { nodeSelector: {}, upToDate: ['true'], reboot: 'Always', target: '6.12.2' };
       await on.made('POST', pools, {
-        body: { apiVersion: 'inplace.gardener.cloud/v1alpha1', kind: 'InPlacePool', metadata: { name: on.name }, spec },
+        body: {
+          apiVersion: 'inplace.gardener.cloud/v1alpha1',
+          kind: 'InPlacePool',
+          metadata: { name: on.name },
+          spec,
+        },
       });
       const conditions = [
-        { type: 'Ready', status: 'True', reason: 'RolledOut', message: '', lastTransitionTime: longAgo },
-        { type: 'Complete', status: 'False', reason: 'Updating', message: '', lastTransitionTime: longAgo },
+        {
+          type: 'Ready',
+          status: 'True',
+          reason: 'RolledOut',
+          message: '',
+          lastTransitionTime: longAgo,
+        },
+        {
+          type: 'Complete',
+          status: 'False',
+          reason: 'Updating',
+          message: '',
+          lastTransitionTime: longAgo,
+        },
       ];
       const status = { nodes: 4, updatedNodes: 2, updatingNodes: 1, failedNodes: 0, conditions };
-      await watch(on, ['inplacepool', on.name], () => on.made('PATCH', `${pools}/${on.name}/status`, { type, body: { status } }));
+      await watch(on, ['inplacepool', on.name], () =>
+        on.made('PATCH', `${pools}/${on.name}/status`, { type, body: { status } }),
+      );
       await get(on, 'ipp', on.name, '-o', 'wide');
     },
   },
@@ -145,8 +205,17 @@ export const tables: readonly Row[] = [
     title: 'table of fields: kubectl explain of an InPlacePool',
     run: async (on) => {
       // A real server publishes a new definition a moment after it serves it.
-      await on.until('/openapi/v3/apis/inplace.gardener.cloud/v1alpha1', ({ code }) => code === 200);
-      for (const field of ['spec', 'spec.policy', 'spec.policy.soak', 'spec.policy.checks', 'status'])
+      await on.until(
+        '/openapi/v3/apis/inplace.gardener.cloud/v1alpha1',
+        ({ code }) => code === 200,
+      );
+      for (const field of [
+        'spec',
+        'spec.policy',
+        'spec.policy.soak',
+        'spec.policy.checks',
+        'status',
+      ])
         await on.kubectl(['explain', `inplacepool.${field}`]);
     },
   },

@@ -17,7 +17,8 @@ const status = {
   ],
 };
 
-const newNode = (on: Session, more: object = {}) => on.made('POST', nodes, { body: node(on.name, more) });
+const newNode = (on: Session, more: object = {}) =>
+  on.made('POST', nodes, { body: node(on.name, more) });
 
 export const updates: readonly Row[] = [
   {
@@ -27,10 +28,15 @@ export const updates: readonly Row[] = [
       const changed = { ...before, spec: { unschedulable: true } };
       await on.call('PUT', `${nodes}/${on.name}`, { body: changed });
       await on.call('PUT', `${nodes}/${on.name}`, { body: changed });
-      await on.call('PUT', `${nodes}/${on.name}`, { body: node(on.name, { metadata: { name: on.name, labels: { a: 'b' } } }) });
+      await on.call('PUT', `${nodes}/${on.name}`, {
+        body: node(on.name, { metadata: { name: on.name, labels: { a: 'b' } } }),
+      });
     },
   },
-  { title: 'put node: it is not there', run: (on) => on.call('PUT', `${nodes}/${on.name}`, { body: node(on.name) }) },
+  {
+    title: 'put node: it is not there',
+    run: (on) => on.call('PUT', `${nodes}/${on.name}`, { body: node(on.name) }),
+  },
   {
     title: 'put node: another name in its metadata',
     run: async (on) => {
@@ -43,7 +49,9 @@ export const updates: readonly Row[] = [
     run: async (on) => {
       await newNode(on);
       await on.outcome('PUT', `${nodes}/${on.name}`, {
-        body: node(on.name, { metadata: { name: on.name, uid: '11111111-2222-3333-4444-555555555555' } }),
+        body: node(on.name, {
+          metadata: { name: on.name, uid: '11111111-2222-3333-4444-555555555555' },
+        }),
       });
     },
   },
@@ -67,7 +75,12 @@ export const updates: readonly Row[] = [
     run: async (on) => {
       const before = (await newNode(on)) as { readonly metadata: object };
       await on.call('PUT', `${nodes}/${on.name}/status`, {
-        body: { ...before, metadata: { ...before.metadata, labels: { a: 'b' } }, spec: { unschedulable: true }, status },
+        body: {
+          ...before,
+          metadata: { ...before.metadata, labels: { a: 'b' } },
+          spec: { unschedulable: true },
+          status,
+        },
       });
     },
   },
@@ -92,9 +105,14 @@ export const updates: readonly Row[] = [
           spec: { class: { kind: 'MachineClass', name: 'c' } },
         },
       })) as object;
-      const { body } = await on.call('PUT', `${path}/m`, { body: { ...made, spec: { class: { kind: 'MachineClass', name: 'd' } } } });
+      const { body } = await on.call('PUT', `${path}/m`, {
+        body: { ...made, spec: { class: { kind: 'MachineClass', name: 'd' } } },
+      });
       await on.call('PUT', `${path}/m`, {
-        body: { ...(body as object), metadata: { ...(at(body, 'metadata') as object), labels: { a: 'b' } } },
+        body: {
+          ...(body as object),
+          metadata: { ...(at(body, 'metadata') as object), labels: { a: 'b' } },
+        },
       });
       await on.call('PUT', `${path}/m`, { body: { ...made, metadata: { name: 'm' } } });
     },
@@ -103,10 +121,18 @@ export const updates: readonly Row[] = [
     title: 'put pod: its image and its node',
     run: async (on) => {
       const path = `${await on.inNamespace()}/pods`;
-      const made = (await on.made('POST', path, { body: pod('a', { spec: { nodeName: 'somewhere' } }) })) as {
+      const made = (await on.made('POST', path, {
+        body: pod('a', { spec: { nodeName: 'somewhere' } }),
+      })) as {
         readonly spec: { readonly containers: readonly object[] };
       };
-      const image = { ...made, spec: { ...made.spec, containers: [{ ...made.spec.containers[0], image: 'registry.invalid/main:2' }] } };
+      const image = {
+        ...made,
+        spec: {
+          ...made.spec,
+          containers: [{ ...made.spec.containers[0], image: 'registry.invalid/main:2' }],
+        },
+      };
       await on.call('PUT', `${path}/a`, { body: image });
       const moved = await on.quietly('PUT', `${path}/a`, {
         body: { ...made, metadata: { name: 'a' }, spec: { ...made.spec, nodeName: 'elsewhere' } },
@@ -122,14 +148,32 @@ export const updates: readonly Row[] = [
     title: 'put config map: one that is leaving, with its times written otherwise',
     run: async (on) => {
       const path = `${await on.inNamespace()}/configmaps`;
-      await on.made('POST', path, { body: configMap('a', { metadata: { name: 'a', finalizers: ['example.org/hold'] } }) });
-      const left = await on.made('DELETE', `${path}/a`);
-      const deletionTimestamp = String(at(left, 'metadata.deletionTimestamp')).replace('Z', '.000Z');
-      await on.call('PUT', `${path}/a`, {
-        body: configMap('a', { metadata: { name: 'a', finalizers: ['example.org/hold'], labels: { a: 'b' }, deletionTimestamp } }),
+      await on.made('POST', path, {
+        body: configMap('a', { metadata: { name: 'a', finalizers: ['example.org/hold'] } }),
       });
-      for (const metadata of [{ deletionTimestamp: '2000-01-01T00:00:00Z' }, { deletionGracePeriodSeconds: 5 }])
-        await on.outcome('PATCH', `${path}/a`, { type: 'application/merge-patch+json', body: { metadata } });
+      const left = await on.made('DELETE', `${path}/a`);
+      const deletionTimestamp = String(at(left, 'metadata.deletionTimestamp')).replace(
+        'Z',
+        '.000Z',
+      );
+      await on.call('PUT', `${path}/a`, {
+        body: configMap('a', {
+          metadata: {
+            name: 'a',
+            finalizers: ['example.org/hold'],
+            labels: { a: 'b' },
+            deletionTimestamp,
+          },
+        }),
+      });
+      for (const metadata of [
+        { deletionTimestamp: '2000-01-01T00:00:00Z' },
+        { deletionGracePeriodSeconds: 5 },
+      ])
+        await on.outcome('PATCH', `${path}/a`, {
+          type: 'application/merge-patch+json',
+          body: { metadata },
+        });
     },
   },
 ];

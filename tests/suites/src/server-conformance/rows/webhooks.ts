@@ -83,7 +83,11 @@ const configuration = (name: string, clientConfig: object, more: object = {}): o
 
 /** A server takes a moment to take up a configuration: until then a creation that is to be denied is none. */
 const untilInForce = (on: Session, path: string): Promise<unknown> =>
-  on.untilPosted(`${path}?dryRun=All`, configMap('probe', { data: { deny: 'yes' } }), ({ code }) => code >= 400);
+  on.untilPosted(
+    `${path}?dryRun=All`,
+    configMap('probe', { data: { deny: 'yes' } }),
+    ({ code }) => code >= 400,
+  );
 
 const reviewed = (request: Json): Json => ({
   operation: at(request, 'operation') ?? null,
@@ -103,7 +107,9 @@ export const webhooks: readonly Row[] = [
       const hook = await startHook();
       try {
         const path = `${await on.inNamespace()}/configmaps`;
-        await on.made('POST', configurations, { body: configuration(on.name, { url: hook.url, caBundle: hook.caBundle }) });
+        await on.made('POST', configurations, {
+          body: configuration(on.name, { url: hook.url, caBundle: hook.caBundle }),
+        });
         await untilInForce(on, path);
         const before = hook.asked.length;
         await on.post(path, configMap('a', { data: { deny: 'yes' } }));
@@ -113,7 +119,9 @@ export const webhooks: readonly Row[] = [
         await on.until(`${path}/a?resourceVersion=0`, ({ body }) => at(body, 'data.x') === 'y');
         await on.made('DELETE', `${path}/a`);
         // kube-controller-manager puts this ConfigMap into every new namespace, at a moment of its own.
-        const ours = hook.asked.slice(before).filter((request) => at(request, 'name') !== 'kube-root-ca.crt');
+        const ours = hook.asked
+          .slice(before)
+          .filter((request) => at(request, 'name') !== 'kube-root-ca.crt');
         on.record('asked', ours.map(reviewed));
       } finally {
         await on.quietly('DELETE', `${configurations}/${on.name}`);
@@ -130,20 +138,30 @@ export const webhooks: readonly Row[] = [
       try {
         const {
           webhooks: [unserved],
-        } = configuration(on.name, { url: deaf.url, caBundle: deaf.caBundle }, { failurePolicy }) as {
+        } = configuration(
+          on.name,
+          { url: deaf.url, caBundle: deaf.caBundle },
+          { failurePolicy },
+        ) as {
           readonly webhooks: readonly object[];
         };
         const {
           webhooks: [served],
           ...rest
-        } = configuration(on.name, { url: live.url, caBundle: live.caBundle }) as { readonly webhooks: readonly object[] };
-        await on.made('POST', configurations, { body: { ...rest, webhooks: [{ ...unserved, name: 'unserved.example.org' }, served] } });
+        } = configuration(on.name, { url: live.url, caBundle: live.caBundle }) as {
+          readonly webhooks: readonly object[];
+        };
+        await on.made('POST', configurations, {
+          body: { ...rest, webhooks: [{ ...unserved, name: 'unserved.example.org' }, served] },
+        });
         await untilInForce(on, path);
         const { code, body } = await on.quietly('POST', path, { body: configMap('a') });
         on.record('created', {
           code,
           reason: at(body, 'reason') ?? null,
-          tellsOf: String(at(body, 'message')).includes('failed calling webhook "unserved.example.org"'),
+          tellsOf: String(at(body, 'message')).includes(
+            'failed calling webhook "unserved.example.org"',
+          ),
         });
       } finally {
         await on.quietly('DELETE', `${configurations}/${on.name}`);

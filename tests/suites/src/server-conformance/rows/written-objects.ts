@@ -6,8 +6,13 @@ import type { Row } from './row.js';
 /** Places of what was sent that the answer does not have: a schema that does not know a field drops it. */
 const lost = (sent: Json, got: Json | undefined, path = ''): readonly string[] => {
   if (Array.isArray(sent))
-    return sent.flatMap((item: Json, index) => lost(item, Array.isArray(got) ? (got[index] as Json) : undefined, `${path}[${index}]`));
-  if (isObject(sent)) return Object.entries(sent).flatMap(([name, part]) => lost(part, at(got, name), `${path}.${name}`));
+    return sent.flatMap((item: Json, index) =>
+      lost(item, Array.isArray(got) ? (got[index] as Json) : undefined, `${path}[${index}]`),
+    );
+  if (isObject(sent))
+    return Object.entries(sent).flatMap(([name, part]) =>
+      lost(part, at(got, name), `${path}.${name}`),
+    );
   return sent === got ? [] : [path];
 };
 
@@ -17,8 +22,12 @@ export const writtenObjects = (written: readonly Written[]): readonly Row[] =>
     title: `written object ${index + 1}, ${kind}${'status' in object ? ' with its status' : ''}: taken whole`,
     run: async (on) => {
       await on.inNamespace();
-      const { group, version, plural } = Object.values(resources).find((resource) => resource.kind === kind)!;
-      const { status, metadata, ...content } = object as unknown as { readonly [field: string]: Json };
+      const { group, version, plural } = Object.values(resources).find(
+        (resource) => resource.kind === kind,
+      )!;
+      const { status, metadata, ...content } = object as unknown as {
+        readonly [field: string]: Json;
+      };
       const {
         uid: _uid,
         resourceVersion: _version,
@@ -37,10 +46,14 @@ export const writtenObjects = (written: readonly Written[]): readonly Row[] =>
         lost: made.code === 201 ? lost(sent as Json, made.body) : [],
       });
       if (status === undefined) return;
-      const patched = await on.quietly('PATCH', `${path}/${String(own['name'])}/status?fieldValidation=Strict`, {
-        body: { status },
-        type: 'application/merge-patch+json',
-      });
+      const patched = await on.quietly(
+        'PATCH',
+        `${path}/${String(own['name'])}/status?fieldValidation=Strict`,
+        {
+          body: { status },
+          type: 'application/merge-patch+json',
+        },
+      );
       on.record('its status', {
         code: patched.code,
         why: at(patched.body, 'message') ?? null,

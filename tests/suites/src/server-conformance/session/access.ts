@@ -11,14 +11,21 @@ export interface Access {
 
 interface Kubeconfig {
   readonly 'current-context': string;
-  readonly contexts: readonly { readonly name: string; readonly context: { readonly cluster: string; readonly user: string } }[];
+  readonly contexts: readonly {
+    readonly name: string;
+    readonly context: { readonly cluster: string; readonly user: string };
+  }[];
   readonly clusters: readonly {
     readonly name: string;
     readonly cluster: { readonly server: string; readonly 'certificate-authority-data'?: string };
   }[];
   readonly users: readonly {
     readonly name: string;
-    readonly user: { readonly token?: string; readonly 'client-certificate-data'?: string; readonly 'client-key-data'?: string };
+    readonly user: {
+      readonly token?: string;
+      readonly 'client-certificate-data'?: string;
+      readonly 'client-key-data'?: string;
+    };
   }[];
 }
 
@@ -37,5 +44,10 @@ export function accessOf(kubeconfig: string): Access {
     key: text(user['client-key-data']),
     token: user.token,
   };
-  return { server: cluster.server, ...(Object.fromEntries(Object.entries(parts).filter(([, value]) => value !== undefined)) as object) };
+  return {
+    server: cluster.server,
+    ...(Object.fromEntries(
+      Object.entries(parts).filter(([, value]) => value !== undefined),
+    ) as object),
+  };
 }

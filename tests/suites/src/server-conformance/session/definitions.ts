@@ -9,7 +9,10 @@ const isEstablished = (definition: Json): boolean => {
   const conditions = at(definition, 'status.conditions');
   return (
     Array.isArray(conditions) &&
-    conditions.some((condition: Json) => at(condition, 'type') === 'Established' && at(condition, 'status') === 'True')
+    conditions.some(
+      (condition: Json) =>
+        at(condition, 'type') === 'Established' && at(condition, 'status') === 'True',
+    )
   );
 };
 
@@ -28,7 +31,11 @@ export async function installDefinitions(
   await install(new Session(from, https[0], ''), there, upstream);
 }
 
-async function install(from: Session, to: Session, upstream: ReadonlyMap<string, Json>): Promise<void> {
+async function install(
+  from: Session,
+  to: Session,
+  upstream: ReadonlyMap<string, Json>,
+): Promise<void> {
   const list = await from.made('GET', path);
   for (const definition of at(list, 'items') as readonly Json[]) {
     const name = String(at(definition, 'metadata.name'));
@@ -40,7 +47,8 @@ async function install(from: Session, to: Session, upstream: ReadonlyMap<string,
       metadata: { name },
     };
     const { code, body } = await to.quietly('POST', path, { body: wanted });
-    if (code !== 201 && code !== 409) throw new Error(`${name} can't be installed: ${JSON.stringify(at(body, 'message') ?? body)}`);
+    if (code !== 201 && code !== 409)
+      throw new Error(`${name} can't be installed: ${JSON.stringify(at(body, 'message') ?? body)}`);
   }
   for (const definition of at(list, 'items') as readonly Json[]) {
     const name = String(at(definition, 'metadata.name'));
@@ -50,6 +58,9 @@ async function install(from: Session, to: Session, upstream: ReadonlyMap<string,
       at(definition, 'spec.versions.0.name'),
       at(definition, 'spec.names.plural'),
     ];
-    await to.until(`/apis/${String(group)}/${String(version)}/${String(plural)}`, ({ code }) => code === 200);
+    await to.until(
+      `/apis/${String(group)}/${String(version)}/${String(plural)}`,
+      ({ code }) => code === 200,
+    );
   }
 }

@@ -19,7 +19,9 @@ export interface Http {
 
 export function createHttp({ server, token, ...tls }: Access): Http {
   const isSecure = server.startsWith('https:');
-  const agent = isSecure ? new Agent({ keepAlive: true, ...tls }) : new PlainAgent({ keepAlive: true });
+  const agent = isSecure
+    ? new Agent({ keepAlive: true, ...tls })
+    : new PlainAgent({ keepAlive: true });
   return {
     send: ({ method, path, contentType, body, signal }) =>
       new Promise((resolve, reject) => {
@@ -27,7 +29,10 @@ export function createHttp({ server, token, ...tls }: Access): Http {
           accept: 'application/json',
           'user-agent': 'server-conformance/1.0',
           ...(token && { authorization: `Bearer ${token}` }),
-          ...(body !== undefined && { 'content-type': contentType ?? 'application/json', 'content-length': Buffer.byteLength(body) }),
+          ...(body !== undefined && {
+            'content-type': contentType ?? 'application/json',
+            'content-length': Buffer.byteLength(body),
+          }),
         };
         const call = (isSecure ? request : plainRequest)(
           `${server}${path}`,

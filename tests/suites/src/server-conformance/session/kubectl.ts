@@ -26,17 +26,28 @@ export type Kubectl = (args: readonly string[], options: KubectlOptions) => Prom
 const longestRun = 40_000;
 
 /** A kubectl with a kubeconfig and a cache of its own. */
-export async function createKubectl(file: string, kubeconfig: string): Promise<{ readonly run: Kubectl; end(): Promise<void> }> {
+export async function createKubectl(
+  file: string,
+  kubeconfig: string,
+): Promise<{ readonly run: Kubectl; end(): Promise<void> }> {
   const folder = await mkdtemp(join(tmpdir(), 'kubectl-'));
   const config = join(folder, 'kubeconfig');
   await writeFile(config, kubeconfig, { mode: 0o600 });
   return {
     run: (args, { input, signal, onOutput, onErrorOutput }) =>
       new Promise((resolve, reject) => {
-        const child = spawn(file, ['--kubeconfig', config, '--cache-dir', join(folder, 'cache'), ...args], {
-          env: { ...process.env, HOME: folder, KUBECONFIG: config },
-        });
-        const ends = AbortSignal.any([AbortSignal.timeout(longestRun), interrupted, ...(signal ? [signal] : [])]);
+        const child = spawn(
+          file,
+          ['--kubeconfig', config, '--cache-dir', join(folder, 'cache'), ...args],
+          {
+            env: { ...process.env, HOME: folder, KUBECONFIG: config },
+          },
+        );
+        const ends = AbortSignal.any([
+          AbortSignal.timeout(longestRun),
+          interrupted,
+          ...(signal ? [signal] : []),
+        ]);
         const kill = (): void => void child.kill('SIGKILL');
         ends.addEventListener('abort', kill);
         if (ends.aborted) kill();
@@ -52,7 +63,11 @@ export async function createKubectl(file: string, kubeconfig: string): Promise<{
         child.on('error', reject);
         child.on('close', (code) => {
           ends.removeEventListener('abort', kill);
-          resolve({ code, stdout: Buffer.concat(stdout).toString('utf8'), stderr: Buffer.concat(stderr).toString('utf8') });
+          resolve({
+            code,
+            stdout: Buffer.concat(stdout).toString('utf8'),
+            stderr: Buffer.concat(stderr).toString('utf8'),
+          });
         });
         // It may end without reading; its exit code says why.
         child.stdin.on('error', () => undefined);

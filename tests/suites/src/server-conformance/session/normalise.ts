@@ -32,7 +32,8 @@ export function createNormaliser(): Normaliser {
   const field = (name: string, value: Json, isList: boolean): Json => {
     if (typeof value === 'string') {
       if (name === 'uid') return tokenFor(uids, 'uid', value);
-      if (name === 'resourceVersion') return isList ? 'version' : tokenFor(versions, 'version', value);
+      if (name === 'resourceVersion')
+        return isList ? 'version' : tokenFor(versions, 'version', value);
       if (name === 'continue') return 'token';
       if (name === 'message' || name === 'note') return message(value);
       return time.test(value) ? 'time' : value;
@@ -41,7 +42,10 @@ export function createNormaliser(): Normaliser {
   };
 
   const all = (value: Json): Json => {
-    if (Array.isArray(value)) return value.map((item: Json) => (typeof item === 'string' && time.test(item) ? 'time' : all(item)));
+    if (Array.isArray(value))
+      return value.map((item: Json) =>
+        typeof item === 'string' && time.test(item) ? 'time' : all(item),
+      );
     if (!isObject(value)) return value;
     const isList = Array.isArray(value['items']) || value['items'] === null;
     const cleaned = withoutWording(unreadDefaults(value));
@@ -49,12 +53,19 @@ export function createNormaliser(): Normaliser {
       Object.entries(cleaned)
         .filter(([name]) => name !== 'managedFields')
         .toSorted(([left], [right]) => (left < right ? -1 : 1))
-        .map(([name, part]) => [name, isList && name === 'metadata' ? listMetadata(part) : field(name, part, false)]),
+        .map(([name, part]) => [
+          name,
+          isList && name === 'metadata' ? listMetadata(part) : field(name, part, false),
+        ]),
     );
   };
 
   const listMetadata = (metadata: Json): Json =>
-    isObject(metadata) ? Object.fromEntries(Object.entries(metadata).map(([name, value]) => [name, field(name, value, true)])) : metadata;
+    isObject(metadata)
+      ? Object.fromEntries(
+          Object.entries(metadata).map(([name, value]) => [name, field(name, value, true)]),
+        )
+      : metadata;
 
   return all;
 }
@@ -71,7 +82,10 @@ const withoutWording = (value: JsonObject): JsonObject => {
     ...status,
     details: {
       ...(value['details'] as JsonObject),
-      causes: causes.map((cause: Json) => ({ reason: at(cause, 'reason') ?? null, field: at(cause, 'field') ?? null })),
+      causes: causes.map((cause: Json) => ({
+        reason: at(cause, 'reason') ?? null,
+        field: at(cause, 'field') ?? null,
+      })),
     },
   };
 };

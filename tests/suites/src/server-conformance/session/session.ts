@@ -65,7 +65,10 @@ export class Session {
 
   /** Our own client for this server. To be closed. */
   client(): Promise<ClosableKubeClient> {
-    return createKubeClient({ kubeconfig: this.server.kubeconfig, userAgent: 'server-conformance/1.0.0' });
+    return createKubeClient({
+      kubeconfig: this.server.kubeconfig,
+      userAgent: 'server-conformance/1.0.0',
+    });
   }
 
   /** Asks, and records code and body. */
@@ -79,7 +82,9 @@ export class Session {
   async outcome(method: string, path: string, sent: Sent = {}): Promise<Answer> {
     const { code, body } = await this.quietly(method, path, sent);
     const causes = at(body, 'details.causes');
-    const fields = Array.isArray(causes) ? [...new Set(causes.map((cause: Json) => String(at(cause, 'field'))))].toSorted() : [];
+    const fields = Array.isArray(causes)
+      ? [...new Set(causes.map((cause: Json) => String(at(cause, 'field'))))].toSorted()
+      : [];
     this.record(`${method} ${path}`, { code, reason: at(body, 'reason') ?? null, fields });
     return { code, body };
   }
@@ -117,7 +122,10 @@ export class Session {
   /** Prepares with something that has to succeed. @throws Error with the server's answer where it did not */
   async made(method: string, path: string, sent: Sent = {}): Promise<Json> {
     const { code, body } = await this.quietly(method, path, sent);
-    if (code >= 300) throw new Error(`preparation failed: ${method} ${path}: ${code} ${JSON.stringify(at(body, 'message') ?? body)}`);
+    if (code >= 300)
+      throw new Error(
+        `preparation failed: ${method} ${path}: ${code} ${JSON.stringify(at(body, 'message') ?? body)}`,
+      );
     return body;
   }
 
@@ -131,31 +139,60 @@ export class Session {
     return this.repeat(path, () => this.quietly('POST', path, { body }), isWanted);
   }
 
-  private async repeat(path: string, ask: () => Promise<Answer>, isWanted: (answer: Answer) => boolean): Promise<Answer> {
+  private async repeat(
+    path: string,
+    ask: () => Promise<Answer>,
+    isWanted: (answer: Answer) => boolean,
+  ): Promise<Answer> {
     let answer!: Answer;
     const patience = { seconds: longestWait / 1_000, pauseMilliseconds: 100 };
-    if (await until(path, async () => isWanted((answer = await ask())), patience).then(() => true, falseIfLate)) return answer;
-    throw new Error(`${path} never became as wanted: ${answer.code} ${JSON.stringify(answer.body).slice(0, 400)}`);
+    if (
+      await until(path, async () => isWanted((answer = await ask())), patience).then(
+        () => true,
+        falseIfLate,
+      )
+    )
+      return answer;
+    throw new Error(
+      `${path} never became as wanted: ${answer.code} ${JSON.stringify(answer.body).slice(0, 400)}`,
+    );
   }
 
   /** Runs kubectl, and records its exit code and what it said. */
   async kubectl(args: readonly string[], options: KubectlRun = {}): Promise<Ran> {
     const ran = await this.kubectlQuietly(args, options);
     const isYaml = args.includes('yaml') && ran.code === 0;
-    const said = isYaml ? (parseYaml(ran.stdout) as Json) : ran.stdout.startsWith('{') ? parsed(ran.stdout) : linesIn(ran.stdout);
-    this.record(`kubectl ${args.join(' ')}`, { code: ran.code, said, complained: linesIn(ran.stderr) });
+    const said = isYaml
+      ? (parseYaml(ran.stdout) as Json)
+      : ran.stdout.startsWith('{')
+        ? parsed(ran.stdout)
+        : linesIn(ran.stdout);
+    this.record(`kubectl ${args.join(' ')}`, {
+      code: ran.code,
+      said,
+      complained: linesIn(ran.stderr),
+    });
     return ran;
   }
 
-  async kubectlQuietly(args: readonly string[], { input, ...options }: KubectlRun = {}): Promise<Ran> {
+  async kubectlQuietly(
+    args: readonly string[],
+    { input, ...options }: KubectlRun = {},
+  ): Promise<Ran> {
     if (this.runKubectl === undefined) throw new Error('there is no kubectl');
-    return this.runKubectl(args, { ...options, ...(input !== undefined && { input: JSON.stringify(input) }) });
+    return this.runKubectl(args, {
+      ...options,
+      ...(input !== undefined && { input: JSON.stringify(input) }),
+    });
   }
 
   /** The first `count` lines of a watch, or all until the server ends it. */
   async watch(
     path: string,
-    { count = Infinity, during }: { readonly count?: number; readonly during?: () => Promise<unknown> } = {},
+    {
+      count = Infinity,
+      during,
+    }: { readonly count?: number; readonly during?: () => Promise<unknown> } = {},
   ): Promise<readonly Json[]> {
     const signal = AbortSignal.any([AbortSignal.timeout(longestWait), interrupted]);
     const response = await this.http.send({ method: 'GET', path, signal });
@@ -177,7 +214,10 @@ export class Session {
   }
 
   record(what: string, answer: Json): void {
-    this.seen.push({ what: what.replaceAll(this.name, 'NAME'), answer: this.named(this.normalise(answer)) });
+    this.seen.push({
+      what: what.replaceAll(this.name, 'NAME'),
+      answer: this.named(this.normalise(answer)),
+    });
   }
 
   /** Removes what the row made from a server that stays. @throws Error that names what could not be removed */
@@ -186,26 +226,36 @@ export class Session {
     const left: string[] = [];
     for (const path of this.created.toReversed()) {
       try {
-        await this.send('PATCH', path, { body: { metadata: { finalizers: null } }, type: mergePatch });
+        await this.send('PATCH', path, {
+          body: { metadata: { finalizers: null } },
+          type: mergePatch,
+        });
         await this.send('DELETE', `${path}?gracePeriodSeconds=0`);
       } catch (error) {
         left.push(`${path} (${String(error)})`);
       }
     }
-    if (left.length > 0) throw new Error(`these may be left, remove them by hand: ${left.join(', ')}`);
+    if (left.length > 0)
+      throw new Error(`these may be left, remove them by hand: ${left.join(', ')}`);
   }
 
   private remember(path: string, body: Json): void {
     const name = at(body, 'metadata.name');
     const isObjectOfItsOwn = typeof name === 'string' && !/\/(eviction|binding)$/.test(path);
-    if (isObjectOfItsOwn && !path.includes('dryRun')) this.created.push(`${path.split('?')[0]}/${name}`);
+    if (isObjectOfItsOwn && !path.includes('dryRun'))
+      this.created.push(`${path.split('?')[0]}/${name}`);
   }
 
   private named(value: Json): Json {
     if (typeof value === 'string') return value.replaceAll(this.name, 'NAME');
     if (Array.isArray(value)) return value.map((item: Json) => this.named(item));
     if (!isObject(value)) return value;
-    return Object.fromEntries(Object.entries(value).map(([name, part]) => [name.replaceAll(this.name, 'NAME'), this.named(part)]));
+    return Object.fromEntries(
+      Object.entries(value).map(([name, part]) => [
+        name.replaceAll(this.name, 'NAME'),
+        this.named(part),
+      ]),
+    );
   }
 }
 

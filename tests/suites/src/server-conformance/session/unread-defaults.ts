@@ -31,7 +31,8 @@ export const unreadDefaults = (object: JsonObject): JsonObject => {
   const isList = kind.endsWith('List');
   const paths = unread[isList ? kind.slice(0, -'List'.length) : kind] ?? [];
   return paths.reduce<JsonObject>(
-    (rest, path) => without(rest, [...(isList ? ['items', '*'] : []), ...path.split('.')]) as JsonObject,
+    (rest, path) =>
+      without(rest, [...(isList ? ['items', '*'] : []), ...path.split('.')]) as JsonObject,
     object,
   );
 };

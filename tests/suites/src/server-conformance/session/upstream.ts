@@ -13,13 +13,21 @@ export const upstreamFolder = (): string | undefined => {
   return existsSync(folder) ? folder : undefined;
 };
 
-const definitionsIn = (folder: string, isDefinition: (file: string) => boolean): ReadonlyMap<string, Json> => {
+const definitionsIn = (
+  folder: string,
+  isDefinition: (file: string) => boolean,
+): ReadonlyMap<string, Json> => {
   const files = readdirSync(folder).filter(isDefinition);
   const definitions = files.map((file) => parse(readFileSync(join(folder, file), 'utf8')) as Json);
-  return new Map(definitions.map((definition) => [String(at(definition, 'metadata.name')), definition]));
+  return new Map(
+    definitions.map((definition) => [String(at(definition, 'metadata.name')), definition]),
+  );
 };
 
-const shipped = join(dirname(createRequire(import.meta.url).resolve('@gardener-inplace/api/package.json')), 'manifests/crds');
+const shipped = join(
+  dirname(createRequire(import.meta.url).resolve('@gardener-inplace/api/package.json')),
+  'manifests/crds',
+);
 
 /** CustomResourceDefinitions by name: upstream's own, and those that api ships for what upstream's folder lacks. */
 export const knownDefinitions = (folder: string | undefined): ReadonlyMap<string, Json> =>

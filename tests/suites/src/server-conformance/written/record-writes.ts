@@ -1,5 +1,11 @@
 import { until } from '@gardener-inplace-tests/cluster/until';
-import { type Machine, type MachineDeployment, marks, type Node, resources } from '@gardener-inplace/api';
+import {
+  type Machine,
+  type MachineDeployment,
+  marks,
+  type Node,
+  resources,
+} from '@gardener-inplace/api';
 import { runPoolController } from '@gardener-inplace/controller';
 import {
   type ClosableKubeClient,
@@ -10,7 +16,13 @@ import {
   silentLogger,
 } from '@gardener-inplace/kube-runtime';
 import { readiness, resultPatch } from '@gardener-inplace/node-state/agent';
-import { memoryHost, type Server, startGardenlet, startKubelets, startMachineProvider } from '@gardener-inplace/simulation';
+import {
+  memoryHost,
+  type Server,
+  startGardenlet,
+  startKubelets,
+  startMachineProvider,
+} from '@gardener-inplace/simulation';
 import { startTestCluster } from '@gardener-inplace/test-cluster';
 import { shoot } from './shoot.js';
 
@@ -30,7 +42,9 @@ const shapeOf = (value: unknown): readonly string[] => {
   const entries: readonly (readonly [string, unknown])[] = Array.isArray(value)
     ? value.map((item) => ['*', item] as const)
     : Object.entries(value);
-  return [...new Set(entries.flatMap(([name, inner]) => shapeOf(inner).map((path) => `${name}.${path}`)))].toSorted();
+  return [
+    ...new Set(entries.flatMap(([name, inner]) => shapeOf(inner).map((path) => `${name}.${path}`))),
+  ].toSorted();
 };
 
 /**
@@ -39,11 +53,16 @@ const shapeOf = (value: unknown): readonly string[] => {
  */
 export async function recordWrites(): Promise<readonly Written[]> {
   const cluster = await startTestCluster();
-  const client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'record-writes', maximumRequestsInFlight: 50 });
+  const client = await createKubeClient({
+    server: { url: cluster.url },
+    userAgent: 'record-writes',
+    maximumRequestsInFlight: 50,
+  });
   const written = new Map<string, Written>();
   cluster.onWrite((write) => {
     const object = write.after as KubeObject | undefined;
-    if (object === undefined || !customGroups.includes(object.apiVersion?.split('/')[0] ?? '')) return;
+    if (object === undefined || !customGroups.includes(object.apiVersion?.split('/')[0] ?? ''))
+      return;
     const { kind = '', metadata, ...content } = object;
     const plain = { ...content, metadata: { ...metadata, annotations: {}, labels: {} } };
     written.set(`${kind} ${shapeOf(plain).join()}`, { kind, object });
@@ -52,17 +71,33 @@ export async function recordWrites(): Promise<readonly Written[]> {
   const { signal } = stopping;
   const log = silentLogger;
   const kubelets = startKubelets({ client, log }, signal);
-  const inventory = ['auto', 'auto', 'manual', 'rolling', 'rolling'].map((pool, index) => serverOf(`node-${index}`, pool, kubelets));
+  const inventory = ['auto', 'auto', 'manual', 'rolling', 'rolling'].map((pool, index) =>
+    serverOf(`node-${index}`, pool, kubelets),
+  );
   const running = [
     kubelets,
     startMachineProvider({ control: client, target: client, namespace, inventory, log }, signal),
-    startGardenlet({ control: client, target: client, technicalID: namespace, minReadySeconds: 0, operatingSystem, log }, signal),
+    startGardenlet(
+      {
+        control: client,
+        target: client,
+        technicalID: namespace,
+        minReadySeconds: 0,
+        operatingSystem,
+        log,
+      },
+      signal,
+    ),
     { stopped: answerAsAgents(client, signal) },
     { stopped: runPoolController({ control: client, namespace, log }, signal) },
   ];
   try {
     await client.create<KubeObject>(resources.shoots, shoot);
-    await until('the first rollout in memory', () => updatedMachines(cluster, '1.35.4') === 2, patience);
+    await until(
+      'the first rollout in memory',
+      () => updatedMachines(cluster, '1.35.4') === 2,
+      patience,
+    );
     const before = wantedClass(cluster);
     const workers = shoot.spec.provider.workers?.map((pool) => ({
       ...pool,
@@ -71,7 +106,10 @@ export async function recordWrites(): Promise<readonly Written[]> {
     await client.patch(
       resources.shoots,
       { namespace: 'garden-dev', name: 'demo' },
-      { type: 'merge', body: { spec: { kubernetes: { version: '1.36.2' }, provider: { workers } } } },
+      {
+        type: 'merge',
+        body: { spec: { kubernetes: { version: '1.36.2' }, provider: { workers } } },
+      },
     );
     // The Worker changes before the MachineDeployment does, and in between the machines still have the wanted class.
     await until(
@@ -91,8 +129,11 @@ export async function recordWrites(): Promise<readonly Written[]> {
 type Cluster = Awaited<ReturnType<typeof startTestCluster>>;
 
 function wantedClass(cluster: Cluster): string | undefined {
-  const deployments = cluster.store.list(resources.machineDeployments) as unknown as readonly MachineDeployment[];
-  return deployments.find(({ metadata }) => metadata?.name?.includes('-auto-'))?.spec.template.spec.class.name;
+  const deployments = cluster.store.list(
+    resources.machineDeployments,
+  ) as unknown as readonly MachineDeployment[];
+  return deployments.find(({ metadata }) => metadata?.name?.includes('-auto-'))?.spec.template.spec
+    .class.name;
 }
 
 /** Machines of the automatic pool that stand on nodes and have the class of the deployment as it is for this version. */
@@ -105,7 +146,9 @@ function updatedMachines(cluster: Cluster, version: string): number {
   const machines = cluster.store.list(resources.machines) as unknown as readonly Machine[];
   return machines.filter(
     ({ metadata, spec }) =>
-      metadata?.name?.includes('-auto-') === true && metadata.labels?.[marks.machineNode] !== undefined && spec.class.name === wanted,
+      metadata?.name?.includes('-auto-') === true &&
+      metadata.labels?.[marks.machineNode] !== undefined &&
+      spec.class.name === wanted,
   ).length;
 }
 
@@ -117,15 +160,24 @@ function serverOf(name: string, pool: string, kubelets: ReturnType<typeof startK
   };
   return {
     node,
-    boot: async (manifest) => kubelets.join(manifest, memoryHost({ osImage: 'Garden Linux 1443.8.0', kubeletVersion: '1.35.4' })),
+    boot: async (manifest) =>
+      kubelets.join(
+        manifest,
+        memoryHost({ osImage: 'Garden Linux 1443.8.0', kubeletVersion: '1.35.4' }),
+      ),
     release: async () => kubelets.leave(name),
   };
 }
 
-const operatingSystem = () => ({ inPlaceUpdates: { osUpdate: { command: '/opt/update', args: ['1'] } } });
+const operatingSystem = () => ({
+  inPlaceUpdates: { osUpdate: { command: '/opt/update', args: ['1'] } },
+});
 
 /** An agent on every node that succeeds at once. */
-function answerAsAgents(client: KubeClient & ClosableKubeClient, signal: AbortSignal): Promise<void> {
+function answerAsAgents(
+  client: KubeClient & ClosableKubeClient,
+  signal: AbortSignal,
+): Promise<void> {
   const nodes = createInformer<Node>(client, resources.nodes);
   const answer = async (node: Node): Promise<void> => {
     const { ready, result, vocabulary, target } = readiness(node);
@@ -133,9 +185,16 @@ function answerAsAgents(client: KubeClient & ClosableKubeClient, signal: AbortSi
     const time = new Date().toISOString();
     const body = resultPatch(node, vocabulary, {
       result: 'successful',
-      attempt: { ...(target !== undefined && { target }), bootID: 'boot-2', started: time, ended: time },
+      attempt: {
+        ...(target !== undefined && { target }),
+        bootID: 'boot-2',
+        started: time,
+        ended: time,
+      },
     });
-    await client.patch(resources.nodes, { name: node.metadata?.name ?? '' }, { type: 'merge', body }).catch(() => undefined);
+    await client
+      .patch(resources.nodes, { name: node.metadata?.name ?? '' }, { type: 'merge', body })
+      .catch(() => undefined);
   };
   nodes.onChange({ added: answer, updated: answer });
   return nodes.start(signal);

@@ -13,38 +13,68 @@ import { machinePatch, setPatch } from '../writes.js';
  * @source machine-controller-manager, machineset.go
  */
 export function planConfiguration({ view }: StepContext): readonly Decision[] {
-  return view.deployments.flatMap((deployment) => [...configureSet(deployment), ...configureMachines(deployment)]);
+  return view.deployments.flatMap((deployment) => [
+    ...configureSet(deployment),
+    ...configureMachines(deployment),
+  ]);
 }
 
 function configureSet({ object: deployment, newSet }: DeploymentView): readonly Decision[] {
-  const spec = newSet?.spec.template && inheritedChange(newSet.spec.template.spec, deployment.spec.template.spec);
+  const spec =
+    newSet?.spec.template &&
+    inheritedChange(newSet.spec.template.spec, deployment.spec.template.spec);
   const { autoPreserveFailedMachineMax = 0 } = deployment.spec;
-  const isLimitSame = (newSet?.spec.autoPreserveFailedMachineMax ?? 0) === autoPreserveFailedMachineMax;
+  const isLimitSame =
+    (newSet?.spec.autoPreserveFailedMachineMax ?? 0) === autoPreserveFailedMachineMax;
   if (newSet === undefined || (spec === undefined && isLimitSame)) return [];
   return [
     {
       kind: 'configure',
       subject: `MachineSet/${nameOf(newSet)}`,
       why: 'the configuration of the deployment changed',
-      writes: [setPatch(newSet, { spec: { ...(spec && { template: { spec } }), ...(!isLimitSame && { autoPreserveFailedMachineMax }) } })],
+      writes: [
+        setPatch(newSet, {
+          spec: {
+            ...(spec && { template: { spec } }),
+            ...(!isLimitSame && { autoPreserveFailedMachineMax }),
+          },
+        }),
+      ],
     },
   ];
 }
 
 function configureMachines({ members, sets }: DeploymentView): readonly Decision[] {
-  const stated = new Map(sets.map((set) => [set, set.spec.template === undefined ? [] : statedBy(set.spec.template.spec)]));
-  const inheriting = members.filter(({ set, isJustMoved }) => isJustMoved || (stated.get(set)?.length ?? 0) > 0);
+  const stated = new Map(
+    sets.map((set) => [
+      set,
+      set.spec.template === undefined ? [] : statedBy(set.spec.template.spec),
+    ]),
+  );
+  const inheriting = members.filter(
+    ({ set, isJustMoved }) => isJustMoved || (stated.get(set)?.length ?? 0) > 0,
+  );
   return decideEach(inheriting, ({ machine, set, isJustMoved }) => {
-    const spec = set.spec.template && inheritedChange(machine.spec, set.spec.template.spec, stated.get(set));
+    const spec =
+      set.spec.template && inheritedChange(machine.spec, set.spec.template.spec, stated.get(set));
     const metadata = cleared(isJustMoved);
     if (spec === undefined && metadata === undefined) return undefined;
     return {
       kind: 'configure',
       subject: `Machine/${nameOf(machine)}`,
-      why: spec === undefined ? 'it has finished moving to the new set' : 'the configuration of its set changed',
-      writes: [machinePatch(machine, { ...(metadata === undefined ? {} : { metadata }), ...(spec === undefined ? {} : { spec }) })],
+      why:
+        spec === undefined
+          ? 'it has finished moving to the new set'
+          : 'the configuration of its set changed',
+      writes: [
+        machinePatch(machine, {
+          ...(metadata === undefined ? {} : { metadata }),
+          ...(spec === undefined ? {} : { spec }),
+        }),
+      ],
     };
   });
 }
 
-const cleared = (isJustMoved: boolean): object | undefined => (isJustMoved ? { labels: { [marks.updateResult]: null } } : undefined);
+const cleared = (isJustMoved: boolean): object | undefined =>
+  isJustMoved ? { labels: { [marks.updateResult]: null } } : undefined;

@@ -16,11 +16,15 @@ import { deletion, deploymentPatch, setPatch, unchanged } from '../writes.js';
 export function planDeletion({ view }: StepContext): readonly Decision[] {
   const { deployments, machineSets, machines } = view.snapshot;
   const deleted = deployments.filter(isDeleted);
-  const sets = machineSets.filter((set) => isDeleted(set) || deleted.some((deployment) => owns(deployment, set)));
+  const sets = machineSets.filter(
+    (set) => isDeleted(set) || deleted.some((deployment) => owns(deployment, set)),
+  );
   if (deleted.length === 0 && sets.length === 0) return [];
   const isComplete = showsAllMachines(view);
-  const isEmpty = (set: MachineSet): boolean => isComplete && !machines.some((machine) => controllerUidOf(machine) === set.metadata?.uid);
-  const setsOf = (deployment: MachineDeployment): readonly MachineSet[] => sets.filter((set) => owns(deployment, set));
+  const isEmpty = (set: MachineSet): boolean =>
+    isComplete && !machines.some((machine) => controllerUidOf(machine) === set.metadata?.uid);
+  const setsOf = (deployment: MachineDeployment): readonly MachineSet[] =>
+    sets.filter((set) => owns(deployment, set));
   // The pool's record is handed over first.
   const holders = formerHolders(deployments);
   return [
@@ -44,7 +48,10 @@ export function planDeletion({ view }: StepContext): readonly Decision[] {
         writes: [deletion(resources.machineSets, set)],
       })),
     ...deleted
-      .filter((deployment) => isComplete && setsOf(deployment).length === 0 && !holders.includes(deployment))
+      .filter(
+        (deployment) =>
+          isComplete && setsOf(deployment).length === 0 && !holders.includes(deployment),
+      )
       .map((deployment) => ({
         kind: 'delete-set' as const,
         subject: `MachineDeployment/${nameOf(deployment)}`,
@@ -54,14 +61,17 @@ export function planDeletion({ view }: StepContext): readonly Decision[] {
   ];
 }
 
-const owns = ({ metadata }: MachineDeployment, set: MachineSet): boolean => controllerUidOf(set) === metadata?.uid;
+const owns = ({ metadata }: MachineDeployment, set: MachineSet): boolean =>
+  controllerUidOf(set) === metadata?.uid;
 
 /**
  * Writes the set first. That conflicts if the set was orphaned meanwhile, and a size of 0 keeps machine-controller-manager from refilling
  * it.
  */
 function deleteMachines({ snapshot }: PoolView, set: MachineSet): readonly Decision[] {
-  const living = snapshot.machines.filter((machine) => controllerUidOf(machine) === set.metadata?.uid && !isTerminating(machine));
+  const living = snapshot.machines.filter(
+    (machine) => controllerUidOf(machine) === set.metadata?.uid && !isTerminating(machine),
+  );
   if (living.length === 0) return [];
   return [
     {
@@ -69,7 +79,9 @@ function deleteMachines({ snapshot }: PoolView, set: MachineSet): readonly Decis
       subject: `MachineSet/${nameOf(set)}`,
       why: `${living.map(nameOf).join(', ')}: their ${isDeleted(set) ? 'set' : 'deployment'} was deleted`,
       writes: [
-        set.spec.replicas ? setPatch(set, { spec: { replicas: 0 } }) : unchanged(resources.machineSets, set),
+        set.spec.replicas
+          ? setPatch(set, { spec: { replicas: 0 } })
+          : unchanged(resources.machineSets, set),
         ...living.map((machine) => deletion(resources.machines, machine)),
       ],
     },
@@ -92,6 +104,10 @@ export function planFinalizers({ view }: StepContext): readonly Decision[] {
       kind: 'record',
       subject: `MachineDeployment/${nameOf(deployment)}`,
       why: 'a finalizer keeps it until its last machine is gone',
-      writes: [deploymentPatch(deployment, { metadata: { finalizers: [...(deployment.metadata?.finalizers ?? []), finalizer] } })],
+      writes: [
+        deploymentPatch(deployment, {
+          metadata: { finalizers: [...(deployment.metadata?.finalizers ?? []), finalizer] },
+        }),
+      ],
     }));
 }

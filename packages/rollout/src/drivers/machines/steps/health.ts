@@ -8,8 +8,12 @@ import { machineStatus } from '../writes.js';
 /**
  * What happens to a member whose health timeout has expired. Undefined until then, or if the policy does not replace unhealthy machines.
  */
-export function healthOf({ view, policy, now, isMeltdown }: StepContext, { machine, node }: Member): HealthVerdict | undefined {
-  if (!policy.replaceUnhealthy || !mayBeOver(machine.status?.currentStatus?.phase)) return undefined;
+export function healthOf(
+  { view, policy, now, isMeltdown }: StepContext,
+  { machine, node }: Member,
+): HealthVerdict | undefined {
+  if (!policy.replaceUnhealthy || !mayBeOver(machine.status?.currentStatus?.phase))
+    return undefined;
   const missing = view.replicas - view.members.length;
   return judgeHealth({
     machine,
@@ -36,10 +40,20 @@ export function planHealth(context: StepContext): readonly Decision[] {
   let isReplacing = false;
   return decideEach(context.view.members, (member) => {
     const verdict = healthOf(context, member);
-    if (verdict === undefined || verdict.blocked !== undefined || (isReplacing && verdict.phase === 'Failed')) return undefined;
+    if (
+      verdict === undefined ||
+      verdict.blocked !== undefined ||
+      (isReplacing && verdict.phase === 'Failed')
+    )
+      return undefined;
     isReplacing ||= verdict.phase === 'Failed';
     const { phase, operation } = verdict;
-    const status = { currentStatus: { phase, lastUpdateTime: context.now }, lastOperation: { ...operation, lastUpdateTime: context.now } };
-    return decide('judge', `Machine/${nameOf(member.machine)}`, operation.description, [machineStatus(member.machine, status)]);
+    const status = {
+      currentStatus: { phase, lastUpdateTime: context.now },
+      lastOperation: { ...operation, lastUpdateTime: context.now },
+    };
+    return decide('judge', `Machine/${nameOf(member.machine)}`, operation.description, [
+      machineStatus(member.machine, status),
+    ]);
   });
 }

@@ -1,4 +1,9 @@
-import { type Machine, type MachineLastOperation, type MachinePhase, marks } from '@gardener-inplace/api';
+import {
+  type Machine,
+  type MachineLastOperation,
+  type MachinePhase,
+  marks,
+} from '@gardener-inplace/api';
 import { claimId } from '@gardener-inplace/node-state/marks';
 import { nameOf } from '../../../objects/helpers.js';
 import { timeoutOf } from '../../../objects/time.js';
@@ -20,11 +25,16 @@ export function mirrorOnMachine(
 ): readonly Write[] {
   const { member } = each;
   const { machine, machinePhase } = member;
-  if (milestone === 'released') return machinePhase.startsWith('InPlaceUpdat') ? [running(machine, now)] : [];
-  if (milestone === 'drained') return fenceMachine(machine, claimId(each.marks.claim!), policy, now);
+  if (milestone === 'released')
+    return machinePhase.startsWith('InPlaceUpdat') ? [running(machine, now)] : [];
+  if (milestone === 'drained')
+    return fenceMachine(machine, claimId(each.marks.claim!), policy, now);
   if (policy.vocabulary !== 'shipped') return [];
-  const write = (isDue: boolean, phase: MachinePhase, state: MachineLastOperation['state']): readonly Write[] =>
-    isDue ? [inPlaceStatus(machine, phase, state, now)] : [];
+  const write = (
+    isDue: boolean,
+    phase: MachinePhase,
+    state: MachineLastOperation['state'],
+  ): readonly Write[] => (isDue ? [inPlaceStatus(machine, phase, state, now)] : []);
   switch (milestone) {
     // The Machine alone records the deadline, so that a late success of the agent still counts.
     case 'overdue':
@@ -32,7 +42,11 @@ export function mirrorOnMachine(
     case 'failed':
       return write(isBeingUpdated(member), 'InPlaceUpdateFailed', 'Failed');
     case 'succeeded':
-      return write(isBeingUpdated(member) || machinePhase === 'InPlaceUpdateFailed', 'InPlaceUpdateSuccessful', 'Successful');
+      return write(
+        isBeingUpdated(member) || machinePhase === 'InPlaceUpdateFailed',
+        'InPlaceUpdateSuccessful',
+        'Successful',
+      );
   }
 }
 
@@ -41,7 +55,11 @@ export function markMachineUpdating(
   { name, member }: MachineNode,
   { policy, now }: Pick<StepContext, 'policy' | 'now'>,
 ): Decision | undefined {
-  if (policy.vocabulary !== 'shipped' || !['', 'Available', 'Running', 'Unknown'].includes(member.machinePhase)) return undefined;
+  if (
+    policy.vocabulary !== 'shipped' ||
+    !['', 'Available', 'Running', 'Unknown'].includes(member.machinePhase)
+  )
+    return undefined;
   return decide('acknowledge', `Node/${name}`, 'its machine is being updated', [
     inPlaceStatus(member.machine, 'InPlaceUpdating', 'Processing', now),
   ]);
@@ -50,13 +68,20 @@ export function markMachineUpdating(
 /** An agent may finish before the phase of its machine follows. Then only the operation shows that an update is under way. */
 const isBeingUpdated = ({ machine: { status }, machinePhase, isUpdated }: Member): boolean =>
   machinePhase === 'InPlaceUpdating' ||
-  (!isUpdated && status?.lastOperation?.type === 'InPlaceUpdate' && status.lastOperation.state === 'Processing');
+  (!isUpdated &&
+    status?.lastOperation?.type === 'InPlaceUpdate' &&
+    status.lastOperation.state === 'Processing');
 
 /**
  * Writes to the Machine, so that a move which a former leader decided earlier fails on its version. Once per claim is enough; repeating it
  * would keep a controller that crashes after this write from ever reaching the next one.
  */
-function fenceMachine(machine: Machine, claim: string, { vocabulary }: ResolvedPolicy, now: string): readonly Write[] {
+function fenceMachine(
+  machine: Machine,
+  claim: string,
+  { vocabulary }: ResolvedPolicy,
+  now: string,
+): readonly Write[] {
   // The failure of an earlier attempt has to go in either vocabulary, or this one would count as overdue.
   if (vocabulary !== 'shipped' && machine.status?.currentStatus?.phase !== 'InPlaceUpdateFailed')
     return machine.metadata?.annotations?.[marks.readyFor] === claim
@@ -72,19 +97,31 @@ function fenceMachine(machine: Machine, claim: string, { vocabulary }: ResolvedP
 export const planMachinePhases = (context: StepContext): readonly Decision[] =>
   decideEach(context.view.members, (member) => {
     const { machine, machinePhase, phase, isGoing } = member;
-    if (isGoing || (machinePhase !== 'InPlaceUpdating' && machinePhase !== 'InPlaceUpdateSuccessful')) return undefined;
+    if (
+      isGoing ||
+      (machinePhase !== 'InPlaceUpdating' && machinePhase !== 'InPlaceUpdateSuccessful')
+    )
+      return undefined;
     const each = context.nodeOf(member);
-    if (each === undefined) return machinePhase === 'InPlaceUpdating' ? failIfOverdue(context, machine) : undefined;
-    if (phase !== 'Idle' || machinePhase !== 'InPlaceUpdateSuccessful' || !isSettled(context, each)) return undefined;
-    return decide('acknowledge', `Node/${each.name}`, 'the node is no longer being updated', [running(machine, context.now)]);
+    if (each === undefined)
+      return machinePhase === 'InPlaceUpdating' ? failIfOverdue(context, machine) : undefined;
+    if (phase !== 'Idle' || machinePhase !== 'InPlaceUpdateSuccessful' || !isSettled(context, each))
+      return undefined;
+    return decide('acknowledge', `Node/${each.name}`, 'the node is no longer being updated', [
+      running(machine, context.now),
+    ]);
   });
 
 function failIfOverdue({ policy, now }: StepContext, machine: Machine): Decision | undefined {
   const elapsed = Date.parse(now) - Date.parse(machine.status?.currentStatus?.lastUpdateTime ?? '');
-  if (!(elapsed > timeoutOf(machine.spec.inPlaceUpdateTimeout, policy.updateTimeoutMilliseconds))) return undefined;
-  return decide('fail-overdue', `Machine/${nameOf(machine)}`, 'the node is gone, and did not come back in time', [
-    inPlaceStatus(machine, 'InPlaceUpdateFailed', 'Failed', now),
-  ]);
+  if (!(elapsed > timeoutOf(machine.spec.inPlaceUpdateTimeout, policy.updateTimeoutMilliseconds)))
+    return undefined;
+  return decide(
+    'fail-overdue',
+    `Machine/${nameOf(machine)}`,
+    'the node is gone, and did not come back in time',
+    [inPlaceStatus(machine, 'InPlaceUpdateFailed', 'Failed', now)],
+  );
 }
 
 const inPlaceStatus = (

@@ -13,7 +13,8 @@ import { labelsAfterMove } from './machines.js';
 
 /** The success is written to the machine before it moves. Other machines do not wait for that. */
 const isPhaseBehind = ({ machinePhase }: Member, { vocabulary }: ResolvedPolicy): boolean =>
-  vocabulary === 'shipped' && (machinePhase === 'InPlaceUpdating' || machinePhase === 'InPlaceUpdateFailed');
+  vocabulary === 'shipped' &&
+  (machinePhase === 'InPlaceUpdating' || machinePhase === 'InPlaceUpdateFailed');
 
 /**
  * Moves machines to the set whose template their node reached. For each set that they leave, the machines are patched and then its size;
@@ -26,7 +27,8 @@ export function planMoves(context: StepContext): readonly Decision[] {
   return context.view.deployments.flatMap((deployment) => {
     const moving = new Map<MachineSet, Member[]>();
     for (const member of deployment.members) {
-      if (member.phase !== 'Succeeded' || member.isGoing || isPhaseBehind(member, context.policy)) continue;
+      if (member.phase !== 'Succeeded' || member.isGoing || isPhaseBehind(member, context.policy))
+        continue;
       const to = setWithHash(member, reachedTarget(context, context.nodeOf(member)!));
       if (to === undefined || to === member.set) continue;
       const others = moving.get(to);
@@ -38,7 +40,12 @@ export function planMoves(context: StepContext): readonly Decision[] {
 }
 
 /** All machines that go to one set move in one decision. A second would find a size that the first has changed. */
-function move(deployment: DeploymentView, to: MachineSet, members: readonly Member[], now: string): Decision {
+function move(
+  deployment: DeploymentView,
+  to: MachineSet,
+  members: readonly Member[],
+  now: string,
+): Decision {
   const template = to.spec.template?.spec;
   const sources = [...new Set(members.map(({ set }) => set))];
   const movesFrom = (from: MachineSet): readonly Write[] => {
@@ -60,7 +67,10 @@ function move(deployment: DeploymentView, to: MachineSet, members: readonly Memb
     kind: 'move',
     subject: `MachineSet/${nameOf(to)}`,
     why: `${members.map(({ machine }) => nameOf(machine)).join(', ')} finished updating to the template of this set`,
-    writes: [...(isEmpty(deployment, to) ? fenceSet(to, members, now) : []), ...sources.flatMap(movesFrom)],
+    writes: [
+      ...(isEmpty(deployment, to) ? fenceSet(to, members, now) : []),
+      ...sources.flatMap(movesFrom),
+    ],
   };
 }
 
@@ -69,7 +79,9 @@ function move(deployment: DeploymentView, to: MachineSet, members: readonly Memb
  * current time: after a crash the next plan sees that the write was made, and goes on to the machines.
  */
 function fenceSet(to: MachineSet, members: readonly Member[], now: string): readonly Write[] {
-  const times = members.map(({ state }) => state?.marks.claim?.since ?? state?.marks.reasonSince ?? now);
+  const times = members.map(
+    ({ state }) => state?.marks.claim?.since ?? state?.marks.reasonSince ?? now,
+  );
   if (times.includes(to.metadata?.annotations?.[marks.lastMove] ?? '')) return [];
   return [setPatch(to, { metadata: { annotations: { [marks.lastMove]: times[0] } } })];
 }

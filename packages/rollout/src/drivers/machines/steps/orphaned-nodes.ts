@@ -14,7 +14,9 @@ import type { PoolView } from '../view.js';
 export function planOrphanedNodes(context: StepContext): readonly Decision[] {
   const { view } = context;
   if (view.orphanedNodes.length === 0) return [];
-  const kept = new Set(view.snapshot.machines.map(({ metadata }) => metadata?.labels?.[marks.machineNode]));
+  const kept = new Set(
+    view.snapshot.machines.map(({ metadata }) => metadata?.labels?.[marks.machineNode]),
+  );
   return decideEach(
     view.orphanedNodes.filter((node) => !kept.has(nameOf(node)) && wasOurs(view, node)),
     (node) => giveBack(context, node, 'its machine left the pool') ?? opening(context, node),
@@ -29,9 +31,13 @@ function wasOurs({ record, deployments }: PoolView, node: Node): boolean {
   const slot = own(record?.selected, nameOf(node));
   const isRecorded = slot !== undefined && slot.uid === node.metadata?.uid;
   const pool = node.metadata?.labels?.[marks.pool];
-  const isLabelled = pool !== undefined && deployments.some(({ object: deployment }) => poolNameOf(deployment) === pool);
+  const isLabelled =
+    pool !== undefined &&
+    deployments.some(({ object: deployment }) => poolNameOf(deployment) === pool);
   if (claim === undefined) return pool === undefined ? isRecorded : isLabelled;
   // Without our label another pool may have taken the node in and claimed it since.
-  const isOfOurSets = deployments.some((deployment) => deployment.sets.some((set) => hashOfSet(set) === claim.target));
+  const isOfOurSets = deployments.some((deployment) =>
+    deployment.sets.some((set) => hashOfSet(set) === claim.target),
+  );
   return isLabelled || isOfOurSets || (isRecorded && slotId(slot) === claimId(claim));
 }

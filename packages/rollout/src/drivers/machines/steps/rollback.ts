@@ -1,4 +1,10 @@
-import { isRecord, type MachineDeployment, type MachineSet, type MachineTemplate, marks } from '@gardener-inplace/api';
+import {
+  isRecord,
+  type MachineDeployment,
+  type MachineSet,
+  type MachineTemplate,
+  marks,
+} from '@gardener-inplace/api';
 import { nameOf } from '../../../objects/helpers.js';
 import type { Decision } from '../../../objects/write.js';
 import type { StepContext } from '../context.js';
@@ -24,13 +30,18 @@ export function planRollbacks({ view }: StepContext): readonly Decision[] {
         kind: 'rollback' as const,
         subject: `MachineDeployment/${nameOf(object)}`,
         why: isNew ? 'a rollback was requested' : 'there is no earlier template to roll back to',
-        writes: [deploymentPatch(object, { spec: { rollbackTo: null, ...(isNew ? { template: replacing(object, template) } : {}) } })],
+        writes: [
+          deploymentPatch(object, {
+            spec: { rollbackTo: null, ...(isNew ? { template: replacing(object, template) } : {}) },
+          }),
+        ],
       },
     ];
   });
 }
 
-const revisionOf = ({ metadata }: MachineSet): number => Number.parseInt(metadata?.annotations?.[marks.revision] ?? '0', 10) || 0;
+const revisionOf = ({ metadata }: MachineSet): number =>
+  Number.parseInt(metadata?.annotations?.[marks.revision] ?? '0', 10) || 0;
 
 /** Revision 0 means the newest one other than the current. */
 function findRevision({ sets, newSet }: DeploymentView, revision: number): MachineSet | undefined {

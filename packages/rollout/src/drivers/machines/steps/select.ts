@@ -17,17 +17,36 @@ export function planSelection(context: StepContext): readonly Decision[] {
   if (view.holder === undefined || context.driver.unreadable !== undefined) return [];
   const former = formerHolders(view.snapshot.deployments);
   // Two records would grant more than the limit. So a former holder's record is removed before anything is granted.
-  const { closing, selected, progress, grants, failures, reliesOn } = selectNodes(context, former.length === 0);
+  const { closing, selected, progress, grants, failures, reliesOn } = selectNodes(
+    context,
+    former.length === 0,
+  );
   // A write that keeps failing must not hold up the record, so such a slot stays until its node shows that it is closed.
-  const refusing = [...closing].filter(([name, { verb }]) => verb === 'patch' && own(view.snapshot.unwritable, name) !== undefined);
-  const slots = { ...Object.fromEntries(refusing.map(([name]) => [name, context.slots.get(name)!])), ...selected };
+  const refusing = [...closing].filter(
+    ([name, { verb }]) => verb === 'patch' && own(view.snapshot.unwritable, name) !== undefined,
+  );
+  const slots = {
+    ...Object.fromEntries(refusing.map(([name]) => [name, context.slots.get(name)!])),
+    ...selected,
+  };
   const stored = view.holder.metadata?.annotations?.[marks.poolRecord];
   const format = (stall: Stall | undefined): string =>
-    formatRecord({ templateHash: view.deployments[0]?.hash ?? '', selected: slots, ...(progress && { progress }), stall });
+    formatRecord({
+      templateHash: view.deployments[0]?.hash ?? '',
+      selected: slots,
+      ...(progress && { progress }),
+      stall,
+    });
   const isStored = (text: string): boolean =>
-    text === (stored ?? formatRecord({ templateHash: view.deployments[0]?.hash ?? '', selected: {} }));
+    text ===
+    (stored ?? formatRecord({ templateHash: view.deployments[0]?.hash ?? '', selected: {} }));
   const starting = grants.map(({ node }) => node.name);
-  const text = withClock(judgeMachines(context, starting).clock, view.record?.stall, format, isStored);
+  const text = withClock(
+    judgeMachines(context, starting).clock,
+    view.record?.stall,
+    format,
+    isStored,
+  );
   const retries = decideEach(refusing, ([name, write]) =>
     decide('record', `Node/${name}`, 'it was selected, but is not being updated', [write]),
   );
@@ -46,8 +65,9 @@ export function planSelection(context: StepContext): readonly Decision[] {
       kind: names.length > 0 ? 'select' : failures.length > 0 ? 'judge' : 'record',
       subject: `MachineDeployment/${nameOf(view.holder)}`,
       why:
-        [...(names.length > 0 ? [`selected for update: ${names.join(', ')}`] : []), ...notes].join('; ') ||
-        'the stored state of the rollout is out of date',
+        [...(names.length > 0 ? [`selected for update: ${names.join(', ')}`] : []), ...notes].join(
+          '; ',
+        ) || 'the stored state of the rollout is out of date',
       writes: [...record, ...claims],
       ...(reliesOn.length > 0 && { reliesOn }),
     },
@@ -56,8 +76,15 @@ export function planSelection(context: StepContext): readonly Decision[] {
 }
 
 /** The record's version does not show whether another deployment was paused meanwhile. A live read does. */
-function claimsOf({ deployments, holder }: PoolView, grants: readonly Grant<MachineNode>[]): readonly Write[] {
+function claimsOf(
+  { deployments, holder }: PoolView,
+  grants: readonly Grant<MachineNode>[],
+): readonly Write[] {
   const claims = grants.flatMap(({ writes }) => writes);
-  const others = deployments.filter((each) => each.object !== holder && grants.some(({ node }) => node.member.deployment === each));
-  return claims.length === 0 ? [] : [...others.map(({ object }) => unchanged(resources.machineDeployments, object)), ...claims];
+  const others = deployments.filter(
+    (each) => each.object !== holder && grants.some(({ node }) => node.member.deployment === each),
+  );
+  return claims.length === 0
+    ? []
+    : [...others.map(({ object }) => unchanged(resources.machineDeployments, object)), ...claims];
 }

@@ -5,7 +5,15 @@ import type { Decision } from '../../../objects/write.js';
 import { isEmpty, numberOwned } from '../budget.js';
 import type { StepContext } from '../context.js';
 import { ownerReference } from '../ownership.js';
-import { hashOfSet, isGrowthOff, revisionOf, setNameOf, templateHashOf, wantedNote, wantedOf } from '../template.js';
+import {
+  hashOfSet,
+  isGrowthOff,
+  revisionOf,
+  setNameOf,
+  templateHashOf,
+  wantedNote,
+  wantedOf,
+} from '../template.js';
 import type { DeploymentView } from '../view.js';
 import { deletion, isNotedOtherwise, setPatch, setSize } from '../writes.js';
 
@@ -17,7 +25,8 @@ import { deletion, isNotedOtherwise, setPatch, setSize } from '../writes.js';
  */
 export function planSets({ view, now }: StepContext): readonly Decision[] {
   const checksum = view.snapshot.expected?.checksum;
-  const note = (revision: string): Readonly<Record<string, string>> => wantedNote(revision, now, checksum);
+  const note = (revision: string): Readonly<Record<string, string>> =>
+    wantedNote(revision, now, checksum);
   return view.deployments.flatMap((deployment) => [
     ...(isNameTaken(deployment, view.snapshot.machineSets) ? [] : start(deployment, note)),
     ...regrow(deployment, note),
@@ -28,7 +37,8 @@ export function planSets({ view, now }: StepContext): readonly Decision[] {
 
 /** A deleted set keeps its name until its last machine is gone. */
 const isNameTaken = ({ object, newSet }: DeploymentView, sets: readonly MachineSet[]): boolean =>
-  newSet === undefined && sets.some((set) => isTerminating(set) && nameOf(set) === setNameOf(object));
+  newSet === undefined &&
+  sets.some((set) => isTerminating(set) && nameOf(set) === setNameOf(object));
 
 /** The annotations for a set that becomes the current one with this revision. */
 type Note = (revision: string) => Readonly<Record<string, string>>;
@@ -37,7 +47,9 @@ function start(deployment: DeploymentView, note: Note): readonly Decision[] {
   const { object, newSet, oldSets } = deployment;
   if (object.metadata?.deletionTimestamp !== undefined || object.spec.paused === true) return [];
   const growing = oldSets.filter((set) => !isGrowthOff(set));
-  const growthOff = growing.map((set) => setPatch(set, { metadata: { labels: { [marks.scaleUpDisabled]: 'true' } } }));
+  const growthOff = growing.map((set) =>
+    setPatch(set, { metadata: { labels: { [marks.scaleUpDisabled]: 'true' } } }),
+  );
   if (newSet === undefined) {
     return [
       {
@@ -59,7 +71,14 @@ function start(deployment: DeploymentView, note: Note): readonly Decision[] {
   }
   return growthOff.length === 0
     ? []
-    : [{ kind: 'start', subject: `MachineDeployment/${nameOf(object)}`, why: 'old sets must not create new machines', writes: growthOff }];
+    : [
+        {
+          kind: 'start',
+          subject: `MachineDeployment/${nameOf(object)}`,
+          why: 'old sets must not create new machines',
+          writes: growthOff,
+        },
+      ];
 }
 
 function newSetOf({ object: deployment, oldSets }: DeploymentView, note: Note): object {
@@ -80,7 +99,10 @@ function newSetOf({ object: deployment, oldSets }: DeploymentView, note: Note): 
     spec: {
       // A set starts empty, and grows as machines are created in it or moved to it.
       replicas: 0,
-      selector: { ...selector, matchLabels: { ...selector?.matchLabels, [marks.templateHash]: hash } },
+      selector: {
+        ...selector,
+        matchLabels: { ...selector?.matchLabels, [marks.templateHash]: hash },
+      },
       template: { ...template, metadata: { ...template.metadata, labels } },
       machineClass: template.spec.class,
       ...(minReadySeconds === undefined ? {} : { minReadySeconds }),
@@ -96,7 +118,10 @@ const highestRevision = (sets: readonly MachineSet[]): number =>
 function regrow({ newSet, oldSets }: DeploymentView, note: Note): readonly Decision[] {
   if (newSet === undefined || !isGrowthOff(newSet)) return [];
   const revision = String(1 + highestRevision(oldSets));
-  const metadata = { labels: { [marks.scaleUpDisabled]: null }, annotations: { [marks.revision]: revision, ...note(revision) } };
+  const metadata = {
+    labels: { [marks.scaleUpDisabled]: null },
+    annotations: { [marks.revision]: revision, ...note(revision) },
+  };
   return [
     {
       kind: 'start',
@@ -127,9 +152,12 @@ const annotateCurrentSet = ({ newSet }: DeploymentView, note: Note): readonly De
  * @source gardener v1.155, genericactuator/actuator_reconcile.go (waitUntilWantedMachineDeploymentsAvailable); gardener/gardener#13522
  */
 export function oldSetKeptUntil({ object, newSet, oldSets }: DeploymentView, now: string): number {
-  if (object.spec.revisionHistoryLimit !== 0 || newSet === undefined || oldSets.length === 0) return 0;
+  if (object.spec.revisionHistoryLimit !== 0 || newSet === undefined || oldSets.length === 0)
+    return 0;
   // A template that has just returned still has the time of its last turn.
-  const since = isGrowthOff(newSet) ? now : (wantedOf(newSet)?.since ?? newSet.metadata?.creationTimestamp);
+  const since = isGrowthOff(newSet)
+    ? now
+    : (wantedOf(newSet)?.since ?? newSet.metadata?.creationTimestamp);
   return (Date.parse(since ?? '') || 0) + 10 * minute;
 }
 
@@ -166,7 +194,9 @@ export function planSizes({ view }: StepContext): readonly Decision[] {
         {
           kind: 'size' as const,
           subject: `MachineSet/${nameOf(set)}`,
-          why: isSized ? `the deployment wants ${deployment.replicas} machines` : `the set owns ${owned} machines`,
+          why: isSized
+            ? `the deployment wants ${deployment.replicas} machines`
+            : `the set owns ${owned} machines`,
           writes: [setSize(set, owned, deployment.replicas)],
         },
       ];

@@ -23,9 +23,13 @@ export function planStatus(context: StepContext): readonly Decision[] {
   const byOwner = groupBy(snapshot.machines, (machine) => controllerUidOf(machine) ?? '');
   return deployments.flatMap((deployment) => {
     const sets = setsOwnedBy(deployment.object, snapshot.machineSets);
-    const machines: MachinesBySet = new Map(sets.map((set) => [set, byOwner.get(set.metadata?.uid ?? '') ?? []]));
+    const machines: MachinesBySet = new Map(
+      sets.map((set) => [set, byOwner.get(set.metadata?.uid ?? '') ?? []]),
+    );
     return [
-      ...[...machines].flatMap(([set, { length }]) => setDecision(context, deployment, set, length)),
+      ...[...machines].flatMap(([set, { length }]) =>
+        setDecision(context, deployment, set, length),
+      ),
       ...deploymentDecision(context, deployment, machines),
     ];
   });
@@ -45,16 +49,29 @@ interface Counts {
   readonly availableReplicas: number;
 }
 
-const countsOf = (replicas: number, running: number): Counts => ({ replicas, readyReplicas: running, availableReplicas: running });
+const countsOf = (replicas: number, running: number): Counts => ({
+  replicas,
+  readyReplicas: running,
+  availableReplicas: running,
+});
 
 /** Counts that are usually 0. A 0 is written only if the status already has the field. */
-const rareCounts = (counts: Readonly<Record<string, number>>, status: object | undefined): Readonly<Record<string, number>> => {
+const rareCounts = (
+  counts: Readonly<Record<string, number>>,
+  status: object | undefined,
+): Readonly<Record<string, number>> => {
   const written: Record<string, number> = {};
-  for (const key in counts) if (counts[key]! > 0 || (status !== undefined && key in status)) written[key] = counts[key]!;
+  for (const key in counts)
+    if (counts[key]! > 0 || (status !== undefined && key in status)) written[key] = counts[key]!;
   return written;
 };
 
-function setDecision(context: StepContext, deployment: DeploymentView, set: MachineSet, replicas: number): readonly Decision[] {
+function setDecision(
+  context: StepContext,
+  deployment: DeploymentView,
+  set: MachineSet,
+  replicas: number,
+): readonly Decision[] {
   const running = countOf(deployment.members, (member) => member.set === set && isRunning(member));
   const own = countsOf(replicas, running);
   const kept = [...context.preservation.kept].filter((member) => member.set === set);
@@ -69,13 +86,25 @@ function setDecision(context: StepContext, deployment: DeploymentView, set: Mach
     observedGeneration: set.metadata?.generation ?? 0,
   };
   if (isSubset(wanted, set.status)) return [];
-  return [{ kind: 'status', subject: `MachineSet/${nameOf(set)}`, why: 'its machines changed', writes: [setStatus(set, wanted)] }];
+  return [
+    {
+      kind: 'status',
+      subject: `MachineSet/${nameOf(set)}`,
+      why: 'its machines changed',
+      writes: [setStatus(set, wanted)],
+    },
+  ];
 }
 
-function deploymentDecision(context: StepContext, deployment: DeploymentView, machines: MachinesBySet): readonly Decision[] {
+function deploymentDecision(
+  context: StepContext,
+  deployment: DeploymentView,
+  machines: MachinesBySet,
+): readonly Decision[] {
   const { object, members, newSet, replicas } = deployment;
   const seen = [...machines.values()].reduce((sum, { length }) => sum + length, 0);
-  const existing = seen > 0 || showsAllMachines(context.view) ? seen : (object.status?.replicas ?? 0);
+  const existing =
+    seen > 0 || showsAllMachines(context.view) ? seen : (object.status?.replicas ?? 0);
   const own = countsOf(existing, countOf(members, isRunning));
   const updatedReplicas = countOf(members, ({ set }) => set === newSet);
   const preserved = members.filter((member) => isFailedAndKept(context, member));
@@ -89,11 +118,26 @@ function deploymentDecision(context: StepContext, deployment: DeploymentView, ma
   };
   const conditions = [
     own.availableReplicas >= replicas - allowedUnavailable(context, deployment) - preserved.length
-      ? condition('Available', 'True', 'MinimumReplicasAvailable', 'Deployment has minimum availability.')
-      : condition('Available', 'False', 'MinimumReplicasUnavailable', 'Deployment does not have minimum availability.'),
+      ? condition(
+          'Available',
+          'True',
+          'MinimumReplicasAvailable',
+          'Deployment has minimum availability.',
+        )
+      : condition(
+          'Available',
+          'False',
+          'MinimumReplicasUnavailable',
+          'Deployment does not have minimum availability.',
+        ),
     progressing(deployment, own, updatedReplicas, context.now),
   ];
-  const merged = mergeConditions(deployment, conditions, context.now, object.status?.updatedReplicas !== updatedReplicas);
+  const merged = mergeConditions(
+    deployment,
+    conditions,
+    context.now,
+    object.status?.updatedReplicas !== updatedReplicas,
+  );
   const failed = failedMachines(machines, new Set(preserved.map(({ machine }) => machine)));
   const areFailuresCurrent = textOf(failed) === textOf(object.status?.failedMachines ?? []);
   if (isSubset(numbers, object.status) && merged === undefined && areFailuresCurrent) return [];
@@ -114,7 +158,12 @@ function deploymentDecision(context: StepContext, deployment: DeploymentView, ma
 
 /** The `maxUnavailable` that applies to a deployment. A rollout that keeps to it does not make the deployment unavailable. */
 function allowedUnavailable({ view, policy }: StepContext, deployment: DeploymentView): number {
-  return maxUnavailableOf(isLimitShared(policy) ? view : { ...view, deployments: [deployment], replicas: deployment.replicas }, policy);
+  return maxUnavailableOf(
+    isLimitShared(policy)
+      ? view
+      : { ...view, deployments: [deployment], replicas: deployment.replicas },
+    policy,
+  );
 }
 
 /**
@@ -123,35 +172,61 @@ function allowedUnavailable({ view, policy }: StepContext, deployment: Deploymen
  *
  * @source machine-controller-manager, deployment_progress.go
  */
-function progressing(deployment: DeploymentView, counts: Counts, updatedReplicas: number, now: string): Condition {
+function progressing(
+  deployment: DeploymentView,
+  counts: Counts,
+  updatedReplicas: number,
+  now: string,
+): Condition {
   const { object, newSet, replicas } = deployment;
-  if (object.spec.paused === true) return condition('Progressing', 'Unknown', paused, 'Deployment is paused.');
+  if (object.spec.paused === true)
+    return condition('Progressing', 'Unknown', paused, 'Deployment is paused.');
   const isAllUpdated = newSet !== undefined && updatedReplicas === counts.replicas;
   const wasComplete = object.status?.conditions?.some(({ reason }) => reason === complete) === true;
   const isAllAvailable = counts.replicas === replicas && counts.availableReplicas === replicas;
   if (isAllUpdated && (wasComplete || isAllAvailable))
     return condition('Progressing', 'True', complete, 'All machines have the desired template.');
   if (isLate(deployment, updatedReplicas, now))
-    return condition('Progressing', 'False', 'ProgressDeadlineExceeded', 'No machine was updated within the progress deadline.');
+    return condition(
+      'Progressing',
+      'False',
+      'ProgressDeadlineExceeded',
+      'No machine was updated within the progress deadline.',
+    );
   return condition('Progressing', 'True', 'MachineSetUpdated', 'Machines are being updated.');
 }
 
 /** Gardener's reconciliation fails if a machine is listed here, so preserved ones are not. @source machine-controller-manager, deployment_sync.go */
-function failedMachines(machines: MachinesBySet, preserved: ReadonlySet<Machine>): readonly FailedMachine[] {
+function failedMachines(
+  machines: MachinesBySet,
+  preserved: ReadonlySet<Machine>,
+): readonly FailedMachine[] {
   const failed: FailedMachine[] = [];
   for (const [set, ofSet] of machines)
     for (const machine of ofSet) {
       const { lastOperation } = machine.status ?? {};
       if (lastOperation?.state !== 'Failed' || preserved.has(machine)) continue;
       const { providerID } = machine.spec;
-      failed.push({ name: nameOf(machine), ...(providerID === undefined ? {} : { providerID }), lastOperation, ownerRef: nameOf(set) });
+      failed.push({
+        name: nameOf(machine),
+        ...(providerID === undefined ? {} : { providerID }),
+        lastOperation,
+        ownerRef: nameOf(set),
+      });
     }
   return failed.sort((a, b) => ((a.name ?? '') < (b.name ?? '') ? -1 : 1));
 }
 
 /** The fields by which failures are compared. The API server may prune others that its schema lacks. */
 const textOf = (failures: readonly FailedMachine[]): string =>
-  JSON.stringify(failures.map(({ name, ownerRef, lastOperation }) => [name, ownerRef, lastOperation?.type, lastOperation?.description]));
+  JSON.stringify(
+    failures.map(({ name, ownerRef, lastOperation }) => [
+      name,
+      ownerRef,
+      lastOperation?.type,
+      lastOperation?.description,
+    ]),
+  );
 
 const paused = 'DeploymentPaused';
 const complete = 'NewMachineSetAvailable';
@@ -162,17 +237,33 @@ const complete = 'NewMachineSetAvailable';
  *
  * @source machine-controller-manager, deployment_progress.go
  */
-function isLate({ object: deployment, isAuto }: DeploymentView, updatedReplicas: number, now: string): boolean {
+function isLate(
+  { object: deployment, isAuto }: DeploymentView,
+  updatedReplicas: number,
+  now: string,
+): boolean {
   const { progressDeadlineSeconds } = deployment.spec;
   const existing = deployment.status?.conditions?.find(({ type }) => type === 'Progressing');
-  if (progressDeadlineSeconds === undefined || !isAuto || existing?.lastUpdateTime === undefined) return false;
-  if (existing.reason === complete || existing.reason === paused || deployment.status?.updatedReplicas !== updatedReplicas) return false;
+  if (progressDeadlineSeconds === undefined || !isAuto || existing?.lastUpdateTime === undefined)
+    return false;
+  if (
+    existing.reason === complete ||
+    existing.reason === paused ||
+    deployment.status?.updatedReplicas !== updatedReplicas
+  )
+    return false;
   return (
-    existing.reason === 'ProgressDeadlineExceeded' || Date.parse(now) - Date.parse(existing.lastUpdateTime) > progressDeadlineSeconds * 1000
+    existing.reason === 'ProgressDeadlineExceeded' ||
+    Date.parse(now) - Date.parse(existing.lastUpdateTime) > progressDeadlineSeconds * 1000
   );
 }
 
-const condition = (type: string, status: Condition['status'], reason: string, message: string): Condition => ({
+const condition = (
+  type: string,
+  status: Condition['status'],
+  reason: string,
+  message: string,
+): Condition => ({
   type,
   status,
   reason,
@@ -191,12 +282,17 @@ function mergeConditions(
   const found = deployment.object.status?.conditions ?? [];
   // machine-controller-manager sets this if it cannot create or delete a machine. Gardener treats the pool as unhealthy until it is
   // removed.
-  const present = found.filter(({ type }) => type !== 'ReplicaFailure' || numberLiving(deployment) !== deployment.replicas);
-  const existing = (type: string): Condition | undefined => present.find((each) => each.type === type);
+  const present = found.filter(
+    ({ type }) => type !== 'ReplicaFailure' || numberLiving(deployment) !== deployment.replicas,
+  );
+  const existing = (type: string): Condition | undefined =>
+    present.find((each) => each.type === type);
   const stays = (condition: Condition): boolean => {
     const before = existing(condition.type);
     return (
-      before?.status === condition.status && before.reason === condition.reason && !(hasProgressed && condition.type === 'Progressing')
+      before?.status === condition.status &&
+      before.reason === condition.reason &&
+      !(hasProgressed && condition.type === 'Progressing')
     );
   };
   if (wanted.every(stays) && present.length === found.length) return undefined;
@@ -206,11 +302,14 @@ function mergeConditions(
     ...wanted.map((condition) => {
       const before = existing(condition.type);
       if (stays(condition)) return before!;
-      const lastTransitionTime = before?.status === condition.status ? (before.lastTransitionTime ?? now) : now;
+      const lastTransitionTime =
+        before?.status === condition.status ? (before.lastTransitionTime ?? now) : now;
       return { ...condition, lastTransitionTime, lastUpdateTime: now };
     }),
   ];
 }
 
 const isSubset = (wanted: Readonly<Record<string, unknown>>, have: object | undefined): boolean =>
-  Object.keys(wanted).every((key) => (have as Readonly<Record<string, unknown>> | undefined)?.[key] === wanted[key]);
+  Object.keys(wanted).every(
+    (key) => (have as Readonly<Record<string, unknown>> | undefined)?.[key] === wanted[key],
+  );

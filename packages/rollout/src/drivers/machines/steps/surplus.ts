@@ -36,21 +36,31 @@ export function surplusOf(
   let available = spareInPool;
   const hasFailed = (member: Member): boolean => member.phase === 'Failed' && !isKept(member);
   const isTaken = (member: Member): boolean => member.holdsSlot || hasSlot(view, member);
-  const idle = living.filter((member) => !member.isScaledDown && (!isTaken(member) || mayNeverFinish(member, context)));
+  const idle = living.filter(
+    (member) => !member.isScaledDown && (!isTaken(member) || mayNeverFinish(member, context)),
+  );
   const chosen: Member[] = [];
   // With surge, an old machine that stays would be replaced by a new one, and be surplus again.
-  const mayStay = (member: Member): boolean => member.isUpdated || (isKept(member) && surgeOf(deployment) === 0);
+  const mayStay = (member: Member): boolean =>
+    member.isUpdated || (isKept(member) && surgeOf(deployment) === 0);
   const old = idle.filter((member) => !mayStay(member));
   // An updated machine is deleted only if there are more of them than `replicas`. Otherwise it would be created again.
   let spare = countOf(living, mayStay) - deployment.replicas;
   // That also limits low-priority machines, but only with surge. Without surge nothing replaces them, so their priority always counts.
   const isMarked = (member: Member): boolean =>
-    isMarkedToGo(member.machine) && !isKept(member) && (!member.isUpdated || spare > 0 || surgeOf(deployment) === 0);
+    isMarkedToGo(member.machine) &&
+    !isKept(member) &&
+    (!member.isUpdated || spare > 0 || surgeOf(deployment) === 0);
   const marked = idle.filter(isMarked);
-  const removable = new Map([...(old.length > 0 ? old : idle), ...marked].map((member) => [member.machine, member]));
-  const inOrder = deletionOrder([...removable.keys()], now).map((machine) => removable.get(machine)!);
+  const removable = new Map(
+    [...(old.length > 0 ? old : idle), ...marked].map((member) => [member.machine, member]),
+  );
+  const inOrder = deletionOrder([...removable.keys()], now).map((machine) =>
+    removable.get(machine)!,
+  );
   const rest = inOrder.filter((member) => !marked.includes(member));
-  const goesBeforeKept = (member: Member): boolean => !isKept(member) && !member.isScaledDown && (old.length === 0 || !member.isUpdated);
+  const goesBeforeKept = (member: Member): boolean =>
+    !isKept(member) && !member.isScaledDown && (old.length === 0 || !member.isUpdated);
   const ordered = [
     ...inOrder.filter((member) => marked.includes(member)),
     ...rest.filter(hasFailed),
@@ -78,12 +88,25 @@ function mayNeverFinish(member: Member, context: StepContext): boolean {
   const { phase, deployment } = member;
   if (phase === 'Failed') return true;
   if (deployment.replicas > 0) return false;
-  return phase === 'Selected' || phase === 'Draining' || (phase === 'Succeeded' && !isFitForRelease(context, context.nodeOf(member)!));
+  return (
+    phase === 'Selected' ||
+    phase === 'Draining' ||
+    (phase === 'Succeeded' && !isFitForRelease(context, context.nodeOf(member)!))
+  );
 }
 
 /** With surge, the last old machines are deleted instead of updated. That evicts their pods too, so holds and windows apply. */
-function isKeptByPolicy({ node, deployment, isUpdated, isReady, phase }: Member, { starts }: StepContext): boolean {
-  if (isUpdated || !isReady || phase === 'Failed' || surgeOf(deployment) === 0 || numberUpdated(deployment) < deployment.replicas)
+function isKeptByPolicy(
+  { node, deployment, isUpdated, isReady, phase }: Member,
+  { starts }: StepContext,
+): boolean {
+  if (
+    isUpdated ||
+    !isReady ||
+    phase === 'Failed' ||
+    surgeOf(deployment) === 0 ||
+    numberUpdated(deployment) < deployment.replicas
+  )
     return false;
   return starts().blocker !== undefined || starts().skipped.has(node?.metadata?.name ?? '');
 }

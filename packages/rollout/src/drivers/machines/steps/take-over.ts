@@ -1,11 +1,25 @@
-import { type Condition, type Machine, type MachineDeployment, type MachineSet, marks, resources } from '@gardener-inplace/api';
+import {
+  type Condition,
+  type Machine,
+  type MachineDeployment,
+  type MachineSet,
+  marks,
+  resources,
+} from '@gardener-inplace/api';
 import { isTerminating, nameOf } from '../../../objects/helpers.js';
 import type { Decision, Write } from '../../../objects/write.js';
 import { numberOwned, surgeOf } from '../budget.js';
 import type { StepContext } from '../context.js';
 import { controllerUidOf, mayAdopt, ownerReference } from '../ownership.js';
 import type { DeploymentView, PoolView } from '../view.js';
-import { deploymentPatch, deploymentStatus, machinePatch, setPatch, setStatus, unchanged } from '../writes.js';
+import {
+  deploymentPatch,
+  deploymentStatus,
+  machinePatch,
+  setPatch,
+  setStatus,
+  unchanged,
+} from '../writes.js';
 
 /**
  * Gives sets and machines without an owner to the deployment or set that selects them. Gardener restores them that way after a control
@@ -18,7 +32,9 @@ export function planAdoption({ snapshot, deployments }: PoolView): readonly Deci
   const machines = snapshot.machines.filter((machine) => controllerUidOf(machine) === undefined);
   return deployments.flatMap(({ object, sets: own }) => [
     ...adopt('MachineDeployment', object, sets, setPatch),
-    ...(isTerminating(object) ? [] : own).flatMap((set) => adopt('MachineSet', set, machines, machinePatch)),
+    ...(isTerminating(object) ? [] : own).flatMap((set) =>
+      adopt('MachineSet', set, machines, machinePatch),
+    ),
   ]);
 }
 
@@ -32,7 +48,12 @@ function adopt<T extends MachineSet | Machine>(
   if (adopted.length === 0) return [];
   const reference = ownerReference(kind, owner);
   const owned = ({ metadata }: T): object => ({
-    metadata: { ownerReferences: [...(metadata?.ownerReferences ?? []).filter(({ uid }) => uid !== reference.uid), reference] },
+    metadata: {
+      ownerReferences: [
+        ...(metadata?.ownerReferences ?? []).filter(({ uid }) => uid !== reference.uid),
+        reference,
+      ],
+    },
   });
   return [
     {
@@ -40,7 +61,10 @@ function adopt<T extends MachineSet | Machine>(
       subject: `${kind}/${nameOf(owner)}`,
       why: `${adopted.map(nameOf).join(', ')}: adopted, because the selector matches and there is no other owner`,
       writes: [
-        unchanged(kind === 'MachineSet' ? resources.machineSets : resources.machineDeployments, owner),
+        unchanged(
+          kind === 'MachineSet' ? resources.machineSets : resources.machineDeployments,
+          owner,
+        ),
         ...adopted.map((orphan) => patch(orphan, owned(orphan))),
       ],
     },
@@ -58,19 +82,29 @@ export function planUnfreezing({ view }: StepContext): readonly Decision[] {
   return view.deployments.flatMap((deployment) => {
     const { object, sets } = deployment;
     const frozen = sets.filter(({ status }) => status?.machineSetCondition?.some(isFrozen));
-    if (frozen.length > 0) return frozen.filter((set) => !isOvershooting(deployment, set)).map(unfreezeSet);
+    if (frozen.length > 0)
+      return frozen.filter((set) => !isOvershooting(deployment, set)).map(unfreezeSet);
     const { conditions = [] } = object.status ?? {};
     if (!conditions.some(isFrozen)) return [];
     const write = hasFreezeLabel(object)
       ? deploymentPatch(object, unlabelled)
       : deploymentStatus(object, { conditions: others(conditions) });
-    return [{ kind: 'configure', subject: `MachineDeployment/${nameOf(object)}`, why: 'none of its sets is frozen', writes: [write] }];
+    return [
+      {
+        kind: 'configure',
+        subject: `MachineDeployment/${nameOf(object)}`,
+        why: 'none of its sets is frozen',
+        writes: [write],
+      },
+    ];
   });
 }
 
 const isFrozen = ({ type }: Condition): boolean => type === 'Frozen';
-const others = (conditions: readonly Condition[] = []): readonly Condition[] => conditions.filter((each) => !isFrozen(each));
-const hasFreezeLabel = ({ metadata }: MachineDeployment | MachineSet): boolean => metadata?.labels?.[marks.freeze] !== undefined;
+const others = (conditions: readonly Condition[] = []): readonly Condition[] =>
+  conditions.filter((each) => !isFrozen(each));
+const hasFreezeLabel = ({ metadata }: MachineDeployment | MachineSet): boolean =>
+  metadata?.labels?.[marks.freeze] !== undefined;
 const unlabelled = { metadata: { labels: { [marks.freeze]: null } } };
 
 const isOvershooting = (deployment: DeploymentView, set: MachineSet): boolean =>
@@ -81,6 +115,8 @@ const unfreezeSet = (set: MachineSet): Decision => ({
   subject: `MachineSet/${nameOf(set)}`,
   why: 'it no longer has too many machines, so its freeze ends',
   writes: [
-    hasFreezeLabel(set) ? setPatch(set, unlabelled) : setStatus(set, { machineSetCondition: others(set.status?.machineSetCondition) }),
+    hasFreezeLabel(set)
+      ? setPatch(set, unlabelled)
+      : setStatus(set, { machineSetCondition: others(set.status?.machineSetCondition) }),
   ],
 });

@@ -14,10 +14,14 @@ export function* originalAgents(stage: Stage, updated: (node: string) => void): 
     if (label(node, `${prefix}/update-result`) !== 'successful') {
       if (stage.conditionOf(name)?.reason !== 'ReadyForUpdate') continue;
       updated(name);
-      stage.patch('nodes', name, { metadata: { labels: { [`${prefix}/update-result`]: 'successful' } } });
+      stage.patch('nodes', name, {
+        metadata: { labels: { [`${prefix}/update-result`]: 'successful' } },
+      });
       yield `the agent of ${name} reports success`;
     }
-    stage.patch('nodes', name, { metadata: { annotations: { [marks.appliedChecksum]: stage.checksum } } });
+    stage.patch('nodes', name, {
+      metadata: { annotations: { [marks.appliedChecksum]: stage.checksum } },
+    });
     yield `the agent of ${name} tells what it applied`;
   }
 }
@@ -30,9 +34,17 @@ export function* ourAgents(stage: Stage, updated: (node: string) => void): Steps
     const name = nameOf(node);
     updated(name);
     const time = stage.now();
-    const attempt = { ...(target === undefined ? {} : { target }), checksum: stage.checksum, bootID: 'b2', started: time, ended: time };
+    const attempt = {
+      ...(target === undefined ? {} : { target }),
+      checksum: stage.checksum,
+      bootID: 'b2',
+      started: time,
+      ended: time,
+    };
     stage.patch('nodes', name, resultPatch(node, vocabulary, { result: 'successful', attempt }));
-    stage.patch('nodes', name, { metadata: { annotations: { [marks.appliedChecksum]: stage.checksum } } });
+    stage.patch('nodes', name, {
+      metadata: { annotations: { [marks.appliedChecksum]: stage.checksum } },
+    });
     yield `the agent of ${name} reports success`;
   }
 }

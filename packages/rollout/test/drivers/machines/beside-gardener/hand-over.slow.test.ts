@@ -6,9 +6,14 @@ import { nameOf, stageOf } from './stage.js';
 
 /** Two rollouts: the first changes hands after so many writes, the second is the new leader's. Undefined once the first is over by then. */
 function playFrom(first: Leader, play: Play, writes: number): readonly string[] | undefined {
-  const stage = stageOf(poolBeforeUpdate({ nodes: 2, orchestrationType: play.orchestrationType }), 'checksum-2');
+  const stage = stageOf(
+    poolBeforeUpdate({ nodes: 2, orchestrationType: play.orchestrationType }),
+    'checksum-2',
+  );
   for (const node of stage.nodes())
-    stage.patch('nodes', nameOf(node), { metadata: { annotations: { [marks.appliedChecksum]: 'checksum-1' } } });
+    stage.patch('nodes', nameOf(node), {
+      metadata: { annotations: { [marks.appliedChecksum]: 'checksum-1' } },
+    });
   const log: string[] = [];
   const left = { writes };
   for (let idle = 0; left.writes > 0;) {
@@ -18,29 +23,41 @@ function playFrom(first: Leader, play: Play, writes: number): readonly string[] 
   const second = first === 'ours' ? 'theirs' : 'ours';
   const at = log.at(-1);
   rest(stage, second, play, log);
-  const found = complaints(stage, log, 'metal-v2').map((line) => `${line} (handed over after "${at}")`);
+  const found = complaints(stage, log, 'metal-v2').map(
+    (line) => `${line} (handed over after "${at}")`,
+  );
   if (found.length > 0) return found;
   stage.checksum = 'checksum-3';
-  stage.patch('machinedeployments', 'pool-z1', { spec: { template: { spec: { class: { name: 'metal-v3' } } } } });
+  stage.patch('machinedeployments', 'pool-z1', {
+    spec: { template: { spec: { class: { name: 'metal-v3' } } } },
+  });
   log.length = 0;
   rest(stage, second, play, log);
-  return complaints(stage, log, 'metal-v3').map((line) => `${line} (in the next rollout, after "${at}")`);
+  return complaints(stage, log, 'metal-v3').map(
+    (line) => `${line} (in the next rollout, after "${at}")`,
+  );
 }
 
 it.each<readonly [Leader, Play]>(
   (['theirs', 'ours'] as const).flatMap((first) =>
     (['ours', "Gardener's"] as const).flatMap((agents) =>
       (['Auto', 'Manual'] as const).flatMap((orchestrationType) =>
-        [true, false].map((hasMachineController) => [first, { agents, orchestrationType, hasMachineController }] as const),
+        [true, false].map(
+          (hasMachineController) =>
+            [first, { agents, orchestrationType, hasMachineController }] as const,
+        ),
       ),
     ),
   ),
-)('whatever the moment, nothing is lost, doubled or left behind when %s is killed (%j)', (first, play) => {
-  const wrong: string[] = [];
-  for (let writes = 1; ; writes += 1) {
-    const found = playFrom(first, play, writes);
-    if (found === undefined) break;
-    wrong.push(...found);
-  }
-  expect(wrong).toEqual([]);
-});
+)(
+  'whatever the moment, nothing is lost, doubled or left behind when %s is killed (%j)',
+  (first, play) => {
+    const wrong: string[] = [];
+    for (let writes = 1; ; writes += 1) {
+      const found = playFrom(first, play, writes);
+      if (found === undefined) break;
+      wrong.push(...found);
+    }
+    expect(wrong).toEqual([]);
+  },
+);

@@ -9,10 +9,16 @@ import { choices, complaints } from './play.js';
 import { nameOf, stageOf, type Steps } from './stage.js';
 
 /** Everybody works at the same time: between any two writes of one program another one may write. */
-function playInterleaved(orchestrationType: 'Auto' | 'Manual', isOriginal: boolean, turns: readonly number[]): readonly string[] {
+function playInterleaved(
+  orchestrationType: 'Auto' | 'Manual',
+  isOriginal: boolean,
+  turns: readonly number[],
+): readonly string[] {
   const stage = stageOf(poolBeforeUpdate({ nodes: 2, orchestrationType }), 'checksum-2');
   for (const node of stage.nodes())
-    stage.patch('nodes', nameOf(node), { metadata: { annotations: { [marks.appliedChecksum]: 'checksum-1' } } });
+    stage.patch('nodes', nameOf(node), {
+      metadata: { annotations: { [marks.appliedChecksum]: 'checksum-1' } },
+    });
   const log: string[] = [];
   const note =
     (what: string) =>
@@ -47,11 +53,14 @@ it.each([
   ['Auto', true],
   ['Manual', false],
   ['Manual', true],
-] as const)('whoever writes in between, every node is drained and updated once: %s, with Gardener’s agents %s', (mode, isOriginal) => {
-  fc.assert(
-    fc.property(fc.array(fc.nat(3), { minLength: 40, maxLength: 160 }), (turns) => {
-      expect(playInterleaved(mode, isOriginal, turns)).toEqual([]);
-    }),
-    { numRuns: 25, seed: 20_261_224 },
-  );
-});
+] as const)(
+  'whoever writes in between, every node is drained and updated once: %s, with Gardener’s agents %s',
+  (mode, isOriginal) => {
+    fc.assert(
+      fc.property(fc.array(fc.nat(3), { minLength: 40, maxLength: 160 }), (turns) => {
+        expect(playInterleaved(mode, isOriginal, turns)).toEqual([]);
+      }),
+      { numRuns: 25, seed: 20_261_224 },
+    );
+  },
+);

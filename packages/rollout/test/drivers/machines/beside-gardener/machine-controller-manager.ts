@@ -19,18 +19,25 @@ export function* machineControllerManager(stage: Stage): Steps {
 
 function* syncDeployment(stage: Stage): Steps {
   const deployment = stage.deployment();
-  const isNew = ({ spec }: MachineSet): boolean => isSameTemplate(spec.template!, deployment.spec.template);
+  const isNew = ({ spec }: MachineSet): boolean =>
+    isSameTemplate(spec.template!, deployment.spec.template);
   if (!stage.sets().some(isNew)) {
     createSet(stage);
     yield 'the new set is made';
   }
   const to = (): MachineSet => stage.sets().find(isNew)!;
   const old = (): readonly MachineSet[] => stage.sets().filter((set) => !isNew(set));
-  const size = (set: MachineSet, replicas: number): void => stage.patch('machinesets', nameOf(set), { spec: { replicas } });
-  const isDone = (node: Node, reason: string | undefined): boolean => reason === 'UpdateSuccessful' && label(node, result) === 'successful';
+  const size = (set: MachineSet, replicas: number): void =>
+    stage.patch('machinesets', nameOf(set), { spec: { replicas } });
+  const isDone = (node: Node, reason: string | undefined): boolean =>
+    reason === 'UpdateSuccessful' && label(node, result) === 'successful';
 
-  for (const set of old().filter((each) => label(each, `${prefix}/scale-up-disabled`) === undefined)) {
-    stage.patch('machinesets', nameOf(set), { metadata: { labels: { [`${prefix}/scale-up-disabled`]: 'true' } } });
+  for (const set of old().filter(
+    (each) => label(each, `${prefix}/scale-up-disabled`) === undefined,
+  )) {
+    stage.patch('machinesets', nameOf(set), {
+      metadata: { labels: { [`${prefix}/scale-up-disabled`]: 'true' } },
+    });
     yield `${nameOf(set)} grows no more`;
   }
   for (const node of old()
@@ -49,7 +56,9 @@ function* syncDeployment(stage: Stage): Steps {
     stage.patch('machines', nameOf(machine), { metadata: { labels: { [result]: null } } });
     yield `${nameOf(machine)} has arrived`;
   }
-  for (const node of nodesIn(stage, to()).filter((each) => isDone(each, stage.conditionOf(nameOf(each))?.reason))) {
+  for (const node of nodesIn(stage, to()).filter((each) =>
+    isDone(each, stage.conditionOf(nameOf(each))?.reason),
+  )) {
     const labels = { [candidate]: null, [selected]: null, [result]: null };
     stage.patch('nodes', nameOf(node), { metadata: { labels }, spec: { unschedulable: false } });
     yield `${nameOf(node)} is given back`;
@@ -68,8 +77,13 @@ function* syncDeployment(stage: Stage): Steps {
   for (const set of old()) {
     const leaving = machinesIn(stage, set).filter((machine) => {
       const node = nodeOf(stage, machine);
-      const copied = (machine.status as { conditions?: readonly { reason?: string }[] }).conditions?.[0]?.reason;
-      return node !== undefined && isDone(node, copied) && machine.status?.currentStatus?.phase !== 'InPlaceUpdating';
+      const copied = (machine.status as { conditions?: readonly { reason?: string }[] })
+        .conditions?.[0]?.reason;
+      return (
+        node !== undefined &&
+        isDone(node, copied) &&
+        machine.status?.currentStatus?.phase !== 'InPlaceUpdating'
+      );
     });
     for (const machine of leaving) {
       stage.patch('machines', nameOf(machine), movedTo(to()));
@@ -86,11 +100,14 @@ function* syncDeployment(stage: Stage): Steps {
     size(to(), to().spec.replicas! + arrived);
     return yield `the new set grows by ${arrived}`;
   }
-  if (deployment.spec.strategy?.inPlaceUpdate?.orchestrationType === 'Manual' || sum() === 0) return;
+  if (deployment.spec.strategy?.inPlaceUpdate?.orchestrationType === 'Manual' || sum() === 0)
+    return;
   const taken = old()
     .flatMap((set) => nodesIn(stage, set))
     .filter((node) => label(node, selected) !== undefined);
-  const running = stage.machines().filter(({ status }) => status?.currentStatus?.phase === 'Running').length;
+  const running = stage
+    .machines()
+    .filter(({ status }) => status?.currentStatus?.phase === 'Running').length;
   // One may be away.
   if (taken.length > 0 || running < wanted) return;
   const [next] = old().flatMap((set) => nodesIn(stage, set));
@@ -109,7 +126,10 @@ function* syncSets(stage: Stage): Steps {
           verb: 'create',
           resource: { plural: 'machines' } as never,
           object: { name: `extra-${stage.now()}` },
-          body: { metadata: { name: `extra-${stage.now()}`, ...movedTo(set).metadata }, spec: { class: { name: 'extra' } } },
+          body: {
+            metadata: { name: `extra-${stage.now()}`, ...movedTo(set).metadata },
+            spec: { class: { name: 'extra' } },
+          },
         },
         stage.now(),
       );
@@ -135,7 +155,8 @@ function* syncSets(stage: Stage): Steps {
 const machinesIn = (stage: Stage, set: MachineSet): readonly Machine[] =>
   stage.machines().filter((machine) => ownerOf(machine) === set.metadata?.uid);
 
-const nodeOf = (stage: Stage, machine: Machine): Node | undefined => stage.nodes().find((node) => nameOf(node) === label(machine, 'node'));
+const nodeOf = (stage: Stage, machine: Machine): Node | undefined =>
+  stage.nodes().find((node) => nameOf(node) === label(machine, 'node'));
 
 const nodesIn = (stage: Stage, set: MachineSet): readonly Node[] =>
   machinesIn(stage, set).flatMap((machine) => nodeOf(stage, machine) ?? []);
@@ -144,7 +165,13 @@ const movedTo = (set: MachineSet) => ({
   metadata: {
     labels: { [hashLabel]: label(set, hashLabel), [result]: 'successful' },
     ownerReferences: [
-      { apiVersion: 'machine.sapcloud.io/v1alpha1', kind: 'MachineSet', name: nameOf(set), uid: set.metadata?.uid, controller: true },
+      {
+        apiVersion: 'machine.sapcloud.io/v1alpha1',
+        kind: 'MachineSet',
+        name: nameOf(set),
+        uid: set.metadata?.uid,
+        controller: true,
+      },
     ],
   },
   spec: { class: { name: set.spec.template?.spec.class.name } },
@@ -172,10 +199,20 @@ function createSet(stage: Stage): void {
         },
       ],
     },
-    spec: { replicas: 0, selector: { matchLabels: labels }, template: { ...spec.template, metadata: { labels } } },
+    spec: {
+      replicas: 0,
+      selector: { matchLabels: labels },
+      template: { ...spec.template, metadata: { labels } },
+    },
   };
   stage.world.perform(
-    { store: 'control', verb: 'create', resource: { plural: 'machinesets' } as never, object: { name }, body },
+    {
+      store: 'control',
+      verb: 'create',
+      resource: { plural: 'machinesets' } as never,
+      object: { name },
+      body,
+    },
     stage.now(),
   );
 }

@@ -13,14 +13,21 @@ export function* machineController(stage: Stage, drained: (node: string) => unkn
   }
 }
 
-function* reconcile(stage: Stage, machine: Machine, node: Node, drained: (node: string) => unknown): Steps {
+function* reconcile(
+  stage: Stage,
+  machine: Machine,
+  node: Node,
+  drained: (node: string) => unknown,
+): Steps {
   const [name, at] = [nameOf(machine), nameOf(node)];
   const result = label(node, `${prefix}/update-result`);
   const phase = machine.status?.currentStatus?.phase;
   const told = stage.conditionOf(at);
-  const copied = (machine.status as { conditions?: readonly { reason?: string }[] } | undefined)?.conditions?.[0]?.reason;
+  const copied = (machine.status as { conditions?: readonly { reason?: string }[] } | undefined)
+    ?.conditions?.[0]?.reason;
   const status = (patch: object): void => stage.patch('machines', name, { status: patch });
-  const become = (next: string): void => status({ currentStatus: { phase: next, lastUpdateTime: stage.now() } });
+  const become = (next: string): void =>
+    status({ currentStatus: { phase: next, lastUpdateTime: stage.now() } });
 
   if (told !== undefined && copied !== told.reason) {
     status({ conditions: [told] });
@@ -61,9 +68,14 @@ function* reconcile(stage: Stage, machine: Machine, node: Node, drained: (node: 
   }
 }
 
-function reasonAfter(node: Node, reason: string | undefined, result: string | undefined): string | undefined {
+function reasonAfter(
+  node: Node,
+  reason: string | undefined,
+  result: string | undefined,
+): string | undefined {
   if (label(node, `${prefix}/candidate-for-update`) === undefined) return undefined;
-  if (reason === undefined || (reason === 'UpdateSuccessful' && result === undefined)) return 'CandidateForUpdate';
+  if (reason === undefined || (reason === 'UpdateSuccessful' && result === undefined))
+    return 'CandidateForUpdate';
   const isSelected = label(node, `${prefix}/selected-for-update`) !== undefined;
   if (isSelected && reason === 'CandidateForUpdate') return 'SelectedForUpdate';
   if (isSelected && reason === 'SelectedForUpdate') return undefined;

@@ -15,33 +15,47 @@ export interface Play {
 }
 
 /** Who leads does its part, then everybody else. False where nobody had anything to do. */
-export function round(stage: Stage, leader: Leader, play: Play, log: string[], left: { writes: number }): boolean {
+export function round(
+  stage: Stage,
+  leader: Leader,
+  play: Play,
+  log: string[],
+  left: { writes: number },
+): boolean {
   const before = log.length;
   // Emptying an empty node hurts nobody.
-  const isEmpty = (node: string): boolean => log.lastIndexOf(`drained ${node}`) > log.lastIndexOf(`filled ${node}`);
+  const isEmpty = (node: string): boolean =>
+    log.lastIndexOf(`drained ${node}`) > log.lastIndexOf(`filled ${node}`);
   const drained = (node: string): unknown => isEmpty(node) || log.push(`drained ${node}`);
   const updated = (node: string): void => void log.push(`updated ${node}`);
   const all = (steps: Steps): number => log.push(...steps);
   const isRunning = leader === 'theirs' || play.hasMachineController;
-  for (const step of leader === 'ours' ? ourController(stage, isRunning, drained) : machineControllerManager(stage)) {
+  for (const step of leader === 'ours'
+    ? ourController(stage, isRunning, drained)
+    : machineControllerManager(stage)) {
     log.push(`${leader}: ${step}`);
     if ((left.writes -= 1) === 0) return true;
   }
   if (isRunning) all(machineController(stage, drained));
   all(play.agents === 'ours' ? ourAgents(stage, updated) : originalAgents(stage, updated));
   if (play.orchestrationType === 'Manual') all(choices(stage));
-  for (const node of stage.nodes()) if (node.spec?.unschedulable !== true && isEmpty(nameOf(node))) log.push(`filled ${nameOf(node)}`);
+  for (const node of stage.nodes())
+    if (node.spec?.unschedulable !== true && isEmpty(nameOf(node)))
+      log.push(`filled ${nameOf(node)}`);
   stage.pass(20);
   return log.length > before;
 }
 
 /** A person selects one candidate after the other. */
 export function* choices(stage: Stage): Steps {
-  const has = (key: string) => (node: ReturnType<Stage['nodes']>[number]) => node.metadata?.labels?.[`${prefix}/${key}`] !== undefined;
+  const has = (key: string) => (node: ReturnType<Stage['nodes']>[number]) =>
+    node.metadata?.labels?.[`${prefix}/${key}`] !== undefined;
   const [next] = stage.nodes().filter(has('candidate-for-update'));
   if (next === undefined || stage.nodes().some(has('selected-for-update'))) return;
   if (stage.nodes().some(({ spec }) => spec?.unschedulable === true)) return;
-  stage.patch('nodes', nameOf(next), { metadata: { labels: { [`${prefix}/selected-for-update`]: 'true' } } });
+  stage.patch('nodes', nameOf(next), {
+    metadata: { labels: { [`${prefix}/selected-for-update`]: 'true' } },
+  });
   yield `a person selects ${nameOf(next)}`;
 }
 
@@ -54,7 +68,12 @@ export function rest(stage: Stage, leader: Leader, play: Play, log: string[]): v
 }
 
 /** What is wrong with a pool at rest, whose nodes were drained and updated so often; default once each. */
-export function complaints(stage: Stage, log: readonly string[], className: string, times: readonly number[] = [1]): readonly string[] {
+export function complaints(
+  stage: Stage,
+  log: readonly string[],
+  className: string,
+  times: readonly number[] = [1],
+): readonly string[] {
   const nodes = stage.nodes();
   const notTold = (what: string): readonly string[] => {
     const count = log.filter((line) => line === what).length;
@@ -64,13 +83,19 @@ export function complaints(stage: Stage, log: readonly string[], className: stri
     ...(stage.machines().length === 2 ? [] : [`${stage.machines().length} machines`]),
     ...stage
       .machines()
-      .flatMap(({ spec, metadata }) => (spec.class.name === className ? [] : [`${metadata?.name} has class ${spec.class.name}`])),
+      .flatMap(({ spec, metadata }) =>
+        spec.class.name === className ? [] : [`${metadata?.name} has class ${spec.class.name}`],
+      ),
     ...nodes.flatMap((node) => {
       const [name, labels] = [nameOf(node), Object.keys(node.metadata?.labels ?? {})];
       return [
         ...(node.spec?.unschedulable === true ? [`${name} is cordoned`] : []),
-        ...(labels.some((key) => key.startsWith(prefix)) ? [`${name} keeps ${labels.join(', ')}`] : []),
-        ...(node.metadata?.annotations?.[marks.appliedChecksum] === stage.checksum ? [] : [`${name} is not updated`]),
+        ...(labels.some((key) => key.startsWith(prefix))
+          ? [`${name} keeps ${labels.join(', ')}`]
+          : []),
+        ...(node.metadata?.annotations?.[marks.appliedChecksum] === stage.checksum
+          ? []
+          : [`${name} is not updated`]),
         ...notTold(`updated ${name}`),
         ...notTold(`drained ${name}`),
       ];

@@ -17,16 +17,29 @@ describe("when Gardener's agent has replaced ours, its success counts", () => {
     ['if ours finished an earlier update', { ...earlier, ended: longAgo }],
   ])('%s', (_, fields) => {
     const stage = stageOf(poolBeforeUpdate({ nodes: 2 }), 'checksum-2');
-    const annotate = (key: string, value: string): void => stage.patch('nodes', 'node-01', { metadata: { annotations: { [key]: value } } });
+    const annotate = (key: string, value: string): void =>
+      stage.patch('nodes', 'node-01', { metadata: { annotations: { [key]: value } } });
     const order = () => readiness(stage.nodes()[0]!);
     const log: string[] = [];
     annotate(marks.appliedChecksum, 'checksum-1');
-    for (let writes = 0; writes < 50 && !order().ready; writes += 1) round(stage, 'ours', play, log, { writes: 1 });
+    for (let writes = 0; writes < 50 && !order().ready; writes += 1)
+      round(stage, 'ours', play, log, { writes: 1 });
     const { target = '' } = order();
-    annotate(marks.attempt, formatAttempt({ target, checksum: 'checksum-2', bootID: 'b1', started: stage.now(), ...fields }));
+    annotate(
+      marks.attempt,
+      formatAttempt({
+        target,
+        checksum: 'checksum-2',
+        bootID: 'b1',
+        started: stage.now(),
+        ...fields,
+      }),
+    );
 
     // Gardener's agent writes its checksum after its result, and the controller plans in between.
-    stage.patch('nodes', 'node-01', { metadata: { labels: { [marks.updateResult]: 'successful' } } });
+    stage.patch('nodes', 'node-01', {
+      metadata: { labels: { [marks.updateResult]: 'successful' } },
+    });
     log.push('updated node-01');
     expect(needsChecksum(stage.world.snapshot())).toBe(true);
     rest(stage, 'ours', play, log);

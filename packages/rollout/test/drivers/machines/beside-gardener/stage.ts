@@ -1,4 +1,10 @@
-import type { Condition, Machine, MachineDeployment, MachineSet, Node } from '@gardener-inplace/api';
+import type {
+  Condition,
+  Machine,
+  MachineDeployment,
+  MachineSet,
+  Node,
+} from '@gardener-inplace/api';
 import type { PoolSnapshot } from '../../../../src/index.js';
 import { rehearse, type Rehearsal } from '../../../../src/machines.js';
 
@@ -11,7 +17,11 @@ export interface Stage {
   readonly machines: () => readonly Machine[];
   readonly sets: () => readonly MachineSet[];
   readonly deployment: () => MachineDeployment;
-  readonly patch: (kind: 'nodes' | 'machines' | 'machinesets' | 'machinedeployments', name: string, patch: object) => void;
+  readonly patch: (
+    kind: 'nodes' | 'machines' | 'machinesets' | 'machinedeployments',
+    name: string,
+    patch: object,
+  ) => void;
   /** Writes the `InPlaceUpdate` condition of a node, as machine controllers do. */
   readonly tell: (node: string, reason: string) => void;
   /** Whether nobody wrote a node since it was read. */
@@ -40,14 +50,29 @@ export function stageOf(start: PoolSnapshot, checksum: string): Stage {
     deployment: () => world.snapshot().deployments[0]!,
     patch: (kind, name, patch) => world.change(kind, name, patch),
     tell: (name, reason) => {
-      const standing = stage.nodes().find(({ metadata }) => metadata?.name === name)?.status?.conditions ?? [];
+      const standing =
+        stage.nodes().find(({ metadata }) => metadata?.name === name)?.status?.conditions ?? [];
       // Servers keep whole seconds.
       const lastTransitionTime = stage.now().replace(/\.\d+Z$/, 'Z');
-      const told = { type: 'InPlaceUpdate', status: 'True' as const, reason, message: '', lastTransitionTime };
-      world.change('nodes', name, { status: { conditions: [...standing.filter(({ type }) => type !== 'InPlaceUpdate'), told] } });
+      const told = {
+        type: 'InPlaceUpdate',
+        status: 'True' as const,
+        reason,
+        message: '',
+        lastTransitionTime,
+      };
+      world.change('nodes', name, {
+        status: { conditions: [...standing.filter(({ type }) => type !== 'InPlaceUpdate'), told] },
+      });
     },
     isCurrent: ({ metadata }) =>
-      stage.nodes().some((each) => nameOf(each) === metadata?.name && each.metadata?.resourceVersion === metadata?.resourceVersion),
+      stage
+        .nodes()
+        .some(
+          (each) =>
+            nameOf(each) === metadata?.name &&
+            each.metadata?.resourceVersion === metadata?.resourceVersion,
+        ),
     conditionOf: (name) =>
       stage
         .nodes()
@@ -57,7 +82,10 @@ export function stageOf(start: PoolSnapshot, checksum: string): Stage {
   return stage;
 }
 
-export const nameOf = ({ metadata }: Node | Machine | MachineSet | MachineDeployment): string => metadata?.name ?? '';
+export const nameOf = ({ metadata }: Node | Machine | MachineSet | MachineDeployment): string =>
+  metadata?.name ?? '';
 export const prefix = 'node.machine.sapcloud.io';
-export const label = ({ metadata }: Node | Machine | MachineSet, key: string): string | undefined => metadata?.labels?.[key];
-export const ownerOf = ({ metadata }: Machine | MachineSet): string | undefined => metadata?.ownerReferences?.[0]?.uid;
+export const label = ({ metadata }: Node | Machine | MachineSet, key: string): string | undefined =>
+  metadata?.labels?.[key];
+export const ownerOf = ({ metadata }: Machine | MachineSet): string | undefined =>
+  metadata?.ownerReferences?.[0]?.uid;

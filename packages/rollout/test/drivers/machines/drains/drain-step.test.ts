@@ -7,13 +7,26 @@ describe('draining', () => {
   const budget = (facts: object) => ({
     metadata: { name: 'web', namespace: 'default', generation: 1 },
     spec: { selector: { matchLabels: { app: 'web' } } },
-    status: { observedGeneration: 1, expectedPods: 1, currentHealthy: 1, desiredHealthy: 1, disruptionsAllowed: 0, ...facts },
+    status: {
+      observedGeneration: 1,
+      expectedPods: 1,
+      currentHealthy: 1,
+      desiredHealthy: 1,
+      disruptionsAllowed: 0,
+      ...facts,
+    },
   });
   const web = (node: string) =>
-    pod('web', node, { metadata: { name: 'web', namespace: 'default', uid: 'uid-web', labels: { app: 'web' } } });
+    pod('web', node, {
+      metadata: { name: 'web', namespace: 'default', uid: 'uid-web', labels: { app: 'web' } },
+    });
 
   it('an impossible budget is told before anything is cordoned; other nodes go on', () => {
-    const pool = drive({ ...poolBeforeUpdate({ nodes: 2 }), pods: [web('node-01')], budgets: [budget({})] });
+    const pool = drive({
+      ...poolBeforeUpdate({ nodes: 2 }),
+      pods: [web('node-01')],
+      budgets: [budget({})],
+    });
     pool.settle();
     expect(pool.selected()).toEqual(['node-02']);
     const report = explain(pool.world.snapshot(), {}, pool.now());
@@ -22,10 +35,19 @@ describe('draining', () => {
   });
 
   it('a pod under two budgets is told too', () => {
-    const second = { ...budget({ disruptionsAllowed: 1 }), metadata: { name: 'also-web', namespace: 'default', generation: 1 } };
-    const pool = drive({ ...poolBeforeUpdate({ nodes: 1 }), pods: [web('node-01')], budgets: [budget({ disruptionsAllowed: 1 }), second] });
+    const second = {
+      ...budget({ disruptionsAllowed: 1 }),
+      metadata: { name: 'also-web', namespace: 'default', generation: 1 },
+    };
+    const pool = drive({
+      ...poolBeforeUpdate({ nodes: 1 }),
+      pods: [web('node-01')],
+      budgets: [budget({ disruptionsAllowed: 1 }), second],
+    });
     pool.settle();
-    expect(explain(pool.world.snapshot(), {}, pool.now()).nodes[0]?.detail).toContain('default/also-web, default/web');
+    expect(explain(pool.world.snapshot(), {}, pool.now()).nodes[0]?.detail).toContain(
+      'default/also-web, default/web',
+    );
   });
 
   it('2: a node is marked ready only when it is empty', () => {
@@ -42,7 +64,12 @@ describe('draining', () => {
   it('force comes after a deadline that counts from this drain, with the value that holds now', () => {
     const stuck = {
       evictions: {
-        'uid-web': { outcome: 'blocked' as const, retryAt: '2099-01-01T00:00:00Z', detail: 'disruption budget default/web', attempts: 30 },
+        'uid-web': {
+          outcome: 'blocked' as const,
+          retryAt: '2099-01-01T00:00:00Z',
+          detail: 'disruption budget default/web',
+          attempts: 30,
+        },
       },
     };
     const snapshot = { ...poolBeforeUpdate({ nodes: 1 }), pods: [web('node-01')], ...stuck };
@@ -59,6 +86,8 @@ describe('draining', () => {
     pool.world.change('machines', 'machine-01', { spec: { drainTimeout: '5m' } });
     pool.settle();
     expect(pool.phases()).toEqual({ 'node-01': 'Ready' });
-    expect(pool.writes.filter(({ verb }) => verb === 'delete').map(({ object }) => object.name)).toEqual(['web']);
+    expect(
+      pool.writes.filter(({ verb }) => verb === 'delete').map(({ object }) => object.name),
+    ).toEqual(['web']);
   });
 });

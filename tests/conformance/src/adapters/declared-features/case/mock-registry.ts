@@ -1,5 +1,11 @@
 import type { Pod } from '@gardener-inplace/api';
-import { createRegistry, forVersion, type Feature, type Registry, type Release } from '@gardener-inplace/declared-features';
+import {
+  createRegistry,
+  forVersion,
+  type Feature,
+  type Registry,
+  type Release,
+} from '@gardener-inplace/declared-features';
 
 type Scheduling =
   | boolean
@@ -22,10 +28,12 @@ export type CaseRegistry = 'builtin' | readonly MockFeature[];
 const isNeededToRun = (rule: Scheduling, pod: Pod): boolean => {
   if (typeof rule === 'boolean') return rule;
   if (rule === 'pod-level-resources-set') return (pod.spec?.resources ?? undefined) !== undefined;
-  if ('firstContainerName' in rule) return pod.spec?.containers?.[0]?.name === rule.firstContainerName;
+  if ('firstContainerName' in rule)
+    return pod.spec?.containers?.[0]?.name === rule.firstContainerName;
   if ('podLabel' in rule) return rule.podLabel in (pod.metadata?.labels ?? {});
   return (pod.spec?.tolerations ?? []).some(
-    ({ key, tolerationSeconds }) => key === rule.tolerationSecondsPositiveForKey && (tolerationSeconds ?? 0) > 0,
+    ({ key, tolerationSeconds }) =>
+      key === rule.tolerationSecondsPositiveForKey && (tolerationSeconds ?? 0) > 0,
   );
 };
 
@@ -34,19 +42,30 @@ const firstCpuRequest = (pod: Pod): number => {
   return text.endsWith('m') ? Number(text.slice(0, -1)) : Number(text) * 1000;
 };
 
-const toFeature = ({ name, maxVersion, discoverGate, inferForScheduling = false, inferForUpdate = false }: MockFeature): Feature => ({
+const toFeature = ({
+  name,
+  maxVersion,
+  discoverGate,
+  inferForScheduling = false,
+  inferForUpdate = false,
+}: MockFeature): Feature => ({
   name,
   ...(typeof maxVersion === 'string' && { maxVersion }),
   requirements: { featureGates: discoverGate === undefined ? [] : [discoverGate] },
-  isDeclaredBy: ({ featureGates }) => discoverGate === undefined || featureGates[discoverGate] === true,
+  isDeclaredBy: ({ featureGates }) =>
+    discoverGate === undefined || featureGates[discoverGate] === true,
   isNeededToRun: (pod) => isNeededToRun(inferForScheduling, pod),
   isNeededToUpdate: (oldPod, newPod) =>
-    typeof inferForUpdate === 'boolean' ? inferForUpdate : firstCpuRequest(oldPod) !== firstCpuRequest(newPod),
+    typeof inferForUpdate === 'boolean'
+      ? inferForUpdate
+      : firstCpuRequest(oldPod) !== firstCpuRequest(newPod),
 });
 
 /** The features of a release, or the mock features of a case. */
 export const registryOf = (registry: CaseRegistry | undefined, release: Release): Registry =>
-  registry === undefined || registry === 'builtin' ? forVersion(release) : createRegistry(registry.map(toFeature));
+  registry === undefined || registry === 'builtin'
+    ? forVersion(release)
+    : createRegistry(registry.map(toFeature));
 
 /** Features of which only the names matter. */
 export const registryOfNames = (names: 'builtin' | readonly string[], release: Release): Registry =>

@@ -1,5 +1,11 @@
 import { type MachineSet, marks, type Node } from '@gardener-inplace/api';
-import { type DecisionKind, planPool, type PoolPolicy, type PoolSnapshot, type Write } from '@gardener-inplace/rollout';
+import {
+  type DecisionKind,
+  planPool,
+  type PoolPolicy,
+  type PoolSnapshot,
+  type Write,
+} from '@gardener-inplace/rollout';
 import { rehearse, type Rehearsal } from '@gardener-inplace/rollout/machines';
 import { now } from './forms.js';
 
@@ -20,7 +26,10 @@ export interface Question {
 }
 
 /** Plans a pool and performs what is decided, in memory. */
-export function decided(before: PoolSnapshot, { kinds, about, rounds = 1, policy = {} }: Question = {}): Decided {
+export function decided(
+  before: PoolSnapshot,
+  { kinds, about, rounds = 1, policy = {} }: Question = {},
+): Decided {
   const world = rehearse(before);
   const writes: Write[] = [];
   for (let round = 0; round < rounds; round += 1) {
@@ -39,9 +48,11 @@ function perform(world: Rehearsal, write: Write, done: Write[]): boolean {
   return isDone;
 }
 
-const isClaimed = ({ metadata }: Node): boolean => metadata?.annotations?.[marks.target] !== undefined;
+const isClaimed = ({ metadata }: Node): boolean =>
+  metadata?.annotations?.[marks.target] !== undefined;
 
-const claimedIn = ({ nodes }: PoolSnapshot): readonly string[] => nodes.filter(isClaimed).map(({ metadata }) => metadata?.name ?? '');
+const claimedIn = ({ nodes }: PoolSnapshot): readonly string[] =>
+  nodes.filter(isClaimed).map(({ metadata }) => metadata?.name ?? '');
 
 /** Nodes that got a slot. */
 export const selectedNow = ({ before, after }: Decided): readonly string[] =>
@@ -51,17 +62,23 @@ export const sizeOf = ({ spec }: MachineSet): number => spec.replicas ?? 0;
 
 /** Sizes of sets by name. */
 export const sizesOf = ({ machineSets }: PoolSnapshot): Readonly<Record<string, object>> =>
-  Object.fromEntries(machineSets.map((set) => [set.metadata?.name ?? '', { replicas: sizeOf(set) }]));
+  Object.fromEntries(
+    machineSets.map((set) => [set.metadata?.name ?? '', { replicas: sizeOf(set) }]),
+  );
 
-const ownerOf = (machine: PoolSnapshot['machines'][number] | undefined): string | undefined => machine?.metadata?.ownerReferences?.[0]?.uid;
+const ownerOf = (machine: PoolSnapshot['machines'][number] | undefined): string | undefined =>
+  machine?.metadata?.ownerReferences?.[0]?.uid;
 
 /** Machines that belong to another set than before. */
 export const movedIn = ({ before, after }: Decided): readonly string[] =>
   after.machines
     .filter((machine) => {
-      const former = before.machines.find(({ metadata }) => metadata?.name === machine.metadata?.name);
+      const former = before.machines.find(
+        ({ metadata }) => metadata?.name === machine.metadata?.name,
+      );
       return former !== undefined && ownerOf(former) !== ownerOf(machine);
     })
     .map(({ metadata }) => metadata?.name ?? '');
 
-export const writesTo = ({ writes }: Decided, kind: string): number => writes.filter(({ resource }) => resource.kind === kind).length;
+export const writesTo = ({ writes }: Decided, kind: string): number =>
+  writes.filter(({ resource }) => resource.kind === kind).length;

@@ -1,6 +1,11 @@
 import type { Pod } from '@gardener-inplace/api';
 import type { EvictionAnswer } from '@gardener-inplace/rollout';
-import { drainBlockers, drainLimits, exclusiveClaims, planDrain } from '@gardener-inplace/rollout/drain';
+import {
+  drainBlockers,
+  drainLimits,
+  exclusiveClaims,
+  planDrain,
+} from '@gardener-inplace/rollout/drain';
 import { budgetOf, type BudgetStatus } from './drains.js';
 import { ago, now } from './forms.js';
 
@@ -33,7 +38,17 @@ const podOf = ({
     ...(deletionTimestamp === undefined ? {} : { deletionTimestamp }),
     ...(controllerKind === undefined
       ? {}
-      : { ownerReferences: [{ apiVersion: 'apps/v1', kind: controllerKind, name: 'owner', uid: 'owner', controller: true }] }),
+      : {
+          ownerReferences: [
+            {
+              apiVersion: 'apps/v1',
+              kind: controllerKind,
+              name: 'owner',
+              uid: 'owner',
+              controller: true,
+            },
+          ],
+        }),
   },
   spec: {
     nodeName: node,
@@ -47,7 +62,11 @@ const withoutNamespace = (text: string): string => text.slice(text.indexOf('/') 
 
 export function volumes({ pods }: { readonly pods: readonly PodForm[] }): object {
   const found = [...exclusiveClaims(pods.map(podOf))].filter(([, claims]) => claims.length > 0);
-  return { waitFor: Object.fromEntries(found.map(([pod, claims]) => [withoutNamespace(pod), claims.map(withoutNamespace)])) };
+  return {
+    waitFor: Object.fromEntries(
+      found.map(([pod, claims]) => [withoutNamespace(pod), claims.map(withoutNamespace)]),
+    ),
+  };
 }
 
 interface RunCase {
@@ -66,28 +85,57 @@ interface RunCase {
   readonly pdbMisconfigured?: boolean;
 }
 
-const podsOf = ({ pods, podsWithExclusiveVolume = 0, podsWithOnlySharedVolume = 0, podsWithoutVolume = 0 }: RunCase): readonly Pod[] => [
+const podsOf = ({
+  pods,
+  podsWithExclusiveVolume = 0,
+  podsWithOnlySharedVolume = 0,
+  podsWithoutVolume = 0,
+}: RunCase): readonly Pod[] => [
   ...(pods ?? []).map(podOf),
-  ...Array.from({ length: podsWithExclusiveVolume }, (_, index) => podOf({ name: `own-${index}`, claims: [`claim-${index}`] })),
-  ...Array.from({ length: podsWithOnlySharedVolume }, (_, index) => podOf({ name: `shared-${index}`, claims: ['claim'] })),
+  ...Array.from({ length: podsWithExclusiveVolume }, (_, index) =>
+    podOf({ name: `own-${index}`, claims: [`claim-${index}`] }),
+  ),
+  ...Array.from({ length: podsWithOnlySharedVolume }, (_, index) =>
+    podOf({ name: `shared-${index}`, claims: ['claim'] }),
+  ),
   ...Array.from({ length: podsWithoutVolume }, (_, index) => podOf({ name: `plain-${index}` })),
 ];
 
 const impossible: BudgetStatus = { expectedPods: 1, currentHealthy: 1, disruptionsAllowed: 0 };
 
-const reasons: Readonly<Record<string, string>> = { 201: 'Created', 403: 'Forbidden', 404: 'NotFound', 429: 'TooManyRequests' };
+const reasons: Readonly<Record<string, string>> = {
+  201: 'Created',
+  403: 'Forbidden',
+  404: 'NotFound',
+  429: 'TooManyRequests',
+};
 
 /** What the pool is told of an eviction that was not accepted. */
 function refusal(reason: string, former: EvictionAnswer | undefined): EvictionAnswer {
   if (reason === 'TooManyRequests') {
-    return { outcome: 'blocked', detail: 'a disruption budget', retryAt: ago(0), attempts: (former?.attempts ?? 0) + 1 };
+    return {
+      outcome: 'blocked',
+      detail: 'a disruption budget',
+      retryAt: ago(0),
+      attempts: (former?.attempts ?? 0) + 1,
+    };
   }
-  return { outcome: reason === 'Forbidden' ? 'forbidden' : 'error', detail: reason, retryAt: ago(-1) };
+  return {
+    outcome: reason === 'Forbidden' ? 'forbidden' : 'error',
+    detail: reason,
+    retryAt: ago(-1),
+  };
 }
 
 /** Drains one node whose API gives one answer to every eviction, until nothing is left to do at this moment. */
 export function runDrain(input: RunCase): object {
-  const { evictionSupported = true, forced = false, evictAnswer: told = 'Created', maxEvictRetries, drainTimeoutSeconds = 7200 } = input;
+  const {
+    evictionSupported = true,
+    forced = false,
+    evictAnswer: told = 'Created',
+    maxEvictRetries,
+    drainTimeoutSeconds = 7200,
+  } = input;
   const evictAnswer = reasons[told] ?? String(told);
   let pods = podsOf(input).filter(({ spec }) => spec?.nodeName === 'node-0');
   const status = input.pdbStatus ?? (input.pdbMisconfigured ? impossible : undefined);

@@ -13,22 +13,44 @@ interface DrainCase {
   readonly maxEvictRetries?: number;
 }
 
-const selected: ConditionForm = { type: 'InPlaceUpdate', status: 'True', reason: 'SelectedForUpdate' };
+const selected: ConditionForm = {
+  type: 'InPlaceUpdate',
+  status: 'True',
+  reason: 'SelectedForUpdate',
+};
 
 /** The cases tell a node's conditions by the copy in the machine's status. */
-export function drainPlan({ machines: told, nodes: [form], drainTimeoutSeconds, maxEvictRetries }: DrainCase): object {
+export function drainPlan({
+  machines: told,
+  nodes: [form],
+  drainTimeoutSeconds,
+  maxEvictRetries,
+}: DrainCase): object {
   const machines = told.map((machine) => ({
     ...machine,
     spec: { ...(maxEvictRetries === undefined ? {} : { maxEvictRetries }), ...machine.spec },
   }));
   const copied = machines[0]?.status?.conditions ?? [];
-  const own = (form?.status?.conditions ?? []).filter(({ type }) => !copied.some((each) => each.type === type));
+  const own = (form?.status?.conditions ?? []).filter(
+    ({ type }) => !copied.some((each) => each.type === type),
+  );
   const isTold = own.some(({ type }) => type === selected.type);
-  const node: NodeForm = { name: 'node-0', ...form, status: { conditions: [...copied, ...own, ...(isTold ? [] : [selected])] } };
-  const policy = drainTimeoutSeconds === undefined ? {} : { drainTimeoutMilliseconds: drainTimeoutSeconds * 1000 };
+  const node: NodeForm = {
+    name: 'node-0',
+    ...form,
+    status: { conditions: [...copied, ...own, ...(isTold ? [] : [selected])] },
+  };
+  const policy =
+    drainTimeoutSeconds === undefined
+      ? {}
+      : { drainTimeoutMilliseconds: drainTimeoutSeconds * 1000 };
   const scene = sceneOf({ machines, nodes: [node] });
   const plan = planNodeDrain(scene, policy, now, node.name);
-  const status = decided(scene, { kinds: ['repair', 'drain', 'mark-ready', 'acknowledge'], rounds: 5, policy }).after.machines[0]?.status;
+  const status = decided(scene, {
+    kinds: ['repair', 'drain', 'mark-ready', 'acknowledge'],
+    rounds: 5,
+    policy,
+  }).after.machines[0]?.status;
   return {
     error: false,
     forced: plan?.force !== undefined,
@@ -50,8 +72,13 @@ export interface BudgetStatus {
   readonly observedGeneration?: number;
 }
 
-export function budgetOf({ disruptedPods = 0, ...counts }: BudgetStatus, generation: number): PodDisruptionBudget {
-  const disrupted = Object.fromEntries(Array.from({ length: disruptedPods }, (_, index) => [`pod-${index}`, now]));
+export function budgetOf(
+  { disruptedPods = 0, ...counts }: BudgetStatus,
+  generation: number,
+): PodDisruptionBudget {
+  const disrupted = Object.fromEntries(
+    Array.from({ length: disruptedPods }, (_, index) => [`pod-${index}`, now]),
+  );
   return {
     metadata: { name: 'budget', namespace: 'default', generation },
     spec: { selector: {} },
@@ -64,6 +91,9 @@ interface BudgetCase {
   readonly generation?: number;
 }
 
-export function budget({ pdbStatus: { generation: stated = 1, ...status }, generation = stated }: BudgetCase): object {
+export function budget({
+  pdbStatus: { generation: stated = 1, ...status },
+  generation = stated,
+}: BudgetCase): object {
   return { misconfigured: isImpossible(budgetOf(status, generation)) };
 }

@@ -3,9 +3,13 @@ import { formatAttempt } from '@gardener-inplace/node-state/agent';
 import { claimId } from '@gardener-inplace/node-state/marks';
 import { ago, type ConditionForm, type NodeForm, now } from './forms.js';
 
-const toCondition = ({ ageSeconds = 0, ...rest }: ConditionForm): Condition => ({ ...rest, lastTransitionTime: ago(ageSeconds) });
+const toCondition = ({ ageSeconds = 0, ...rest }: ConditionForm): Condition => ({
+  ...rest,
+  lastTransitionTime: ago(ageSeconds),
+});
 
-export const conditionsOf = (forms: readonly ConditionForm[] = []): readonly Condition[] => forms.map(toCondition);
+export const conditionsOf = (forms: readonly ConditionForm[] = []): readonly Condition[] =>
+  forms.map(toCondition);
 
 /** Reasons that a node has only while an update holds it. */
 export const held = ['SelectedForUpdate', 'DrainSuccessful', 'ReadyForUpdate'];
@@ -16,33 +20,52 @@ const over = ['UpdateSuccessful', 'UpdateFailed'];
 /** A machine that succeeded waits for nothing but its phase once the node shows no result any more. */
 const isInPlacePhase = (machine: Machine | undefined, labels: object): boolean => {
   const phase = machine?.status?.currentStatus?.phase ?? '';
-  return phase.startsWith('InPlaceUpdat') && (phase !== 'InPlaceUpdateSuccessful' || marks.updateResult in labels);
+  return (
+    phase.startsWith('InPlaceUpdat') &&
+    (phase !== 'InPlaceUpdateSuccessful' || marks.updateResult in labels)
+  );
 };
 
 /** Whether labels, the condition, its copy or the machine's phase say that an update holds the node. */
 function showsHold({ labels = {}, status }: NodeForm, machine: Machine | undefined): boolean {
-  const reasons = [...(status?.conditions ?? []), ...(machine?.status?.conditions ?? [])].flatMap(({ type, reason = '' }) =>
-    type === marks.inPlaceCondition ? [reason] : [],
+  const reasons = [...(status?.conditions ?? []), ...(machine?.status?.conditions ?? [])].flatMap(
+    ({ type, reason = '' }) => (type === marks.inPlaceCondition ? [reason] : []),
   );
-  const isReported = marks.updateResult in labels && reasons.some((reason) => over.includes(reason));
-  const isHeldByCondition = status?.conditions?.some(({ type, reason = '' }) => type === marks.inPlaceCondition && held.includes(reason));
-  return marks.selected in labels || isReported || isHeldByCondition === true || isInPlacePhase(machine, labels);
+  const isReported =
+    marks.updateResult in labels && reasons.some((reason) => over.includes(reason));
+  const isHeldByCondition = status?.conditions?.some(
+    ({ type, reason = '' }) => type === marks.inPlaceCondition && held.includes(reason),
+  );
+  return (
+    marks.selected in labels ||
+    isReported ||
+    isHeldByCondition === true ||
+    isInPlacePhase(machine, labels)
+  );
 }
 
 /**
  * A node with what the cases don't record, in agreement with what they do: who holds its slot and for which template, that a cordon
  * beside the selected label is ours, that the agent was told before it reported.
  */
-export function nodeOf(form: NodeForm, target: string, machine?: Machine, isHeld = showsHold(form, machine)): Node {
+export function nodeOf(
+  form: NodeForm,
+  target: string,
+  machine?: Machine,
+  isHeld = showsHold(form, machine),
+): Node {
   const conditions = conditionsOf(form.status?.conditions);
   const inPlace = conditions.find(({ type }) => type === marks.inPlaceCondition);
   const phase = machine?.status?.currentStatus?.phase ?? '';
   const isInPlace = phase.startsWith('InPlaceUpdat');
   const hasResult = ['successful', 'failed'].includes(form.labels?.[marks.updateResult] ?? '');
-  const isTold = inPlace?.reason === 'ReadyForUpdate' || (isInPlace && inPlace === undefined && !hasResult);
+  const isTold =
+    inPlace?.reason === 'ReadyForUpdate' || (isInPlace && inPlace === undefined && !hasResult);
   const copied = machine?.status?.conditions?.find(({ type }) => type === marks.inPlaceCondition);
-  const isPastTelling = [inPlace, copied].some((each) => over.includes(each?.reason ?? '')) || isInPlace;
-  const since = inPlace?.reason === 'SelectedForUpdate' ? (inPlace.lastTransitionTime ?? now) : ago(3600);
+  const isPastTelling =
+    [inPlace, copied].some((each) => over.includes(each?.reason ?? '')) || isInPlace;
+  const since =
+    inPlace?.reason === 'SelectedForUpdate' ? (inPlace.lastTransitionTime ?? now) : ago(3600);
   const claim = { target, since };
   const toldAt = machine?.status?.currentStatus?.lastUpdateTime ?? now;
   const slot = isHeld
@@ -52,23 +75,46 @@ export function nodeOf(form: NodeForm, target: string, machine?: Machine, isHeld
         ...(form.spec?.unschedulable === true ? { [marks.cordonOwner]: 'gardener-inplace' } : {}),
         ...(isTold ? { [marks.readyFor]: claimId(claim), [marks.readySince]: toldAt } : {}),
         ...(hasResult && (isTold || isPastTelling)
-          ? { [marks.attempt]: formatAttempt({ target, bootID: 'boot', started: ago(60), ended: now }) }
+          ? {
+              [marks.attempt]: formatAttempt({
+                target,
+                bootID: 'boot',
+                started: ago(60),
+                ended: now,
+              }),
+            }
           : {}),
       }
     : {};
   const standing =
     isTold && inPlace === undefined
-      ? [{ type: marks.inPlaceCondition, status: 'True' as const, reason: 'ReadyForUpdate', lastTransitionTime: toldAt }]
+      ? [
+          {
+            type: marks.inPlaceCondition,
+            status: 'True' as const,
+            reason: 'ReadyForUpdate',
+            lastTransitionTime: toldAt,
+          },
+        ]
       : [];
   const isReadinessTold = conditions.some(({ type }) => type === 'Ready');
   return {
     metadata: {
       name: form.name,
       uid: `uid-${form.name}`,
-      labels: { ...form.labels, ...(isHeld ? { [marks.candidate]: 'true', [marks.selected]: 'true', ...form.labels } : {}) },
+      labels: {
+        ...form.labels,
+        ...(isHeld ? { [marks.candidate]: 'true', [marks.selected]: 'true', ...form.labels } : {}),
+      },
       annotations: { ...slot, ...form.annotations },
     },
     spec: { ...form.spec },
-    status: { conditions: [...conditions, ...standing, ...(isReadinessTold ? [] : [toCondition({ type: 'Ready', status: 'True' })])] },
+    status: {
+      conditions: [
+        ...conditions,
+        ...standing,
+        ...(isReadinessTold ? [] : [toCondition({ type: 'Ready', status: 'True' })]),
+      ],
+    },
   };
 }

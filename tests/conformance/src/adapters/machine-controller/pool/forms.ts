@@ -21,7 +21,10 @@ export interface SetForm {
   readonly role: 'old' | 'new' | 'any';
   readonly uid?: string;
   readonly labels?: Readonly<Record<string, string>>;
-  readonly spec?: { readonly replicas?: number; readonly selector?: { readonly matchLabels: Readonly<Record<string, string>> } };
+  readonly spec?: {
+    readonly replicas?: number;
+    readonly selector?: { readonly matchLabels: Readonly<Record<string, string>> };
+  };
   readonly replicas?: number;
   readonly statusReplicas?: number;
   readonly available?: number;
@@ -69,4 +72,5 @@ export interface PoolForm {
 /** The moment of every case. */
 export const now = '2026-11-30T12:00:00.000Z';
 
-export const ago = (seconds: number): string => new Date(Date.parse(now) - seconds * 1000).toISOString();
+export const ago = (seconds: number): string =>
+  new Date(Date.parse(now) - seconds * 1000).toISOString();

@@ -14,7 +14,8 @@ export function nodeCondition({ nodes: [form] }: { readonly nodes: readonly Node
   if (form === undefined) return { condition: null, statusWrites: 0, effects: 0 };
   // What the labels say is the question here, so nothing else may answer it.
   const labels = form.labels ?? {};
-  const reason = form.status?.conditions?.find(({ type }) => type === marks.inPlaceCondition)?.reason ?? '';
+  const reason =
+    form.status?.conditions?.find(({ type }) => type === marks.inPlaceCondition)?.reason ?? '';
   const isHeld = marks.candidate in labels && (marks.selected in labels || held.includes(reason));
   const node = nodeOf(form, 'wanted', undefined, isHeld);
   const wanted = conditionOf(node);
@@ -30,9 +31,12 @@ export interface StepCase {
 
 /** A node that was drained is cordoned, unless a case says otherwise. */
 function cordonedWhereDrained(form: NodeForm): NodeForm {
-  const reason = form.status?.conditions?.find(({ type }) => type === marks.inPlaceCondition)?.reason ?? '';
+  const reason =
+    form.status?.conditions?.find(({ type }) => type === marks.inPlaceCondition)?.reason ?? '';
   const isDrained = reason === 'DrainSuccessful' || reason === 'ReadyForUpdate';
-  return isDrained && form.spec?.unschedulable === undefined ? { ...form, spec: { ...form.spec, unschedulable: true } } : form;
+  return isDrained && form.spec?.unschedulable === undefined
+    ? { ...form, spec: { ...form.spec, unschedulable: true } }
+    : form;
 }
 
 export function inPlaceStep({ machines, nodes, podsOnNode = 0 }: StepCase): object {
@@ -62,8 +66,14 @@ export function conditionMerge({
 }: {
   readonly cases: readonly { readonly old?: ConditionForm | null; readonly new: ConditionForm }[];
 }): object {
-  const merged = cases.map((each) => mergeCondition(conditionsOf(each.old ? [each.old] : [])[0], conditionsOf([each.new])[0]!));
-  return { ageSeconds: merged.map((condition) => (Date.parse(now) - Date.parse(condition?.lastTransitionTime ?? now)) / 1000) };
+  const merged = cases.map((each) =>
+    mergeCondition(conditionsOf(each.old ? [each.old] : [])[0], conditionsOf([each.new])[0]!),
+  );
+  return {
+    ageSeconds: merged.map(
+      (condition) => (Date.parse(now) - Date.parse(condition?.lastTransitionTime ?? now)) / 1000,
+    ),
+  };
 }
 
 interface AnnotationCase {
@@ -76,39 +86,64 @@ interface AnnotationCase {
 
 type Texts = Readonly<Record<string, string>>;
 
-export function autoscalerAnnotation({ op, nodes: [form], machines, set = {} }: AnnotationCase): object {
+export function autoscalerAnnotation({
+  op,
+  nodes: [form],
+  machines,
+  set = {},
+}: AnnotationCase): object {
   if (form === undefined) return { annotations: {} };
   if (op === 'annotateNodes') {
     const annotations = underOwnNames(form.annotations ?? {}, set);
-    const isChanged = Object.entries(annotations).some(([key, value]) => form.annotations?.[key] !== value);
+    const isChanged = Object.entries(annotations).some(
+      ([key, value]) => form.annotations?.[key] !== value,
+    );
     return { annotations, error: false, nodeWrites: isChanged ? 1 : 0 };
   }
   const node = nodeOf(form, 'wanted');
   if (op === 'rolloutAnnotateThenRemove') {
     const during = withEffect(node, 'protect from autoscaler');
-    return { duringRollout: annotationsOf(during), afterRollout: annotationsOf(withEffect(during, 'release autoscaler')) };
+    return {
+      duringRollout: annotationsOf(during),
+      afterRollout: annotationsOf(withEffect(during, 'release autoscaler')),
+    };
   }
-  const updated = (machines ?? [{ name: 'machine', labels: { [marks.machineNode]: form.name } }]).map((machine) => ({
+  const updated = (
+    machines ?? [{ name: 'machine', labels: { [marks.machineNode]: form.name } }]
+  ).map((machine) => ({
     ...machine,
     ownerSet: 'new',
   }));
-  const { after, writes } = decided(sceneOf({ machines: updated, nodes: [form] }), { kinds: ['release'] });
+  const { after, writes } = decided(sceneOf({ machines: updated, nodes: [form] }), {
+    kinds: ['release'],
+  });
   return { annotations: annotationsOf(after.nodes[0]!), effects: writes.length };
 }
 
 const annotationsOf = ({ metadata }: Node): Texts => ({ ...metadata?.annotations });
 
 function withEffect(node: Node, effect: 'protect from autoscaler' | 'release autoscaler'): Node {
-  const patch = encodeEffects(node, [effect], { vocabulary: 'shipped', owner: 'gardener-inplace', now });
+  const patch = encodeEffects(node, [effect], {
+    vocabulary: 'shipped',
+    owner: 'gardener-inplace',
+    now,
+  });
   const world = rehearse({ deployments: [], machineSets: [], machines: [], nodes: [node] });
   if (patch !== undefined)
-    world.change('nodes', node.metadata?.name ?? '', { metadata: { annotations: (patch.body as Node).metadata?.annotations } });
+    world.change('nodes', node.metadata?.name ?? '', {
+      metadata: { annotations: (patch.body as Node).metadata?.annotations },
+    });
   return world.snapshot().nodes[0]!;
 }
 
 function underOwnNames(standing: Texts, set: Texts): Texts {
-  const entries = Object.entries(standing).map(([key, value]) => [key in set ? marks.autoscalerScaleDownDisabled : key, value] as const);
-  const protectedNode = withEffect({ metadata: { name: 'node', annotations: Object.fromEntries(entries) } }, 'protect from autoscaler');
+  const entries = Object.entries(standing).map(
+    ([key, value]) => [key in set ? marks.autoscalerScaleDownDisabled : key, value] as const,
+  );
+  const protectedNode = withEffect(
+    { metadata: { name: 'node', annotations: Object.fromEntries(entries) } },
+    'protect from autoscaler',
+  );
   const {
     [marks.autoscalerScaleDownDisabled]: isSet,
     [marks.autoscalerScaleDownDisabledByUs]: _,

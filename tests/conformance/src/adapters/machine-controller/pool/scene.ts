@@ -1,8 +1,20 @@
-import { type Machine, type MachineDeployment, type MachineSet, marks, type Node } from '@gardener-inplace/api';
+import {
+  type Machine,
+  type MachineDeployment,
+  type MachineSet,
+  marks,
+  type Node,
+} from '@gardener-inplace/api';
 import type { PoolSnapshot } from '@gardener-inplace/rollout';
 import { templateHashOf } from '@gardener-inplace/rollout/machines';
 import { conditionsOf, nodeOf } from './evidence.js';
-import { ago, type DeploymentForm, type MachineForm, type PoolForm, type SetForm } from './forms.js';
+import {
+  ago,
+  type DeploymentForm,
+  type MachineForm,
+  type PoolForm,
+  type SetForm,
+} from './forms.js';
 
 const apiVersion = 'machine.sapcloud.io/v1alpha1' as const;
 const template = (className: string) => ({
@@ -10,7 +22,10 @@ const template = (className: string) => ({
   spec: { class: { kind: 'MachineClass', name: className } },
 });
 
-const oneByOne: DeploymentForm = { replicas: 1, strategy: { type: 'InPlaceUpdate', inPlaceUpdate: { maxUnavailable: 1, maxSurge: 0 } } };
+const oneByOne: DeploymentForm = {
+  replicas: 1,
+  strategy: { type: 'InPlaceUpdate', inPlaceUpdate: { maxUnavailable: 1, maxSurge: 0 } },
+};
 
 const deploymentOf = ({ replicas, strategy, paused }: DeploymentForm): MachineDeployment => ({
   apiVersion,
@@ -24,13 +39,17 @@ const deploymentOf = ({ replicas, strategy, paused }: DeploymentForm): MachineDe
   },
 });
 
-export const setName = ({ name, role }: SetForm, index: number): string => name ?? `${role}-${index}`;
+export const setName = ({ name, role }: SetForm, index: number): string =>
+  name ?? `${role}-${index}`;
 
 function setOf(form: SetForm, index: number, all: readonly SetForm[]): MachineSet {
   const name = setName(form, index);
   const matchLabels = form.spec?.selector?.matchLabels;
   // A new set stands only after growth of the old ones was turned off.
-  const growth = form.role === 'old' && all.some(({ role }) => role === 'new') ? { [marks.scaleUpDisabled]: 'true' } : {};
+  const growth =
+    form.role === 'old' && all.some(({ role }) => role === 'new')
+      ? { [marks.scaleUpDisabled]: 'true' }
+      : {};
   return {
     apiVersion,
     kind: 'MachineSet',
@@ -39,9 +58,23 @@ function setOf(form: SetForm, index: number, all: readonly SetForm[]): MachineSe
       namespace: 'shoot',
       uid: form.uid ?? `uid-${name}`,
       creationTimestamp: ago(10_000 - index),
-      labels: { [marks.templateHash]: matchLabels?.[marks.templateHash] ?? name, ...growth, ...form.labels },
-      ...(form.desiredReplicasAnnotation === undefined ? {} : { annotations: { [marks.desiredReplicas]: form.desiredReplicasAnnotation } }),
-      ownerReferences: [{ apiVersion, kind: 'MachineDeployment', name: 'deployment', uid: 'uid-deployment', controller: true }],
+      labels: {
+        [marks.templateHash]: matchLabels?.[marks.templateHash] ?? name,
+        ...growth,
+        ...form.labels,
+      },
+      ...(form.desiredReplicasAnnotation === undefined
+        ? {}
+        : { annotations: { [marks.desiredReplicas]: form.desiredReplicasAnnotation } }),
+      ownerReferences: [
+        {
+          apiVersion,
+          kind: 'MachineDeployment',
+          name: 'deployment',
+          uid: 'uid-deployment',
+          controller: true,
+        },
+      ],
     },
     spec: {
       replicas: form.spec?.replicas ?? form.statusReplicas ?? form.replicas ?? 0,
@@ -52,9 +85,16 @@ function setOf(form: SetForm, index: number, all: readonly SetForm[]): MachineSe
 }
 
 function machineOf(form: MachineForm, set: MachineSet): Machine {
-  const { phase = 'Running', conditions, phaseAgeSeconds = 0, preserveExpiresInSeconds, lastOperation } = form.status ?? {};
+  const {
+    phase = 'Running',
+    conditions,
+    phaseAgeSeconds = 0,
+    preserveExpiresInSeconds,
+    lastOperation,
+  } = form.status ?? {};
   const { name, uid } = set.metadata ?? {};
-  const createdAt = form.creationTimestamp ?? (form.ageSeconds === undefined ? undefined : ago(form.ageSeconds));
+  const createdAt =
+    form.creationTimestamp ?? (form.ageSeconds === undefined ? undefined : ago(form.ageSeconds));
   return {
     apiVersion,
     kind: 'Machine',
@@ -64,9 +104,13 @@ function machineOf(form: MachineForm, set: MachineSet): Machine {
       uid: form.uid ?? `uid-${form.name}`,
       labels: { ...form.labels },
       annotations: { ...form.annotations },
-      ownerReferences: [{ apiVersion, kind: 'MachineSet', name: name ?? '', uid: uid ?? '', controller: true }],
+      ownerReferences: [
+        { apiVersion, kind: 'MachineSet', name: name ?? '', uid: uid ?? '', controller: true },
+      ],
       ...(createdAt === undefined ? {} : { creationTimestamp: createdAt }),
-      ...(form.deletionTimestamp === undefined ? {} : { deletionTimestamp: form.deletionTimestamp }),
+      ...(form.deletionTimestamp === undefined
+        ? {}
+        : { deletionTimestamp: form.deletionTimestamp }),
     },
     spec: { ...set.spec.template!.spec, ...form.spec },
     status: {
@@ -75,7 +119,9 @@ function machineOf(form: MachineForm, set: MachineSet): Machine {
       currentStatus: {
         phase,
         lastUpdateTime: ago(phaseAgeSeconds),
-        ...(preserveExpiresInSeconds === undefined ? {} : { preserveExpiryTime: ago(-preserveExpiresInSeconds) }),
+        ...(preserveExpiresInSeconds === undefined
+          ? {}
+          : { preserveExpiryTime: ago(-preserveExpiresInSeconds) }),
       },
     },
   };
@@ -83,8 +129,9 @@ function machineOf(form: MachineForm, set: MachineSet): Machine {
 
 /** The hash of the wanted template: that of the set with role `new`, where one stands. */
 const targetOf = ({ deployments: [deployment], machineSets }: PoolSnapshot): string =>
-  machineSets.find(({ spec }) => spec.template?.spec.class.name === 'wanted')?.metadata?.labels?.[marks.templateHash] ??
-  templateHashOf(deployment!);
+  machineSets.find(({ spec }) => spec.template?.spec.class.name === 'wanted')?.metadata?.labels?.[
+    marks.templateHash
+  ] ?? templateHashOf(deployment!);
 
 /** The set that a machine is told to have, else one that selects its labels: upstream looks at labels alone. */
 function ownerIndex({ ownerSet, labels = {} }: MachineForm, sets: readonly SetForm[]): number {
@@ -98,7 +145,12 @@ function ownerIndex({ ownerSet, labels = {} }: MachineForm, sets: readonly SetFo
 }
 
 /** A pool as objects of a cluster. Sets that no case names are made: one of the wanted template, one of a former. */
-export function sceneOf({ deployment, machineSets, machines = [], nodes = [] }: PoolForm): PoolSnapshot {
+export function sceneOf({
+  deployment,
+  machineSets,
+  machines = [],
+  nodes = [],
+}: PoolForm): PoolSnapshot {
   const stated = machineSets ?? [
     { name: 'old', role: 'old' as const, replicas: machines.length },
     { name: 'new', role: 'new' as const, replicas: 0 },
@@ -133,8 +185,13 @@ export function filledUp(form: PoolForm): PoolForm {
   const sets = form.machineSets ?? [];
   const others = sets.flatMap((set, index) => {
     const name = setName(set, index);
-    const missing = (set.spec?.replicas ?? 0) - machines.filter((machine) => ownerIndex(machine, sets) === index).length;
-    return Array.from({ length: Math.max(0, missing) }, (_, each): MachineForm => ({ name: `${name}-unnamed-${each}`, ownerSet: name }));
+    const missing =
+      (set.spec?.replicas ?? 0) -
+      machines.filter((machine) => ownerIndex(machine, sets) === index).length;
+    return Array.from({ length: Math.max(0, missing) }, (_, each): MachineForm => ({
+      name: `${name}-unnamed-${each}`,
+      ownerSet: name,
+    }));
   });
   return { ...form, machines: [...machines, ...others] };
 }

@@ -38,7 +38,13 @@ export function sceneOfCounts({
       const node = `${name}-node-${String(each).padStart(3, '0')}`;
       const isPreserved = standing === 'down' && toPreserve > 0;
       if (isPreserved) toPreserve -= 1;
-      const phase = isPreserved ? 'Failed' : standing === 'down' ? 'Unknown' : standing === 'updating' ? 'InPlaceUpdating' : 'Running';
+      const phase = isPreserved
+        ? 'Failed'
+        : standing === 'down'
+          ? 'Unknown'
+          : standing === 'updating'
+            ? 'InPlaceUpdating'
+            : 'Running';
       machines.push({
         name: `${name}-${String(each).padStart(3, '0')}`,
         ownerSet: name,
@@ -54,9 +60,13 @@ export function sceneOfCounts({
 /** Machines in flight by set, oldest old set first where only their number is told. */
 function inFlight(sets: readonly SetForm[], undergoing: number | undefined): readonly number[] {
   let more =
-    undergoing === undefined ? 0 : undergoing - sets.reduce((sum, { nodesWithSelectedLabel = 0 }) => sum + nodesWithSelectedLabel, 0);
+    undergoing === undefined
+      ? 0
+      : undergoing -
+        sets.reduce((sum, { nodesWithSelectedLabel = 0 }) => sum + nodesWithSelectedLabel, 0);
   return sets.map(({ role, replicas = 0, nodesWithSelectedLabel = 0 }) => {
-    const extra = role === 'old' ? Math.max(0, Math.min(more, replicas - nodesWithSelectedLabel)) : 0;
+    const extra =
+      role === 'old' ? Math.max(0, Math.min(more, replicas - nodesWithSelectedLabel)) : 0;
     more -= extra;
     return nodesWithSelectedLabel + extra;
   });
@@ -80,12 +90,20 @@ function standingsOf(
 }
 
 const selected = { [marks.candidate]: 'true', [marks.selected]: 'true' };
-const condition = (reason: string) => ({ type: marks.inPlaceCondition, status: 'True' as const, reason });
+const condition = (reason: string) => ({
+  type: marks.inPlaceCondition,
+  status: 'True' as const,
+  reason,
+});
 
 const forms: Readonly<Record<Standing, Omit<NodeForm, 'name'>>> = {
   idle: {},
   candidate: { labels: { [marks.candidate]: 'true' } },
-  draining: { labels: selected, spec: { unschedulable: true }, status: { conditions: [condition('SelectedForUpdate')] } },
+  draining: {
+    labels: selected,
+    spec: { unschedulable: true },
+    status: { conditions: [condition('SelectedForUpdate')] },
+  },
   updating: {
     labels: selected,
     spec: { unschedulable: true },

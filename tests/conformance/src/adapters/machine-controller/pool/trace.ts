@@ -30,7 +30,12 @@ export function rolloutTrace({ deployment, failing }: TraceCase): object {
     const failed = view.members.filter(({ phase }) => phase === 'Failed').length;
     const updating = budgetOf(view, resolvePolicy({})).selected - failed;
     if (updating === 0) break;
-    steps.push({ selectedNow: order.length - known, updating, failed, done: view.members.filter(({ isUpdated }) => isUpdated).length });
+    steps.push({
+      selectedNow: order.length - known,
+      updating,
+      failed,
+      done: view.members.filter(({ isUpdated }) => isUpdated).length,
+    });
     const next = order.find((name) => !reported.includes(name))!;
     reported.push(next);
     report(world, next, failing.includes(order.indexOf(next)));
@@ -51,10 +56,19 @@ function settle(world: World): void {
 function report(world: World, name: string, isFailing: boolean): void {
   const node = world.snapshot().nodes.find(({ metadata }) => metadata?.name === name)!;
   const { vocabulary, target } = readiness(node);
-  const attempt = { ...(target === undefined ? {} : { target }), bootID: 'boot', started: now, ended: now };
+  const attempt = {
+    ...(target === undefined ? {} : { target }),
+    bootID: 'boot',
+    started: now,
+    ended: now,
+  };
   world.change(
     'nodes',
     name,
-    resultPatch(node, vocabulary, isFailing ? { result: 'failed', attempt, message: 'x' } : { result: 'successful', attempt }),
+    resultPatch(
+      node,
+      vocabulary,
+      isFailing ? { result: 'failed', attempt, message: 'x' } : { result: 'successful', attempt },
+    ),
   );
 }

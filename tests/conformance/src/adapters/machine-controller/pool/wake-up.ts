@@ -13,7 +13,10 @@ interface LabelChange {
 
 interface ConditionChanges {
   readonly op: 'conditionsDiffer';
-  readonly cases: readonly { readonly old?: readonly ConditionForm[]; readonly new?: readonly ConditionForm[] }[];
+  readonly cases: readonly {
+    readonly old?: readonly ConditionForm[];
+    readonly new?: readonly ConditionForm[];
+  }[];
 }
 
 type OneSide = Partial<MachineForm> | readonly ConditionForm[] | ConditionForm | null;
@@ -33,7 +36,9 @@ interface MachineChange {
   readonly newReason?: string | null;
 }
 
-const labelled = (labels: Readonly<Record<string, string>> = {}): Node => ({ metadata: { name: 'node', labels } });
+const labelled = (labels: Readonly<Record<string, string>> = {}): Node => ({
+  metadata: { name: 'node', labels },
+});
 
 const conditioned = (conditions: readonly ConditionForm[] = []): Node => ({
   metadata: { name: 'node' },
@@ -41,18 +46,30 @@ const conditioned = (conditions: readonly ConditionForm[] = []): Node => ({
 });
 
 export function wakeUp(input: LabelChange | ConditionChanges | MachineChange): object {
-  if (input.op === 'machineOnNodeUpdate') return { enqueue: hasRelevantChange(labelled(input.oldLabels), labelled(input.newLabels)) };
-  if (input.op === 'deploymentOnMachineUpdate') return { enqueue: !isMovable(input, 'old') && isMovable(input, 'new') };
-  return { changed: input.cases.map((each) => hasRelevantChange(conditioned(each.old), conditioned(each.new))) };
+  if (input.op === 'machineOnNodeUpdate')
+    return { enqueue: hasRelevantChange(labelled(input.oldLabels), labelled(input.newLabels)) };
+  if (input.op === 'deploymentOnMachineUpdate')
+    return { enqueue: !isMovable(input, 'old') && isMovable(input, 'new') };
+  return {
+    changed: input.cases.map((each) =>
+      hasRelevantChange(conditioned(each.old), conditioned(each.new)),
+    ),
+  };
 }
 
-const isConditions = (side: NonNullable<OneSide>): side is readonly ConditionForm[] => Array.isArray(side);
+const isConditions = (side: NonNullable<OneSide>): side is readonly ConditionForm[] =>
+  Array.isArray(side);
 
 /** What the machine copied from its node. */
 function copied(input: MachineChange, side: 'old' | 'new'): readonly ConditionForm[] {
   const reason = input[`${side}Reason`];
   if (typeof reason === 'string') return [{ type: marks.inPlaceCondition, status: 'True', reason }];
-  const told = input[`${side}Conditions`] ?? input[`${side}Condition`] ?? input[`${side}Machine`] ?? input[side] ?? [];
+  const told =
+    input[`${side}Conditions`] ??
+    input[`${side}Condition`] ??
+    input[`${side}Machine`] ??
+    input[side] ??
+    [];
   if (isConditions(told)) return told;
   return 'type' in told ? [told] : (told.status?.conditions ?? []);
 }
@@ -67,9 +84,19 @@ const labelsBeside: Readonly<Record<string, Readonly<Record<string, string>>>> =
 function isMovable(input: MachineChange, side: 'old' | 'new'): boolean {
   const conditions = copied(input, side);
   const reason = conditions.find(({ type }) => type === marks.inPlaceCondition)?.reason;
-  const marked = reason === undefined ? {} : { [marks.candidate]: 'true', [marks.selected]: 'true', ...labelsBeside[reason] };
+  const marked =
+    reason === undefined
+      ? {}
+      : { [marks.candidate]: 'true', [marks.selected]: 'true', ...labelsBeside[reason] };
   const scene = sceneOf({
-    machines: [{ name: 'machine', ownerSet: 'old', labels: { [marks.machineNode]: 'node' }, status: { conditions } }],
+    machines: [
+      {
+        name: 'machine',
+        ownerSet: 'old',
+        labels: { [marks.machineNode]: 'node' },
+        status: { conditions },
+      },
+    ],
     nodes: [{ name: 'node', labels: marked, status: { conditions } }],
   });
   return decided(scene, { kinds: ['move'] }).writes.length > 0;

@@ -9,7 +9,10 @@ const upstreamAttempt = 'node-agent.gardener.cloud/updating-operating-system-ver
 type Texts = Readonly<Record<string, string>>;
 
 /** The marks of an update on the Node, by upstream's names. */
-export function marksOf(memory: MemoryNode, version: string): { readonly labels: Texts; readonly annotations: Texts } {
+export function marksOf(
+  memory: MemoryNode,
+  version: string,
+): { readonly labels: Texts; readonly annotations: Texts } {
   const { labels = {}, annotations = {} } = memory.node()?.metadata ?? {};
   const result = labels[marks.updateResult];
   const reason = annotations[marks.updateFailedReason];
@@ -36,7 +39,8 @@ export function remainingFlags({ plan: { flags }, done }: Run): InPlaceFlags {
     },
     certificateAuthoritiesRotation: {
       kubelet: flags.certificateAuthoritiesRotation.kubelet && isOpen('rebootstrap-kubelet'),
-      nodeAgent: flags.certificateAuthoritiesRotation.nodeAgent && isOpen('renew-agent-credentials'),
+      nodeAgent:
+        flags.certificateAuthoritiesRotation.nodeAgent && isOpen('renew-agent-credentials'),
     },
     serviceAccountKeyRotation: flags.serviceAccountKeyRotation && isOpen('sync-tokens'),
   };
@@ -59,7 +63,8 @@ const codes: readonly (readonly [phrase: string, code: string])[] = [
   ['kubelet', 'KUBELET_UNHEALTHY'],
 ];
 
-const codeOf = (phrase: string): string => codes.find(([part]) => phrase.includes(part))?.[1] ?? phrase;
+const codeOf = (phrase: string): string =>
+  codes.find(([part]) => phrase.includes(part))?.[1] ?? phrase;
 
 interface Expected {
   readonly errorContains?: string | null;
@@ -83,7 +88,15 @@ interface Given {
 
 /** Errors by meaning instead of wording; counts and flags as the cases mean them. */
 export function compareAnswer(expected: unknown, actual: unknown): readonly string[] {
-  const { errorContains, errorKind, annotationContains = {}, minExecutions, flagsAfter, annotations, ...rest } = expected as Expected;
+  const {
+    errorContains,
+    errorKind,
+    annotationContains = {},
+    minExecutions,
+    flagsAfter,
+    annotations,
+    ...rest
+  } = expected as Expected;
   const given = actual as Given;
   const wantsError = errorContains ?? errorKind ?? null;
   const code = wantsError === null ? null : errorContains ? codeOf(errorContains) : given.error;
@@ -93,13 +106,20 @@ export function compareAnswer(expected: unknown, actual: unknown): readonly stri
   );
   const others = withoutKeys(given.annotations ?? {}, contained);
   return [
-    ...(errorContains === undefined && errorKind === undefined ? [] : compareKeys({ error: code }, given)),
-    ...reasons.map(([key, phrase]) => `annotations.${key}: expected ${codeOf(phrase)}, got ${given.annotations?.[key] ?? 'nothing'}`),
+    ...(errorContains === undefined && errorKind === undefined
+      ? []
+      : compareKeys({ error: code }, given)),
+    ...reasons.map(
+      ([key, phrase]) =>
+        `annotations.${key}: expected ${codeOf(phrase)}, got ${given.annotations?.[key] ?? 'nothing'}`,
+    ),
     ...(minExecutions === undefined || (given.executions ?? 0) >= minExecutions
       ? []
       : [`executions: expected at least ${minExecutions}, got ${given.executions ?? 0}`]),
     ...(flagsAfter === undefined ? [] : compareKeys(flagsAfter, given.flagsAfter)),
-    ...(annotations === undefined ? [] : compareKeys({ annotations: withoutKeys(annotations, contained) }, { annotations: others })),
+    ...(annotations === undefined
+      ? []
+      : compareKeys({ annotations: withoutKeys(annotations, contained) }, { annotations: others })),
     ...compareKeys(rest, given),
   ];
 }
@@ -110,5 +130,7 @@ const withoutKeys = (texts: Texts, keys: readonly string[]): Texts =>
 /** Code of the failure that a run ended with, or of what it waits for. */
 export function errorOf({ run }: Journal): string | null {
   if (run?.failure !== undefined) return run.failure.code;
-  return run?.osUpdate?.state === 'installed' && !run.done.includes('update-os') ? 'AWAITING_REBOOT' : null;
+  return run?.osUpdate?.state === 'installed' && !run.done.includes('update-os')
+    ? 'AWAITING_REBOOT'
+    : null;
 }

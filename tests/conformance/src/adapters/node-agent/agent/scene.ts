@@ -1,4 +1,10 @@
-import { marks, type Condition, type Node, type OperatingSystemConfig, type Pod } from '@gardener-inplace/api';
+import {
+  marks,
+  type Condition,
+  type Node,
+  type OperatingSystemConfig,
+  type Pod,
+} from '@gardener-inplace/api';
 import {
   createMemoryNode,
   defaultTimeouts,
@@ -15,14 +21,19 @@ import {
 import { nodeAgentSecretOf, noFlags, type InPlaceFlags } from '@gardener-inplace/worker-pool';
 
 export type PartialFlags = {
-  readonly [Flag in keyof InPlaceFlags]?: InPlaceFlags[Flag] extends boolean ? boolean : Partial<InPlaceFlags[Flag]>;
+  readonly [Flag in keyof InPlaceFlags]?: InPlaceFlags[Flag] extends boolean
+    ? boolean
+    : Partial<InPlaceFlags[Flag]>;
 };
 
 export const flagsOf = (flags: PartialFlags = {}): InPlaceFlags => ({
   ...noFlags,
   ...flags,
   kubelet: { ...noFlags.kubelet, ...flags.kubelet },
-  certificateAuthoritiesRotation: { ...noFlags.certificateAuthoritiesRotation, ...flags.certificateAuthoritiesRotation },
+  certificateAuthoritiesRotation: {
+    ...noFlags.certificateAuthoritiesRotation,
+    ...flags.certificateAuthoritiesRotation,
+  },
 });
 
 export interface NodeFields {
@@ -33,7 +44,10 @@ export interface NodeFields {
 
 const secretName = 'osc';
 
-export const nodeOf = ({ labels = {}, annotations = {}, conditions = [] }: NodeFields, name = 'node'): Node => ({
+export const nodeOf = (
+  { labels = {}, annotations = {}, conditions = [] }: NodeFields,
+  name = 'node',
+): Node => ({
   metadata: { name, labels: { ...labels, [marks.nodeAgentSecretName]: secretName }, annotations },
   // Upstream's cases leave out the cordon that comes with every drain.
   spec: { unschedulable: true },
@@ -43,7 +57,11 @@ export const nodeOf = ({ labels = {}, annotations = {}, conditions = [] }: NodeF
 export const osReleaseOf = (version: string | null | undefined): string | undefined =>
   version === null || version === undefined ? undefined : `PRETTY_NAME="Linux ${version}"\n`;
 
-export const podOf = (name: string, nodeName: string, annotations: Readonly<Record<string, string>> = {}): Pod => ({
+export const podOf = (
+  name: string,
+  nodeName: string,
+  annotations: Readonly<Record<string, string>> = {},
+): Pod => ({
   metadata: { name, namespace: 'default', uid: name, annotations },
   spec: { nodeName },
 });
@@ -98,7 +116,9 @@ export async function play({
   const checksum = secret.metadata?.annotations?.[marks.secretChecksum] ?? '';
   const past: Journal = {
     format: 1,
-    ...(run === undefined ? { applied: checksum } : { run: { id: 'run', checksum, finished: false, ...run } }),
+    ...(run === undefined
+      ? { applied: checksum }
+      : { run: { id: 'run', checksum, finished: false, ...run } }),
     ...(answered === undefined ? {} : { answered }),
   };
   const text = JSON.stringify(config);
@@ -110,7 +130,11 @@ export async function play({
   };
   const node = run?.order === undefined || run.finished ? options.node : withAttempt(options.node);
   const memory = createMemoryNode({ ...options, node, secrets: [secret], files });
-  const end = await runUntilQuiet({ ...memory, ports: { ...memory.ports, ...ports(memory.ports) } }, agent, until);
+  const end = await runUntilQuiet(
+    { ...memory, ports: { ...memory.ports, ...ports(memory.ports) } },
+    agent,
+    until,
+  );
   return { memory, end, journal: journalIn(memory) };
 }
 
@@ -118,18 +142,28 @@ export async function play({
 const withAttempt = (node: Node | undefined): Node | undefined =>
   node && {
     ...node,
-    metadata: { ...node.metadata, annotations: { ...node.metadata?.annotations, [marks.attempt]: JSON.stringify(attempt) } },
+    metadata: {
+      ...node.metadata,
+      annotations: { ...node.metadata?.annotations, [marks.attempt]: JSON.stringify(attempt) },
+    },
     ...(node.status?.conditions?.length === 0 && {
-      status: { conditions: [{ type: marks.inPlaceCondition, status: 'True', reason: 'ReadyForUpdate' }] },
+      status: {
+        conditions: [{ type: marks.inPlaceCondition, status: 'True', reason: 'ReadyForUpdate' }],
+      },
     }),
   };
 
-const journalIn = ({ files }: MemoryNode): Journal => JSON.parse(files.get(paths.journal)?.content ?? '{"format":1}') as Journal;
+const journalIn = ({ files }: MemoryNode): Journal =>
+  JSON.parse(files.get(paths.journal)?.content ?? '{"format":1}') as Journal;
 
 /** Of the node's own time: an agent that repeats something in vain is ended. */
 const longest = 24 * 3600 * 1000;
 
-export async function runUntilQuiet(memory: MemoryNode, agent: Scene['agent'] = {}, until: (journal: Journal) => boolean = () => false) {
+export async function runUntilQuiet(
+  memory: MemoryNode,
+  agent: Scene['agent'] = {},
+  until: (journal: Journal) => boolean = () => false,
+) {
   const quiet = new AbortController();
   const timeouts = { ...defaultTimeouts, ...agent.timeouts };
   const { clock, files } = memory.ports;
@@ -139,7 +173,8 @@ export async function runUntilQuiet(memory: MemoryNode, agent: Scene['agent'] = 
     clock: {
       ...clock,
       sleep: async (milliseconds: number, signal: AbortSignal): Promise<void> => {
-        if (milliseconds === timeouts.resync || clock.now() > end) quiet.abort(new Error('only waits'));
+        if (milliseconds === timeouts.resync || clock.now() > end)
+          quiet.abort(new Error('only waits'));
         else await clock.sleep(milliseconds, signal);
       },
     },
@@ -147,7 +182,8 @@ export async function runUntilQuiet(memory: MemoryNode, agent: Scene['agent'] = 
       ...files,
       write: async (path: string, content: Uint8Array | string, mode: number): Promise<void> => {
         await files.write(path, content, mode);
-        if (path === paths.journal && until(journalIn(memory))) quiet.abort(new Error('far enough'));
+        if (path === paths.journal && until(journalIn(memory)))
+          quiet.abort(new Error('far enough'));
         quiet.signal.throwIfAborted();
       },
     },

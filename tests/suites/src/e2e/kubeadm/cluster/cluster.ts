@@ -45,35 +45,64 @@ export async function startCluster(orders: Orders): Promise<Cluster> {
   const first = await add(controlPlaneNodes[0]!);
   await first.run('kubeadm', 'init', `--config=${onNode.kubeadmConfig}`, '--upload-certs');
   const kubeconfig = join(orders.folder, 'admin.conf');
-  await writeFile(kubeconfig, (await first.drive.read('/etc/kubernetes/admin.conf')) ?? '', { mode: 0o600 });
+  await writeFile(kubeconfig, (await first.drive.read('/etc/kubernetes/admin.conf')) ?? '', {
+    mode: 0o600,
+  });
   // With a home of their own, kubectl and helm neither read nor write the user's.
-  const env = { PATH: `${join(orders.supplies, 'bin')}:/usr/bin:/bin`, HOME: orders.folder, KUBECONFIG: kubeconfig };
+  const env = {
+    PATH: `${join(orders.supplies, 'bin')}:/usr/bin:/bin`,
+    HOME: orders.folder,
+    KUBECONFIG: kubeconfig,
+  };
   return {
     orders,
     machines,
     asAdmin: (program, ...args) => run(program, args, env),
     join: async (nodes) => {
       // One after another, because etcd takes one new member at a time.
-      for (const node of nodes) await (await add(node)).run('kubeadm', 'join', `--config=${onNode.kubeadmConfig}`);
+      for (const node of nodes)
+        await (await add(node)).run('kubeadm', 'join', `--config=${onNode.kubeadmConfig}`);
     },
   };
 }
 
 /** Boots a machine, installs and holds the packages as Kubernetes' manual says, and imports the images. */
-async function bootNode({ root, folder, groups, supplies, imageArchive }: Orders, name: string, secrets: JoinSecrets): Promise<Machine> {
-  const beforeBoot = async (drive: Drive, boots: number) => (boots === 0 ? writeNodeFiles(drive, name, secrets) : undefined);
+async function bootNode(
+  { root, folder, groups, supplies, imageArchive }: Orders,
+  name: string,
+  secrets: JoinSecrets,
+): Promise<Machine> {
+  const beforeBoot = async (drive: Drive, boots: number) =>
+    boots === 0 ? writeNodeFiles(drive, name, secrets) : undefined;
   const shared = { [onNode.supplies]: supplies, [onNode.image]: imageArchive };
-  const machine = await startMachine({ name, root, folder, groups, beforeBoot, shared, network: await createNetwork(name) });
+  const machine = await startMachine({
+    name,
+    root,
+    folder,
+    groups,
+    beforeBoot,
+    shared,
+    network: await createNetwork(name),
+  });
   const hasBooted = () => machine.run('systemctl', 'is-active', 'containerd').then(() => true);
-  await until(`the boot of ${name}`, hasBooted, { seconds: 120, pauseMilliseconds: 500, mayThrow: true });
+  await until(`the boot of ${name}`, hasBooted, {
+    seconds: 120,
+    pauseMilliseconds: 500,
+    mayThrow: true,
+  });
 
   const packages = ['kubeadm', 'kubelet', 'kubectl'];
   await machine.run('apt-get', 'update');
   await machine.run('apt-get', 'install', '--yes', ...packages);
   await machine.run('apt-mark', 'hold', ...packages);
   await machine.run('systemctl', 'enable', 'kubelet');
-  const images = controlPlaneNodes.includes(name) ? await readdir(join(supplies, 'images')) : ['pause.tar'];
-  for (const archive of [onNode.image, ...images.map((file) => `${onNode.supplies}/images/${file}`)])
+  const images = controlPlaneNodes.includes(name)
+    ? await readdir(join(supplies, 'images'))
+    : ['pause.tar'];
+  for (const archive of [
+    onNode.image,
+    ...images.map((file) => `${onNode.supplies}/images/${file}`),
+  ])
     await machine.run('ctr', '--namespace=k8s.io', 'images', 'import', archive);
   return machine;
 }
@@ -83,10 +112,15 @@ export async function keepLogs({ machines, asAdmin }: Cluster): Promise<void> {
   const folder = logFolder();
   if (folder === undefined) return;
   await mkdir(folder, { recursive: true });
-  const save = async (name: string, text: Promise<string>): Promise<void> => writeFile(join(folder, name), await text.catch(String));
+  const save = async (name: string, text: Promise<string>): Promise<void> =>
+    writeFile(join(folder, name), await text.catch(String));
   for (const unit of ['gardener-inplace-node-agent', 'kubelet']) {
-    for (const [name, machine] of machines) await save(`${name}-${unit}.log`, machine.run('journalctl', '--merge', `--unit=${unit}`));
+    for (const [name, machine] of machines)
+      await save(`${name}-${unit}.log`, machine.run('journalctl', '--merge', `--unit=${unit}`));
   }
   for (const kind of ['nodes', 'pods', 'events', 'inplacepools'])
-    await save(`${kind}.yaml`, asAdmin('kubectl', 'get', kind, '--all-namespaces', '--output=yaml'));
+    await save(
+      `${kind}.yaml`,
+      asAdmin('kubectl', 'get', kind, '--all-namespaces', '--output=yaml'),
+    );
 }

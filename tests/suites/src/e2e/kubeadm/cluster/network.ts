@@ -53,9 +53,17 @@ type ServerState = 'ready' | 'unready' | 'down';
 const probe = (node: string): Promise<ServerState> =>
   new Promise((resolve) => {
     // The probe sends no credential, and begins before the cluster has a CA.
-    const options = { host: addressOf(node), port, path: '/readyz', rejectUnauthorized: false, signal: AbortSignal.timeout(3_000) };
-    get(options, (answer) => resolve(answer.resume().statusCode === 200 ? 'ready' : 'unready')).on('error', (error) =>
-      resolve((error as NodeJS.ErrnoException).code === 'ECONNREFUSED' ? 'down' : 'unready'),
+    const options = {
+      host: addressOf(node),
+      port,
+      path: '/readyz',
+      rejectUnauthorized: false,
+      signal: AbortSignal.timeout(3_000),
+    };
+    get(options, (answer) => resolve(answer.resume().statusCode === 200 ? 'ready' : 'unready')).on(
+      'error',
+      (error) =>
+        resolve((error as NodeJS.ErrnoException).code === 'ECONNREFUSED' ? 'down' : 'unready'),
     );
   });
 
@@ -77,7 +85,8 @@ export async function startLoadBalancer(): Promise<void> {
   for (const node of controlPlaneNodes) void follow(node);
   let turn = 0;
   const forward = (client: Socket): void => {
-    const inState = (state: ServerState) => controlPlaneNodes.filter((node) => states.get(node) === state);
+    const inState = (state: ServerState) =>
+      controlPlaneNodes.filter((node) => states.get(node) === state);
     const choice = inState('ready').length > 0 ? inState('ready') : inState('unready');
     const node = choice[(turn += 1) % choice.length];
     if (node === undefined) return void client.destroy();

@@ -44,7 +44,8 @@ exec /usr/bin/kubeadm "$@"
 `;
 
 const apiVersion = 'kubeadm.k8s.io/v1beta4';
-const flags = (values: Readonly<Record<string, string>>) => Object.entries(values).map(([name, value]) => ({ name, value }));
+const flags = (values: Readonly<Record<string, string>>) =>
+  Object.entries(values).map(([name, value]) => ({ name, value }));
 
 const clusterConfig = {
   apiVersion,
@@ -57,12 +58,22 @@ const clusterConfig = {
   proxy: { disabled: true },
   // All nodes share one disk and two cores. None loses power.
   etcd: {
-    local: { imageTag: etcdTag, extraArgs: flags({ 'unsafe-no-fsync': 'true', 'heartbeat-interval': '250', 'election-timeout': '2500' }) },
+    local: {
+      imageTag: etcdTag,
+      extraArgs: flags({
+        'unsafe-no-fsync': 'true',
+        'heartbeat-interval': '250',
+        'election-timeout': '2500',
+      }),
+    },
   },
   apiServer: {
     certSANs: ['127.0.0.1'],
     // Without kube-proxy, the server has to call a webhook's pods directly. Open watches would delay each stop by 30 s.
-    extraArgs: flags({ 'enable-aggregator-routing': 'true', 'shutdown-watch-termination-grace-period': '2s' }),
+    extraArgs: flags({
+      'enable-aggregator-routing': 'true',
+      'shutdown-watch-termination-grace-period': '2s',
+    }),
   },
 };
 
@@ -87,13 +98,30 @@ function kubeadmConfigOf(node: string, { token, certificateKey }: JoinSecrets): 
   const common = { apiVersion, nodeRegistration: { ignorePreflightErrors: ['all'] } };
   const server = { localAPIEndpoint: { advertiseAddress: addressOf(node) }, certificateKey };
   if (node === controlPlaneNodes[0])
-    return [{ ...common, kind: 'InitConfiguration', ...server, bootstrapTokens: [{ token }] }, clusterConfig, kubeletConfig];
-  const discovery = { bootstrapToken: { apiServerEndpoint: endpoint, token, unsafeSkipCAVerification: true } };
-  return [{ ...common, kind: 'JoinConfiguration', discovery, ...(controlPlaneNodes.includes(node) && { controlPlane: server }) }];
+    return [
+      { ...common, kind: 'InitConfiguration', ...server, bootstrapTokens: [{ token }] },
+      clusterConfig,
+      kubeletConfig,
+    ];
+  const discovery = {
+    bootstrapToken: { apiServerEndpoint: endpoint, token, unsafeSkipCAVerification: true },
+  };
+  return [
+    {
+      ...common,
+      kind: 'JoinConfiguration',
+      discovery,
+      ...(controlPlaneNodes.includes(node) && { controlPlane: server }),
+    },
+  ];
 }
 
 /** What an administrator sets up before `kubeadm init` or `kubeadm join`. */
-export async function writeNodeFiles(drive: Drive, node: string, secrets: JoinSecrets): Promise<void> {
+export async function writeNodeFiles(
+  drive: Drive,
+  node: string,
+  secrets: JoinSecrets,
+): Promise<void> {
   const files = {
     '/etc/hostname': `${node}\n`,
     '/etc/hosts': `127.0.0.1 localhost\n${addressOf(node)} ${node}\n`,

@@ -37,18 +37,42 @@ exec /etcd "$@"
  * @param root the nodes' root folder, for its busybox
  * @param etcd the program
  */
-export function findSupplies(root: string, etcd: string, report: (line: string) => void): Promise<string> {
-  const inputs = [{ format: 3 }, versions, helmVersion, imageRepository, etcdTag, pauseScript, etcdScript, root, etcd];
+export function findSupplies(
+  root: string,
+  etcd: string,
+  report: (line: string) => void,
+): Promise<string> {
+  const inputs = [
+    { format: 3 },
+    versions,
+    helmVersion,
+    imageRepository,
+    etcdTag,
+    pauseScript,
+    etcdScript,
+    root,
+    etcd,
+  ];
   return cached(`kubeadm-${sha256(JSON.stringify(inputs)).slice(0, 8)}`, async (draft) => {
     report(`packing Kubernetes ${versions.old} and ${versions.new} from conda-forge`);
     const scratch = join(draft, 'scratch');
     for (const name of ['scratch', 'images', 'bin']) await mkdir(join(draft, name));
     for (const version of Object.values(versions)) {
       const programs = await download(`kubernetes=${version}`, join(scratch, version));
-      await writeRepository(programs, version, join(draft, 'packages', `v${minorOf(version)}`, 'deb'));
+      await writeRepository(
+        programs,
+        version,
+        join(draft, 'packages', `v${minorOf(version)}`, 'deb'),
+      );
       for (const name of ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler']) {
-        const image = { files: { [`bin/${name}`]: join(programs, name), ...(await librariesOf('/bin/sh')) } };
-        await writeArchive(image, [`${imageRepository}/${name}:v${version}`], join(draft, 'images', `${name}-${version}.tar`));
+        const image = {
+          files: { [`bin/${name}`]: join(programs, name), ...(await librariesOf('/bin/sh')) },
+        };
+        await writeArchive(
+          image,
+          [`${imageRepository}/${name}:v${version}`],
+          join(draft, 'images', `${name}-${version}.tar`),
+        );
       }
     }
     await writeScriptImages(root, etcd, scratch, join(draft, 'images'));
@@ -64,26 +88,47 @@ export function findSupplies(root: string, etcd: string, report: (line: string) 
 export async function findHelm(): Promise<string> {
   const folder = await cached(`helm-${helmVersion}`, async (draft) => {
     const scratch = join(draft, 'scratch');
-    await copyFile(join(await download(`kubernetes-helm=${helmVersion}`, scratch), 'helm'), join(draft, 'helm'));
+    await copyFile(
+      join(await download(`kubernetes-helm=${helmVersion}`, scratch), 'helm'),
+      join(draft, 'helm'),
+    );
     await rm(scratch, { recursive: true });
   });
   return join(folder, 'helm');
 }
 
-const sha256 = (content: string | Buffer): string => createHash('sha256').update(content).digest('hex');
+const sha256 = (content: string | Buffer): string =>
+  createHash('sha256').update(content).digest('hex');
 
 /** Resolves to the folder with the package's programs. */
 async function download(wanted: string, folder: string): Promise<string> {
-  const args = ['create', '--yes', '--quiet', '--prefix', folder, '--override-channels', '--channel', 'conda-forge', wanted];
+  const args = [
+    'create',
+    '--yes',
+    '--quiet',
+    '--prefix',
+    folder,
+    '--override-channels',
+    '--channel',
+    'conda-forge',
+    wanted,
+  ];
   await run('micromamba', args).catch((error: Error) => {
-    throw new Unavailable(`it needs ${wanted} from conda-forge, and ${error.message.replaceAll('\n', ' ')}`);
+    throw new Unavailable(
+      `it needs ${wanted} from conda-forge, and ${error.message.replaceAll('\n', ' ')}`,
+    );
   });
   return join(folder, 'bin');
 }
 
 /** conda-forge's programs need the dynamic loader, which ldd lists only for a program that also uses a library. */
 const librariesOf = async (program: string): Promise<Record<string, string>> =>
-  Object.fromEntries(((await run('ldd', [program])).match(/\/\S+/g) ?? []).map((path) => [path.slice(1), realpathSync(path)]));
+  Object.fromEntries(
+    ((await run('ldd', [program])).match(/\/\S+/g) ?? []).map((path) => [
+      path.slice(1),
+      realpathSync(path),
+    ]),
+  );
 
 /** The packages have the names and the form of version that those of pkgs.k8s.io have. */
 async function writeRepository(programs: string, version: string, folder: string): Promise<void> {
@@ -95,14 +140,27 @@ async function writeRepository(programs: string, version: string, folder: string
     for (const part of ['DEBIAN', 'usr/bin']) await mkdir(join(content, part), { recursive: true });
     await writeFile(join(content, 'DEBIAN/control'), control);
     await copyFile(join(programs, name), join(content, 'usr/bin', name));
-    await run('dpkg-deb', ['-Znone', '--root-owner-group', '--build', content, join(folder, `${name}.deb`)]);
+    await run('dpkg-deb', [
+      '-Znone',
+      '--root-owner-group',
+      '--build',
+      content,
+      join(folder, `${name}.deb`),
+    ]);
     const bytes = await readFile(join(folder, `${name}.deb`));
-    entries.push(`${control}Filename: ./${name}.deb\nSize: ${bytes.length}\nSHA256: ${sha256(bytes)}\n`);
+    entries.push(
+      `${control}Filename: ./${name}.deb\nSize: ${bytes.length}\nSHA256: ${sha256(bytes)}\n`,
+    );
   }
   await writeFile(join(folder, 'Packages'), entries.join('\n'));
 }
 
-async function writeScriptImages(root: string, etcd: string, scratch: string, folder: string): Promise<void> {
+async function writeScriptImages(
+  root: string,
+  etcd: string,
+  scratch: string,
+  folder: string,
+): Promise<void> {
   const [pause, starter] = [join(scratch, 'pause'), join(scratch, 'etcd')];
   await writeFile(pause, pauseScript, { mode: 0o755 });
   await writeFile(starter, etcdScript, { mode: 0o755 });
@@ -110,7 +168,15 @@ async function writeScriptImages(root: string, etcd: string, scratch: string, fo
   const links = { 'bin/sh': 'busybox', 'bin/sleep': 'busybox' };
   // kubeadm 1.34 asks for the second name.
   const pauseNames = [idleImage, `${idleImage}.1`];
-  await writeArchive({ files: { ...shell, pause }, links, command: ['/pause'] }, pauseNames, join(folder, 'pause.tar'));
+  await writeArchive(
+    { files: { ...shell, pause }, links, command: ['/pause'] },
+    pauseNames,
+    join(folder, 'pause.tar'),
+  );
   const files = { ...shell, etcd, 'bin/etcd': starter };
-  await writeArchive({ files, links }, [`${imageRepository}/etcd:${etcdTag}`], join(folder, 'etcd.tar'));
+  await writeArchive(
+    { files, links },
+    [`${imageRepository}/etcd:${etcdTag}`],
+    join(folder, 'etcd.tar'),
+  );
 }

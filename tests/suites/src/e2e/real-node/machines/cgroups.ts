@@ -17,12 +17,16 @@ export async function ownGroups(): Promise<readonly string[]> {
 }
 
 /** Makes a group below each parent. The processors of one with cpusets must be named before a process can enter it. */
-export async function makeGroups(parents: readonly string[], name: string): Promise<readonly string[]> {
+export async function makeGroups(
+  parents: readonly string[],
+  name: string,
+): Promise<readonly string[]> {
   const groups = parents.map((parent) => join(parent, name));
   for (const group of groups) {
     await mkdir(group, { recursive: true });
     for (const file of ['cpuset.cpus', 'cpuset.mems']) {
-      if (existsSync(join(group, file))) await writeFile(join(group, file), await readFile(join(dirname(group), file)));
+      if (existsSync(join(group, file)))
+        await writeFile(join(group, file), await readFile(join(dirname(group), file)));
     }
   }
   return groups;
@@ -40,10 +44,15 @@ export async function enterGroups(groups: readonly string[]): Promise<void> {
 }
 
 /** Removes what is below each group, and with `self` the group too. A process that was killed holds its group for a moment. */
-export async function removeGroups(groups: readonly string[], { self }: { readonly self: boolean }): Promise<void> {
+export async function removeGroups(
+  groups: readonly string[],
+  { self }: { readonly self: boolean },
+): Promise<void> {
   for (const group of groups) {
-    for (const entry of await childrenOf(group)) await removeGroups([join(group, entry)], { self: true });
-    const isRemoved = async (): Promise<boolean> => !existsSync(group) || rmdir(group).then(() => true);
+    for (const entry of await childrenOf(group))
+      await removeGroups([join(group, entry)], { self: true });
+    const isRemoved = async (): Promise<boolean> =>
+      !existsSync(group) || rmdir(group).then(() => true);
     if (self) await until(`the removal of ${group}`, isRemoved, { seconds: 30, mayThrow: true });
   }
 }

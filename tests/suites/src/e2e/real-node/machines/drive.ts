@@ -21,9 +21,23 @@ export async function createDrive(root: string, home: string): Promise<Drive> {
   const [image, device, top] = [join(home, 'drive.img'), join(home, 'device'), join(home, 'disk')];
   const mount = async (): Promise<void> => {
     // Without periodic commits and ext4's flush on rename, data is safe only after an fsync.
-    await run('mount', ['-t', 'ext4', '-o', 'loop,commit=3600,noauto_da_alloc,noinit_itable', image, device]);
+    await run('mount', [
+      '-t',
+      'ext4',
+      '-o',
+      'loop,commit=3600,noauto_da_alloc,noinit_itable',
+      image,
+      device,
+    ]);
     for (const part of ['changes', 'work']) await mkdir(join(device, part), { recursive: true });
-    await run('mount', ['-t', 'overlay', 'overlay', '-o', `lowerdir=${root},upperdir=${device}/changes,workdir=${device}/work`, top]);
+    await run('mount', [
+      '-t',
+      'overlay',
+      'overlay',
+      '-o',
+      `lowerdir=${root},upperdir=${device}/changes,workdir=${device}/work`,
+      top,
+    ]);
   };
   for (const folder of [device, top]) await mkdir(folder);
   await run('mkfs.ext4', ['-q', '-m', '0', image, '3G']);
@@ -41,7 +55,8 @@ export async function createDrive(root: string, home: string): Promise<Drive> {
     },
     remove: (path) => rm(join(top, path), { recursive: true, force: true }),
     sync: async () => void (await run('sync', ['--file-system', device])),
-    remount: async (mode) => void (await run('mount', ['--options-mode=ignore', '-o', `remount,${mode}`, top])),
+    remount: async (mode) =>
+      void (await run('mount', ['--options-mode=ignore', '-o', `remount,${mode}`, top])),
     loseUnsynced: async () => {
       // Unmounting flushes the cache, so the image is copied first.
       await run('cp', ['--sparse=always', image, `${image}.cut`]);

@@ -47,12 +47,19 @@ const wantsReboot = 133;
 export async function startMachine(options: MachineOptions): Promise<Machine> {
   const { name, root, folder, beforeBoot, shared, groups, network = '/proc/self/ns/net' } = options;
   const home = join(folder, name);
-  for (const part of ['containerd', 'log/journal']) await mkdir(join(home, part), { recursive: true });
+  for (const part of ['containerd', 'log/journal'])
+    await mkdir(join(home, part), { recursive: true });
   const drive = await createDrive(root, home);
   const own = await makeGroups(groups, name);
   const console = openSync(join(home, 'console.log'), 'a');
   const args = [
-    ...['--quiet', `--directory=${drive.path}`, '--boot', `--machine=${name}`, `--hostname=${name}`],
+    ...[
+      '--quiet',
+      `--directory=${drive.path}`,
+      '--boot',
+      `--machine=${name}`,
+      `--hostname=${name}`,
+    ],
     ...['--register=no', '--keep-unit', `--network-namespace-path=${network}`, '--capability=all'],
     ...['--system-call-filter=@keyring', '--system-call-filter=bpf', '--bind=/dev/kmsg'],
     // Overlays can't be stacked, and logs should survive a power cut.
@@ -60,7 +67,8 @@ export async function startMachine(options: MachineOptions): Promise<Machine> {
     ...Object.entries(shared).map(([path, source]) => `--bind-ro=${source}:${path}`),
   ];
   // A process can't be started in another group, so a shell enters the machine's and becomes systemd-nspawn.
-  const enter = 'for group; do [ "$group" = -- ] && break; echo $$ >"$group/cgroup.procs"; shift; done; shift; exec systemd-nspawn "$@"';
+  const enter =
+    'for group; do [ "$group" = -- ] && break; echo $$ >"$group/cgroup.procs"; shift; done; shift; exec systemd-nspawn "$@"';
   const environment = { ...process.env, SYSTEMD_NSPAWN_API_VFS_WRITABLE: 'network' };
   let boots = 0;
   let running: ChildProcess;
@@ -69,15 +77,22 @@ export async function startMachine(options: MachineOptions): Promise<Machine> {
     await removeGroups(own, { self: false });
     await beforeBoot(drive, boots);
     boots += 1;
-    running = spawn('/bin/sh', ['-c', enter, 'sh', ...own, '--', ...args], { env: environment, stdio: ['ignore', console, console] });
+    running = spawn('/bin/sh', ['-c', enter, 'sh', ...own, '--', ...args], {
+      env: environment,
+      stdio: ['ignore', console, console],
+    });
     running.once('exit', (code) => {
       if (code === wantsReboot) void boot();
     });
   };
   /** Until it has become systemd, the child of systemd-nspawn may still see the host's files. */
   const systemd = async (): Promise<number> => {
-    const pid = Number.parseInt(await readFile(`/proc/${running.pid}/task/${running.pid}/children`, 'utf8').catch(() => ''), 10);
-    if ((await readFile(`/proc/${pid}/comm`, 'utf8').catch(() => '')) !== 'systemd\n') throw new Error(`${name} is down`);
+    const pid = Number.parseInt(
+      await readFile(`/proc/${running.pid}/task/${running.pid}/children`, 'utf8').catch(() => ''),
+      10,
+    );
+    if ((await readFile(`/proc/${pid}/comm`, 'utf8').catch(() => '')) !== 'systemd\n')
+      throw new Error(`${name} is down`);
     return pid;
   };
   const stop = async (): Promise<void> => {
@@ -91,7 +106,9 @@ export async function startMachine(options: MachineOptions): Promise<Machine> {
     drive,
     boots: () => boots,
     run: async (file, ...rest) =>
-      run('nsenter', [`--target=${await systemd()}`, '--all', '--', file, ...rest], { PATH: '/usr/sbin:/usr/bin:/sbin:/bin' }),
+      run('nsenter', [`--target=${await systemd()}`, '--all', '--', file, ...rest], {
+        PATH: '/usr/sbin:/usr/bin:/sbin:/bin',
+      }),
     cutPower: async () => {
       await stop();
       await drive.loseUnsynced();

@@ -36,7 +36,8 @@ interface Blob {
 }
 
 const types = 'application/vnd.oci.image';
-const digestOf = (bytes: Buffer): string => `sha256:${createHash('sha256').update(bytes).digest('hex')}`;
+const digestOf = (bytes: Buffer): string =>
+  `sha256:${createHash('sha256').update(bytes).digest('hex')}`;
 
 const configOf = ({ command = [] }: Image, layerDigest: string) => ({
   architecture: process.arch === 'x64' ? 'amd64' : process.arch,
@@ -46,12 +47,19 @@ const configOf = ({ command = [] }: Image, layerDigest: string) => ({
 });
 
 /** Writes an image as `docker save` does, for `ctr images import`. */
-export async function writeArchive(image: Image, names: readonly string[], file: string): Promise<void> {
+export async function writeArchive(
+  image: Image,
+  names: readonly string[],
+  file: string,
+): Promise<void> {
   const draft = await mkdtemp(`${file}-`);
   const layer = await layerOf(image, draft);
   await writeFile(join(draft, 'layer.tar'), layer);
   await writeFile(join(draft, 'config.json'), JSON.stringify(configOf(image, digestOf(layer))));
-  await writeFile(join(draft, 'manifest.json'), JSON.stringify([{ Config: 'config.json', RepoTags: names, Layers: ['layer.tar'] }]));
+  await writeFile(
+    join(draft, 'manifest.json'),
+    JSON.stringify([{ Config: 'config.json', RepoTags: names, Layers: ['layer.tar'] }]),
+  );
   await run('tar', ['-C', draft, '-cf', file, 'manifest.json', 'config.json', 'layer.tar']);
   await rm(draft, { recursive: true });
 }
@@ -61,7 +69,10 @@ export async function writeArchive(image: Image, names: readonly string[], file:
  * @param images by name and tag, for example `busybox:1`
  * @param folder for drafts
  */
-export async function startRegistry(images: Readonly<Record<string, Image>>, folder: string): Promise<Registry> {
+export async function startRegistry(
+  images: Readonly<Record<string, Image>>,
+  folder: string,
+): Promise<Registry> {
   const blobs = new Map<string, Blob>();
   const manifests = new Map<string, string>();
   const put = (mediaType: string, bytes: Buffer) => {
@@ -69,12 +80,18 @@ export async function startRegistry(images: Readonly<Record<string, Image>>, fol
     blobs.set(digest, { mediaType, bytes });
     return { mediaType, digest, size: bytes.length };
   };
-  const putJson = (mediaType: string, value: object) => put(mediaType, Buffer.from(JSON.stringify(value)));
+  const putJson = (mediaType: string, value: object) =>
+    put(mediaType, Buffer.from(JSON.stringify(value)));
 
   for (const [name, image] of Object.entries(images)) {
     const layer = put(`${types}.layer.v1.tar`, await layerOf(image, folder));
     const config = putJson(`${types}.config.v1+json`, configOf(image, layer.digest));
-    const manifest = { schemaVersion: 2, mediaType: `${types}.manifest.v1+json`, config, layers: [layer] };
+    const manifest = {
+      schemaVersion: 2,
+      mediaType: `${types}.manifest.v1+json`,
+      config,
+      layers: [layer],
+    };
     manifests.set(name, putJson(manifest.mediaType, manifest).digest);
   }
 
@@ -89,7 +106,11 @@ export async function startRegistry(images: Readonly<Record<string, Image>>, fol
     if (url === '/v2/') return void response.end('{}');
     if (blob === undefined) return void response.writeHead(404).end('{}');
     const { mediaType, bytes } = blob;
-    response.writeHead(200, { 'content-type': mediaType, 'content-length': bytes.length, 'docker-content-digest': digestOf(bytes) });
+    response.writeHead(200, {
+      'content-type': mediaType,
+      'content-length': bytes.length,
+      'docker-content-digest': digestOf(bytes),
+    });
     if (stall?.isStalled === false && method === 'GET' && mediaType.endsWith('.tar')) {
       stall.isStalled = true;
       return void response.write(bytes.subarray(0, bytes.length / 2));
@@ -117,7 +138,16 @@ async function layerOf({ files, links = {} }: Image, folder: string): Promise<Bu
   };
   for (const [path, source] of Object.entries(files)) await cp(source, await place(path));
   for (const [path, target] of Object.entries(links)) await symlink(target, await place(path));
-  await run('tar', ['-C', layer, '--owner=0', '--group=0', '--numeric-owner', '-cf', `${layer}.tar`, '.']);
+  await run('tar', [
+    '-C',
+    layer,
+    '--owner=0',
+    '--group=0',
+    '--numeric-owner',
+    '-cf',
+    `${layer}.tar`,
+    '.',
+  ]);
   const bytes = await readFile(`${layer}.tar`);
   await rm(layer, { recursive: true });
   await rm(`${layer}.tar`);

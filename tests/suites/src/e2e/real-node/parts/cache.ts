@@ -27,12 +27,17 @@ export const isAbandoned = (name: string): boolean => {
  * killed leaves no half of it.
  * @param name must change with everything that the content depends on
  */
-export async function cached(name: string, fill: (draft: string) => Promise<void>, folder = cacheFolder()): Promise<string> {
+export async function cached(
+  name: string,
+  fill: (draft: string) => Promise<void>,
+  folder = cacheFolder(),
+): Promise<string> {
   const target = join(folder, name);
   if (existsSync(target)) return target;
   await mkdir(folder, { recursive: true });
   for (const entry of await readdir(folder)) {
-    if (entry.startsWith('draft-') && isAbandoned(entry)) await rm(join(folder, entry), { recursive: true, force: true });
+    if (entry.startsWith('draft-') && isAbandoned(entry))
+      await rm(join(folder, entry), { recursive: true, force: true });
   }
   const draft = await mkdtemp(join(folder, `draft-${name}-${process.pid}.`));
   try {

@@ -21,23 +21,35 @@ const modules = { old: 'v1.34', new: 'v1.37' } as const;
 const program = 'k8s.io/kubernetes/cmd/kubelet';
 
 /** The kubelets that nodes are updated from and to. */
-export async function findKubelets(report: (line: string) => void): Promise<Readonly<Record<keyof typeof modules, Kubelet>>> {
+export async function findKubelets(
+  report: (line: string) => void,
+): Promise<Readonly<Record<keyof typeof modules, Kubelet>>> {
   return { old: await findKubelet('old', report), new: await findKubelet('new', report) };
 }
 
-export async function findKubelet(name: keyof typeof modules, report: (line: string) => void): Promise<Kubelet> {
+export async function findKubelet(
+  name: keyof typeof modules,
+  report: (line: string) => void,
+): Promise<Kubelet> {
   const folder = fileURLToPath(new URL(`../../../../kubelets/${modules[name]}/`, import.meta.url));
-  const [manifest = '', sums = ''] = await Promise.all(['go.mod', 'go.sum'].map((file) => readFile(join(folder, file), 'utf8')));
+  const [manifest = '', sums = ''] = await Promise.all(
+    ['go.mod', 'go.sum'].map((file) => readFile(join(folder, file), 'utf8')),
+  );
   const version = /^\s*(?:require )?k8s\.io\/kubernetes v(\S+)/m.exec(manifest)?.[1];
   if (version === undefined) throw new Error(`${folder}go.mod does not require k8s.io/kubernetes`);
   const flags = linkerFlagsOf(`v${version}`);
   const hash = createHash('sha256').update(flags).update(sums).digest('hex').slice(0, 8);
   const found = await cached(`kubelet-${version}-${process.arch}-${hash}`, async (draft) => {
     const begin = performance.now();
-    const tell = (how: string): void => report(`${how} kubelet ${version} in ${Math.round((performance.now() - begin) / 1_000)} s`);
+    const tell = (how: string): void =>
+      report(`${how} kubelet ${version} in ${Math.round((performance.now() - begin) / 1_000)} s`);
     if (await download(version, draft)) return tell('installed');
     report(`building kubelet ${version}, which may take minutes`);
-    await runGo(folder, ['build', '-trimpath', '-ldflags', flags, '-o', join(draft, 'kubelet'), program], () => undefined);
+    await runGo(
+      folder,
+      ['build', '-trimpath', '-ldflags', flags, '-o', join(draft, 'kubelet'), program],
+      () => undefined,
+    );
     tell('built');
   });
   return { version, file: join(found, 'kubelet') };
@@ -48,7 +60,17 @@ async function download(version: string, draft: string): Promise<boolean> {
   const folder = join(draft, 'conda');
   try {
     const wanted = `kubernetes-node=${version}`;
-    await run('micromamba', ['create', '--yes', '--quiet', '--prefix', folder, '--override-channels', '--channel', 'conda-forge', wanted]);
+    await run('micromamba', [
+      'create',
+      '--yes',
+      '--quiet',
+      '--prefix',
+      folder,
+      '--override-channels',
+      '--channel',
+      'conda-forge',
+      wanted,
+    ]);
     await rename(join(folder, 'bin/kubelet'), join(draft, 'kubelet'));
     return true;
   } catch {

@@ -39,20 +39,34 @@ export async function meetRequirements(report: (line: string) => void): Promise<
   const go = findGo();
   if (!go.ok) throw new Unavailable(`the kubelets are built from source, and ${go.reason}`);
   await installPrograms(programs, report);
-  await run('unshare', ['--mount', '--net', '--pid', '--fork', '--kill-child', '--mount-proc', '/bin/sh', '-c', trial]).catch(
-    (error: unknown) => {
-      const [reason = ''] = (error as Error).message.split('\n').slice(-1);
-      throw new Unavailable(`this machine doesn't allow namespaces, overlays, loop devices or virtual networks: ${reason}`);
-    },
-  );
+  await run('unshare', [
+    '--mount',
+    '--net',
+    '--pid',
+    '--fork',
+    '--kill-child',
+    '--mount-proc',
+    '/bin/sh',
+    '-c',
+    trial,
+  ]).catch((error: unknown) => {
+    const [reason = ''] = (error as Error).message.split('\n').slice(-1);
+    throw new Unavailable(
+      `this machine doesn't allow namespaces, overlays, loop devices or virtual networks: ${reason}`,
+    );
+  });
 }
 
 /** @param wanted Debian's package of each program */
-export async function installPrograms(wanted: Readonly<Record<string, string>>, report: (line: string) => void): Promise<void> {
+export async function installPrograms(
+  wanted: Readonly<Record<string, string>>,
+  report: (line: string) => void,
+): Promise<void> {
   const missing = Object.entries(wanted).filter(([program]) => !isInstalled(program));
   if (missing.length === 0) return;
   const names = missing.map(([program]) => program).join(', ');
-  if (!isInstalled('apt-get')) throw new Unavailable(`${names} missing, and there is no apt-get to install them`);
+  if (!isInstalled('apt-get'))
+    throw new Unavailable(`${names} missing, and there is no apt-get to install them`);
   const packages = [...new Set(missing.map(([, name]) => name))];
   report(`installing ${packages.join(', ')} with apt-get`);
   const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' };
@@ -64,6 +78,8 @@ export async function installPrograms(wanted: Readonly<Record<string, string>>, 
       await run('apt-get', installing, env);
     })
     .catch((error: unknown) => {
-      throw new Unavailable(`apt-get can't install ${packages.join(', ')}: ${(error as Error).message.split('\n').at(-1)}`);
+      throw new Unavailable(
+        `apt-get can't install ${packages.join(', ')}: ${(error as Error).message.split('\n').at(-1)}`,
+      );
     });
 }

@@ -6,13 +6,28 @@ import { run } from './run.js';
 
 /** The last Debian whose systemd still runs on cgroup version 1. */
 const release = 'bookworm';
-const packages = ['systemd-sysv', 'dbus', 'containerd', 'runc', 'containernetworking-plugins', 'iproute2', 'busybox-static'];
+const packages = [
+  'systemd-sysv',
+  'dbus',
+  'containerd',
+  'runc',
+  'containernetworking-plugins',
+  'iproute2',
+  'busybox-static',
+];
 
 /** Nodes are ready only with a network for pods; most pods do not use it. */
 const network = {
   cniVersion: '1.0.0',
   name: 'pods',
-  plugins: [{ type: 'bridge', bridge: 'cni0', isGateway: true, ipam: { type: 'host-local', ranges: [[{ subnet: '10.99.1.0/24' }]] } }],
+  plugins: [
+    {
+      type: 'bridge',
+      bridge: 'cni0',
+      isGateway: true,
+      ipam: { type: 'host-local', ranges: [[{ subnet: '10.99.1.0/24' }]] },
+    },
+  ],
 };
 
 /**
@@ -52,16 +67,27 @@ export async function findRootFolder(report: (line: string) => void): Promise<st
     report(`installing Debian ${release} into a folder`);
     // In namespaces of its own, so that an interrupted installation leaves no mounts.
     const apart = ['--fork', '--kill-child', '--pid', '--mount-proc', '--mount'];
-    await run('unshare', [...apart, 'debootstrap', '--variant=minbase', `--include=${packages.join()}`, release, draft]);
+    await run('unshare', [
+      ...apart,
+      'debootstrap',
+      '--variant=minbase',
+      `--include=${packages.join()}`,
+      release,
+      draft,
+    ]);
     await chmod(draft, 0o755);
     for (const folder of ['var/cache/apt/archives', 'var/lib/apt/lists']) {
-      for (const entry of await readdir(join(draft, folder))) await rm(join(draft, folder, entry), { recursive: true });
+      for (const entry of await readdir(join(draft, folder)))
+        await rm(join(draft, folder, entry), { recursive: true });
     }
     for (const [path, content] of Object.entries(files)) {
       await mkdir(dirname(join(draft, path)), { recursive: true });
       await writeFile(join(draft, path), content);
     }
-    await symlink('/etc/systemd/system/prepare.service', join(draft, 'etc/systemd/system/multi-user.target.wants/prepare.service'));
+    await symlink(
+      '/etc/systemd/system/prepare.service',
+      join(draft, 'etc/systemd/system/multi-user.target.wants/prepare.service'),
+    );
     report(`installed Debian ${release} in ${Math.round((performance.now() - begin) / 1_000)} s`);
   });
 }

@@ -45,7 +45,10 @@ export async function writeUserData(
     timeouts: { kubeletHealth: '45s', osRetryPause: '15s' },
     health: { interval: '5s', restartAfter: '20s' },
   };
-  const labels = Object.entries({ ...node.metadata?.labels, [marks.nodeAgentSecretName]: secretName }).map((entry) => entry.join('='));
+  const labels = Object.entries({
+    ...node.metadata?.labels,
+    [marks.nodeAgentSecretName]: secretName,
+  }).map((entry) => entry.join('='));
   const flags = `--node-ip=10.99.0.${index + 1} --port=${10_400 + index} --healthz-port=${healthPort} --node-labels=${labels.join()}`;
   await drive.write(onNode.userConfig, stringify(config));
   await drive.write(onNode.kubeletFlags, `KUBELET_FLAGS=${flags}\n`);

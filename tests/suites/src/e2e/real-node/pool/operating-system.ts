@@ -34,18 +34,24 @@ sync "${state}/downloads-$1" ${state}
 
 /** When the staging command was started for a version, in milliseconds since the epoch. */
 export const stagingTimes = async (drive: Drive, version: string): Promise<readonly number[]> =>
-  ((await drive.read(`${state}/downloads-${version}`)) ?? '').split('\n').filter(Boolean).map(Number);
+  ((await drive.read(`${state}/downloads-${version}`)) ?? '')
+    .split('\n')
+    .filter(Boolean)
+    .map(Number);
 
 export const addQuirk = async (drive: Drive, quirk: Quirk): Promise<void> => {
   await drive.remove(`${state}/${quirk}.reached`);
   await drive.write(`${state}/${quirk}`, '');
   await drive.sync();
 };
-export const removeQuirk = (drive: Drive, quirk: Quirk): Promise<void> => drive.remove(`${state}/${quirk}`);
-const has = async (drive: Drive, file: string): Promise<boolean> => (await drive.read(`${state}/${file}`)) !== undefined;
+export const removeQuirk = (drive: Drive, quirk: Quirk): Promise<void> =>
+  drive.remove(`${state}/${quirk}`);
+const has = async (drive: Drive, file: string): Promise<boolean> =>
+  (await drive.read(`${state}/${file}`)) !== undefined;
 
 /** Whether the update command has arrived at this pause. */
-export const hasReached = (drive: Drive, quirk: Quirk): Promise<boolean> => has(drive, `${quirk}.reached`);
+export const hasReached = (drive: Drive, quirk: Quirk): Promise<boolean> =>
+  has(drive, `${quirk}.reached`);
 
 /** How often the update command was started for a version. */
 export const commandRuns = async (drive: Drive, version: string): Promise<number> =>
@@ -53,7 +59,11 @@ export const commandRuns = async (drive: Drive, version: string): Promise<number
 
 export const nextVersion = (version: string): string => `1.${Number(version.split('.')[1]) + 1}.0`;
 
-export async function installSystem(drive: Drive, hostname: string, version: string): Promise<void> {
+export async function installSystem(
+  drive: Drive,
+  hostname: string,
+  version: string,
+): Promise<void> {
   await drive.write('/etc/hostname', `${hostname}\n`);
   await drive.write('/etc/hosts', '127.0.0.1 localhost\n');
   await drive.write(updateCommand, updateScript, 0o755);

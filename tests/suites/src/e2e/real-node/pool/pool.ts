@@ -9,7 +9,11 @@ import {
   type Shoot,
   type Unit,
 } from '@gardener-inplace/api';
-import { agentSecretNameOf, buildOperatingSystemConfig, nodeAgentSecretOf } from '@gardener-inplace/worker-pool';
+import {
+  agentSecretNameOf,
+  buildOperatingSystemConfig,
+  nodeAgentSecretOf,
+} from '@gardener-inplace/worker-pool';
 import { imageRegistry } from '../machines/registry.js';
 import { onNode } from './disk.js';
 import { updateCommand } from './operating-system.js';
@@ -44,7 +48,11 @@ const kubeletConfig = (settings: PoolState['kubeletSettings']): object => ({
   failCgroupV1: false,
   cgroupDriver: 'systemd',
   containerRuntimeEndpoint: 'unix:///run/containerd/containerd.sock',
-  authentication: { anonymous: { enabled: false }, webhook: { enabled: false }, x509: { clientCAFile: onNode.clusterCA } },
+  authentication: {
+    anonymous: { enabled: false },
+    webhook: { enabled: false },
+    x509: { clientCAFile: onNode.clusterCA },
+  },
   authorization: { mode: 'AlwaysAllow' },
   failSwapOn: false,
   resolvConf: '',
@@ -56,9 +64,15 @@ const kubeletConfig = (settings: PoolState['kubeletSettings']): object => ({
 });
 
 /** A container of CI may not lower the score of its processes. */
-const containerdConfig = ({ plugins = [], ...settings }: Partial<ContainerdConfig> = {}): ContainerdConfig => ({
+const containerdConfig = ({
+  plugins = [],
+  ...settings
+}: Partial<ContainerdConfig> = {}): ContainerdConfig => ({
   sandboxImage: `${imageRegistry}/busybox:1`,
-  plugins: [{ path: ['io.containerd.grpc.v1.cri'], values: { restrict_oom_score_adj: true } }, ...plugins],
+  plugins: [
+    { path: ['io.containerd.grpc.v1.cri'], values: { restrict_oom_score_adj: true } },
+    ...plugins,
+  ],
   ...settings,
 });
 
@@ -70,18 +84,27 @@ const pool = ({ os, kubelet }: PoolState) => ({
 });
 
 function shootOf(state: PoolState): Shoot {
-  const rotation = state.rotatedAt === undefined ? undefined : { lastInitiationTime: state.rotatedAt };
+  const rotation =
+    state.rotatedAt === undefined ? undefined : { lastInitiationTime: state.rotatedAt };
   return {
     apiVersion: 'core.gardener.cloud/v1beta1',
     kind: 'Shoot',
     metadata: { name: 'nodes' },
     spec: { kubernetes: { version: state.kubelet }, provider: { workers: [pool(state)] } },
-    ...(rotation && { status: { credentials: { rotation: { certificateAuthorities: rotation, serviceAccountKey: rotation } } } }),
+    ...(rotation && {
+      status: {
+        credentials: {
+          rotation: { certificateAuthorities: rotation, serviceAccountKey: rotation },
+        },
+      },
+    }),
   };
 }
 
 const demand = <T>(
-  result: { readonly ok: true; readonly value: T } | { readonly ok: false; readonly error: { readonly detail: string } },
+  result:
+    | { readonly ok: true; readonly value: T }
+    | { readonly ok: false; readonly error: { readonly detail: string } },
 ): T => {
   if (result.ok) return result.value;
   throw new Error(result.error.detail);
@@ -104,7 +127,11 @@ export function secretOf(state: PoolState): Secret {
       kubeletImage: `${imageRegistry}/kubelet:${state.kubelet}`,
       files: [inlineFile(onNode.clusterCA, state.authorities), ...(state.files ?? [])],
       units: state.units,
-      criConfig: { name: 'containerd', cgroupDriver: 'systemd', containerd: containerdConfig(state.containerd) },
+      criConfig: {
+        name: 'containerd',
+        cgroupDriver: 'systemd',
+        containerd: containerdConfig(state.containerd),
+      },
     }),
   );
   return nodeAgentSecretOf({ ...built, status: extended(built, state) });
@@ -123,7 +150,8 @@ function extended({ spec }: OperatingSystemConfig, { os }: PoolState): Operating
 }
 
 /** Name of that Secret; it stays through every update in place. */
-export const secretName = (state: PoolState): string => demand(agentSecretNameOf(shootOf(state), pool(state)));
+export const secretName = (state: PoolState): string =>
+  demand(agentSecretNameOf(shootOf(state), pool(state)));
 
 /** Another class is another template, and with it an update of every node. */
 export const deploymentOf = (className: string, replicas = 2): MachineDeployment => ({
@@ -134,7 +162,10 @@ export const deploymentOf = (className: string, replicas = 2): MachineDeployment
     replicas,
     revisionHistoryLimit: 0,
     selector: { matchLabels: { name: poolName } },
-    strategy: { type: 'InPlaceUpdate', inPlaceUpdate: { maxSurge: 0, maxUnavailable: 1, orchestrationType: 'Auto' } },
+    strategy: {
+      type: 'InPlaceUpdate',
+      inPlaceUpdate: { maxSurge: 0, maxUnavailable: 1, orchestrationType: 'Auto' },
+    },
     template: {
       metadata: { labels: { name: poolName, [marks.pool]: poolName } },
       spec: { class: { kind: 'MachineClass', name: className } },

@@ -1,7 +1,17 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { marks } from '@gardener-inplace/api';
 import { commandRuns, nextVersion } from '../pool/operating-system.js';
-import { conditionOf, differencesOf, fails, getNode, hasFailed, listNodes, recovers, same, type Scene } from '../stage.js';
+import {
+  conditionOf,
+  differencesOf,
+  fails,
+  getNode,
+  hasFailed,
+  listNodes,
+  recovers,
+  same,
+  type Scene,
+} from '../stage.js';
 
 /** The image of the next minor has a kubelet that exits at once. */
 export const brokenKubelet: Scene = async (stage) => {
@@ -10,9 +20,15 @@ export const brokenKubelet: Scene = async (stage) => {
   stage.registry.tag('kubelet:broken', `kubelet:${kubelet}`);
   await stage.update({ os, kubelet });
   await fails(stage, 'a node whose new kubelet cannot start has failed', /KUBELET_UNHEALTHY/);
-  stage.check('its operating system was left alone', same('runs', await commandRuns(stage.machine.drive, os), 0));
+  stage.check(
+    'its operating system was left alone',
+    same('runs', await commandRuns(stage.machine.drive, os), 0),
+  );
   // With the default timeout, the Node is unreachable long before the update fails.
-  await stage.until('the Node is unreachable', async () => conditionOf(await getNode(stage), 'Ready')?.status === 'Unknown');
+  await stage.until(
+    'the Node is unreachable',
+    async () => conditionOf(await getNode(stage), 'Ready')?.status === 'Unknown',
+  );
   await stage.update(before);
   await recovers(stage, 'after a revert, it runs the previous kubelet again');
 };
@@ -35,7 +51,9 @@ export const crashLoop: Scene = async (stage) => {
   const others = (await listNodes(stage)).filter((node) => !hasFailed(node));
   stage.check('the pool halts, and the other node stays as it was', [
     ...same('other nodes', others.length, 1),
-    ...others.flatMap((node) => differencesOf(node, before)).filter((problem) => !problem.endsWith(marks.candidate)),
+    ...others
+      .flatMap((node) => differencesOf(node, before))
+      .filter((problem) => !problem.endsWith(marks.candidate)),
   ]);
   await stage.update({ kubeletSettings: { kubeReserved: missingCgroup.kubeReserved } });
   await recovers(stage, 'after a correction, the rollout finishes');

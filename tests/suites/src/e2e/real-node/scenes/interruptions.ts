@@ -1,6 +1,13 @@
 import { unless } from '../../../checks/eventually.js';
 import { onNode } from '../pool/disk.js';
-import { addQuirk, agentUnit, commandRuns, hasReached, nextVersion, removeQuirk } from '../pool/operating-system.js';
+import {
+  addQuirk,
+  agentUnit,
+  commandRuns,
+  hasReached,
+  nextVersion,
+  removeQuirk,
+} from '../pool/operating-system.js';
 import { same, type Scene, settles, type Stage, unitProperty } from '../stage.js';
 
 /** Starts an update of system and kubelet, and returns when half of the kubelet is downloaded. */
@@ -19,7 +26,11 @@ async function killAgent(stage: Stage): Promise<void> {
   await machine.run('systemctl', 'kill', '--signal=KILL', '--kill-whom=main', agentUnit);
   await stage.until('systemd restarts the agent', async () => {
     const next = await unitProperty(machine, agentUnit, 'MainPID');
-    return next !== '0' && next !== pid && (await machine.run('journalctl', '--quiet', '--boot', `_PID=${next}`)) !== '';
+    return (
+      next !== '0' &&
+      next !== pid &&
+      (await machine.run('journalctl', '--quiet', '--boot', `_PID=${next}`)) !== ''
+    );
   });
 }
 
@@ -28,9 +39,14 @@ function checkNothingLeft(stage: Stage): Promise<void> {
   const { machine } = stage;
   const folders = ['/opt/bin', '/etc/systemd/system', onNode.agentState];
   return stage.eventually('no mounted image or temporary file is left', async () => {
-    const mounts = (await machine.run('findmnt', '--list', '--noheadings', '--output=TARGET', '--types=overlay')).split('\n');
+    const mounts = (
+      await machine.run('findmnt', '--list', '--noheadings', '--output=TARGET', '--types=overlay')
+    ).split('\n');
     const drafts = await machine.run('find', ...folders, '-name', '*.tmp*', '-o', '-name', '.*');
-    return [...mounts.filter((path) => path.length > 1 && !path.startsWith('/run/containerd/')), ...unless(drafts === '', drafts)];
+    return [
+      ...mounts.filter((path) => path.length > 1 && !path.startsWith('/run/containerd/')),
+      ...unless(drafts === '', drafts),
+    ];
   });
 }
 
@@ -48,10 +64,15 @@ export const kill: Scene = async (stage) => {
   await removeQuirk(drive, 'waits-before-install');
   await stage.until(
     'the agent resumes after the reboot',
-    async () => machine.boots() > boots && (await machine.run('journalctl', '--quiet', '--boot', `_SYSTEMD_UNIT=${agentUnit}`)) !== '',
+    async () =>
+      machine.boots() > boots &&
+      (await machine.run('journalctl', '--quiet', '--boot', `_SYSTEMD_UNIT=${agentUnit}`)) !== '',
   );
   await killAgent(stage);
-  await settles(stage, 'an update survives kill -9 during the download, during the command and after the reboot');
+  await settles(
+    stage,
+    'an update survives kill -9 during the download, during the command and after the reboot',
+  );
   stage.check('the command ran once, and the machine rebooted once', [
     ...same('runs', await commandRuns(drive, os), 1),
     ...same('reboots', machine.boots() - boots, 1),
@@ -63,7 +84,10 @@ export const cutDownload: Scene = async (stage) => {
   const os = await startUpdate(stage);
   await machine.drive.write('/unsynced', 'data');
   await machine.cutPower();
-  stage.check('a power cut loses what was not synced', unless((await machine.drive.read('/unsynced')) !== 'data', 'the file survived'));
+  stage.check(
+    'a power cut loses what was not synced',
+    unless((await machine.drive.read('/unsynced')) !== 'data', 'the file survived'),
+  );
   await settles(stage, 'an update survives a cut during the download');
   stage.check('the command ran once', same('runs', await commandRuns(machine.drive, os), 1));
   await checkNothingLeft(stage);

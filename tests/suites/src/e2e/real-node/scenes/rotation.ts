@@ -17,17 +17,27 @@ async function rotate(stage: Stage, meanwhile?: () => Promise<void>): Promise<vo
     authorities: `${older.authority.certificate}\n${newer.authority.certificate}`,
   });
   await meanwhile?.();
-  await settles(stage, 'the nodes are updated for a new certificate authority and service account key');
+  await settles(
+    stage,
+    'the nodes are updated for a new certificate authority and service account key',
+  );
 
   await credentials.use(newer);
   await controlPlane.restartApiServer();
   await stage.configure({ authorities: newer.authority.certificate });
-  await settles(stage, 'the agents apply a config after the API server has dropped the old authority');
+  await settles(
+    stage,
+    'the agents apply a config after the API server has dropped the old authority',
+  );
   await createDaemonSet(stage.client, 'rotated');
   await stage.eventually('the kubelets start new pods', async () =>
     same('ready pods', (await readyPods(stage.client, 'rotated')).length, machines.size),
   );
-  const accepted = await Promise.all([...machines.values()].map(async ({ drive }) => isAccepted(stage, await drive.read(onNode.token))));
+  const accepted = await Promise.all(
+    [...machines.values()].map(async ({ drive }) =>
+      isAccepted(stage, await drive.read(onNode.token)),
+    ),
+  );
   stage.check('the tokens on the nodes are valid, and the old one is not', [
     ...unless(accepted.every(Boolean), "a node's token is rejected"),
     ...unless(!(await isAccepted(stage, oldToken)), 'the old token is accepted'),
@@ -35,10 +45,20 @@ async function rotate(stage: Stage, meanwhile?: () => Promise<void>): Promise<vo
   await stage.kubectl('delete', 'daemonset', 'rotated');
 }
 
-const tokenReviews = { group: 'authentication.k8s.io', version: 'v1', plural: 'tokenreviews', kind: 'TokenReview', namespaced: false };
+const tokenReviews = {
+  group: 'authentication.k8s.io',
+  version: 'v1',
+  plural: 'tokenreviews',
+  kind: 'TokenReview',
+  namespaced: false,
+};
 
 async function isAccepted({ client }: Stage, token: string | undefined): Promise<boolean> {
-  const { status } = await client.create(tokenReviews, { metadata: {}, spec: { token }, status: { authenticated: false } });
+  const { status } = await client.create(tokenReviews, {
+    metadata: {},
+    spec: { token },
+    status: { authenticated: false },
+  });
   return status.authenticated;
 }
 
@@ -48,7 +68,9 @@ export const rotation: Scene = (stage) => rotate(stage);
 export const cutRotation: Scene = async (stage) => {
   const { machine, kubectl } = stage;
   const pending = async (signer: string): Promise<string | undefined> =>
-    /^(\S+) .*Pending$/m.exec(await kubectl('get', 'csr', `--field-selector=spec.signerName=kubernetes.io/${signer}`))?.[1];
+    /^(\S+) .*Pending$/m.exec(
+      await kubectl('get', 'csr', `--field-selector=spec.signerName=kubernetes.io/${signer}`),
+    )?.[1];
   const resume = stage.pauseApprovals();
   await rotate(stage, async () => {
     await stage.until('the kubelet requests a certificate', async () => {
@@ -64,6 +86,9 @@ export const cutRotation: Scene = async (stage) => {
     );
     await machine.cutPower();
     const kubeconfig = await machine.drive.read('/var/lib/kubelet/kubeconfig-real');
-    stage.check("the kubelet's new kubeconfig survives a power cut", unless(Boolean(kubeconfig), 'it is missing or empty'));
+    stage.check(
+      "the kubelet's new kubeconfig survives a power cut",
+      unless(Boolean(kubeconfig), 'it is missing or empty'),
+    );
   });
 };

@@ -14,18 +14,26 @@ const haltMilliseconds = 10_000;
 const reports = (stage: Stage, title: string, state: string | undefined): Promise<void> =>
   stage.eventually(title, async () => {
     const { report } = stagingOf(await getNode(stage));
-    return { figures: report?.detail?.slice(-160) ?? '', problems: same(`state (${report?.detail})`, report?.state, state) };
+    return {
+      figures: report?.detail?.slice(-160) ?? '',
+      problems: same(`state (${report?.detail})`, report?.state, state),
+    };
   });
 
 const hasImage = async ({ machine }: Stage, image: string): Promise<boolean> =>
-  (await machine.run('ctr', '--namespace', 'k8s.io', 'images', 'list', '--quiet')).includes(`${imageRegistry}/${image}`);
+  (await machine.run('ctr', '--namespace', 'k8s.io', 'images', 'list', '--quiet')).includes(
+    `${imageRegistry}/${image}`,
+  );
 
 async function stageAndRevert(stage: Stage, kubelet: string): Promise<void> {
   const before = stage.state();
   await stage.kubectl('annotate', 'node', stage.machine.name, `${marks.reconciliationDelay}=1s`);
   await stage.configure({ kubelet });
   await reports(stage, 'the kubelet of a held-back config is staged', 'staged');
-  stage.check('containerd has its image', unless(await hasImage(stage, `kubelet:${kubelet}`), 'it is not listed'));
+  stage.check(
+    'containerd has its image',
+    unless(await hasImage(stage, `kubelet:${kubelet}`), 'it is not listed'),
+  );
   await stage.configure(before);
   await reports(stage, 'a revert ends the report', undefined);
   stage.check('the staged file and its image are gone', [
@@ -46,12 +54,18 @@ export const staging: Scene = async (stage) => {
 
   registry.tag('busybox:1', 'sandbox:2');
   const first = registry.requests.length;
-  const tool = { path: '/opt/bin/tool', content: { imageRef: { image: `${imageRegistry}/tool:2`, filePathInImage: '/bin/busybox' } } };
+  const tool = {
+    path: '/opt/bin/tool',
+    content: { imageRef: { image: `${imageRegistry}/tool:2`, filePathInImage: '/bin/busybox' } },
+  };
   // The registries stay: if they changed, a failed download would count as skipped.
   const containerd = { ...stage.state().containerd, sandboxImage: `${imageRegistry}/sandbox:2` };
   // As in Gardener, the agents have the config before the rollout begins.
   await stage.configure({ os, kubelet, files: [tool], containerd });
-  await stage.until('the agent has seen the config', async () => stagingOf(await getNode(stage)).report !== undefined);
+  await stage.until(
+    'the agent has seen the config',
+    async () => stagingOf(await getNode(stage)).report !== undefined,
+  );
   await stage.update({});
   await reports(stage, 'the Node names the image that is missing', 'failed');
   await sleep(haltMilliseconds);
@@ -71,7 +85,10 @@ export const staging: Scene = async (stage) => {
   const late = times.filter((time) => !(time < cordoned));
   stage.check(
     'no download begins after the drain',
-    [...same('runs of the staging command', (await stagingTimes(machine.drive, os)).length, 1), ...same('late downloads', late.length, 0)],
+    [
+      ...same('runs of the staging command', (await stagingTimes(machine.drive, os)).length, 1),
+      ...same('late downloads', late.length, 0),
+    ],
     `${times.length - late.length} requests before the cordon, ${late.length} after`,
   );
   stage.check('nothing of the staging is left', [

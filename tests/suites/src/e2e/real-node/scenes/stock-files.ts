@@ -27,7 +27,8 @@ export const stockFiles: Scene = async (stage) => {
     "Debian's file without a version": debian.replace(/^version.*$/m, ''),
     "Docker's file": docker,
     "Docker's file with a version": `version = 2\n${docker}`,
-    'short plugin names': '[plugins.cri]\nsystemd_cgroup = true\n[plugins.opt]\npath = "/var/opt"\n',
+    'short plugin names':
+      '[plugins.cri]\nsystemd_cgroup = true\n[plugins.opt]\npath = "/var/opt"\n',
     'another default runtime': wrapper,
   })) {
     await drive.write(path, text);
@@ -41,11 +42,16 @@ export const stockFiles: Scene = async (stage) => {
   for (const [place, text, subject] of [
     [path, 'version = 3\n', 'needs containerd 2.0'],
     [path, `version = 2\n[${cri}.containerd]\ndefault_runtime_name = "absent"\n`, 'absent'],
-    ['/etc/containerd/extra/a.toml', `[${cri}]\nenable_selinux = false\n`, 'replaces all CRI settings'],
+    [
+      '/etc/containerd/extra/a.toml',
+      `[${cri}]\nenable_selinux = false\n`,
+      'replaces all CRI settings',
+    ],
   ] as const) {
     await drive.write(place, text);
     // In this order, because the agent may be checking the files just now, and would repair a harmless config.toml.
-    if (place !== path) await drive.write(path, 'version = 2\nimports = ["/etc/containerd/extra/*.toml"]\n');
+    if (place !== path)
+      await drive.write(path, 'version = 2\nimports = ["/etc/containerd/extra/*.toml"]\n');
     const arrives = await changeFile(stage);
     await nodeReports(stage, 'CONTAINERD_CONFIG_INVALID', subject);
     await drive.write(path, debian);
@@ -58,14 +64,23 @@ async function runsPods(stage: Stage, file: string): Promise<void> {
   const { client, machine } = stage;
   const name = `stock-${crypto.randomUUID()}`;
   await createPod(client, name);
-  await stage.eventually(`from ${file}, containerd has the pool's settings and starts a pod with its own network`, async () => {
-    const dump = await machine.run('containerd', 'config', 'dump');
-    const wanted = [`sandbox_image = "${imageRegistry}/busybox:1"`, 'SystemdCgroup = true', 'restrict_oom_score_adj = true'];
-    return [
-      ...same('ready pods', (await readyPods(client, name)).length, 1),
-      ...wanted.flatMap((line) => unless(dump.includes(line), `containerd config dump lacks ${line}`)),
-      ...unless(!dump.includes('SystemdCgroup = false'), 'a runtime has another cgroup driver'),
-    ];
-  });
+  await stage.eventually(
+    `from ${file}, containerd has the pool's settings and starts a pod with its own network`,
+    async () => {
+      const dump = await machine.run('containerd', 'config', 'dump');
+      const wanted = [
+        `sandbox_image = "${imageRegistry}/busybox:1"`,
+        'SystemdCgroup = true',
+        'restrict_oom_score_adj = true',
+      ];
+      return [
+        ...same('ready pods', (await readyPods(client, name)).length, 1),
+        ...wanted.flatMap((line) =>
+          unless(dump.includes(line), `containerd config dump lacks ${line}`),
+        ),
+        ...unless(!dump.includes('SystemdCgroup = false'), 'a runtime has another cgroup driver'),
+      ];
+    },
+  );
   await stage.kubectl('delete', 'pod', name);
 }

@@ -17,7 +17,9 @@ export const update: Scene = async (stage) => {
   await stage.update({ os, kubelet });
   let [fewest, isOver] = [pods.length, false];
   await Promise.all([
-    settles(stage, `both nodes reach operating system ${os} and kubelet ${kubelet}`).then(() => (isOver = true)),
+    settles(stage, `both nodes reach operating system ${os} and kubelet ${kubelet}`).then(
+      () => (isOver = true),
+    ),
     stage.until('the rollout ends', async () => {
       fewest = Math.min(fewest, (await readyPods(client, 'web')).length);
       return isOver;
@@ -26,14 +28,19 @@ export const update: Scene = async (stage) => {
   await stage.eventually('all pods run again', bothRun);
   stage.check('the drains moved every pod and kept the disruption budget', [
     ...unless(fewest >= 1, 'at times no pod was ready'),
-    ...(await readyPods(client, 'web')).flatMap((name) => unless(!pods.includes(name), `${name} is still there`)),
+    ...(await readyPods(client, 'web')).flatMap((name) =>
+      unless(!pods.includes(name), `${name} is still there`),
+    ),
   ]);
   stage.check(
     'each machine rebooted once and is still the same Node',
     (await listNodes(stage)).flatMap(({ metadata, status }, index) => [
       ...same(`boots of ${metadata?.name}`, machines.get(metadata?.name ?? '')?.boots(), 2),
       ...same('UID', metadata?.uid, before[index]?.metadata?.uid),
-      ...unless(status?.nodeInfo?.bootID !== before[index]?.status?.nodeInfo?.bootID, `${metadata?.name} reports its old boot`),
+      ...unless(
+        status?.nodeInfo?.bootID !== before[index]?.status?.nodeInfo?.bootID,
+        `${metadata?.name} reports its old boot`,
+      ),
     ]),
   );
 };
@@ -64,7 +71,10 @@ export const resetEtc: Scene = async (stage) => {
   stage.check("the config's files and mirrors are back, and other files are gone", [
     ...same('/etc/from-config', await drive.read('/etc/from-config'), 'kept'),
     ...same('/etc/by-hand', await drive.read('/etc/by-hand'), undefined),
-    ...unless((await drive.read('/etc/containerd/certs.d/reset.test/hosts.toml')) !== undefined, 'the mirror is missing'),
+    ...unless(
+      (await drive.read('/etc/containerd/certs.d/reset.test/hosts.toml')) !== undefined,
+      'the mirror is missing',
+    ),
   ]);
   await removeQuirk(drive, 'resets-etc');
 };
@@ -100,7 +110,11 @@ export const busyMount: Scene = async (stage) => {
     const pid = await unitProperty(machine, volumeUser.name, 'MainPID');
     return [
       ...same('the mount', await unitProperty(machine, volumeUnit.name, 'ActiveState'), 'active'),
-      ...same("the file in the service's directory", await machine.run('cat', `/proc/${pid}/cwd/content`), 'kept'),
+      ...same(
+        "the file in the service's directory",
+        await machine.run('cat', `/proc/${pid}/cwd/content`),
+        'kept',
+      ),
     ];
   };
   await machine.drive.write('/srv/disk/content', 'kept');
@@ -108,7 +122,10 @@ export const busyMount: Scene = async (stage) => {
   await stage.eventually('a volume is mounted and in use', isInUse);
   await settles(stage, 'the config with the volume is applied');
   const refusal = await machine.run('umount', volume).catch(String);
-  stage.check('the volume cannot be unmounted', unless(refusal.includes('busy'), `umount said "${refusal}"`));
+  stage.check(
+    'the volume cannot be unmounted',
+    unless(refusal.includes('busy'), `umount said "${refusal}"`),
+  );
 
   await stage.update({ os: nextVersion(stage.state().os) });
   await settles(stage, 'an OS update succeeds with a mount that is in use');
@@ -123,15 +140,25 @@ export const busyMount: Scene = async (stage) => {
 
 /** A kubelet refuses to start if its checkpoint gives a reserved CPU to a pod, and a drain leaves the pods of DaemonSets. */
 export const reservedCpus: Scene = async (stage) => {
-  stage.check('the host has a CPU to give to a pod', unless(availableParallelism() >= 2, 'this scene needs two cores'));
+  stage.check(
+    'the host has a CPU to give to a pod',
+    unless(availableParallelism() >= 2, 'this scene needs two cores'),
+  );
   const reserve = (cpu: string) =>
-    stage.update({ kubeletSettings: { cpuManagerPolicy: 'static', kubeReserved: { memory: '100Mi', cpu } } });
+    stage.update({
+      kubeletSettings: { cpuManagerPolicy: 'static', kubeReserved: { memory: '100Mi', cpu } },
+    });
   await reserve('100m');
   await settles(stage, 'the kubelet switches to the static CPU manager');
-  await createDaemonSet(stage.client, 'pinned', { resources: { limits: { cpu: '1', memory: '64Mi' } } });
+  await createDaemonSet(stage.client, 'pinned', {
+    resources: { limits: { cpu: '1', memory: '64Mi' } },
+  });
   await stage.eventually("a DaemonSet's pod gets a CPU of its own", async () => {
     const checkpoint = (await stage.machine.drive.read('/var/lib/kubelet/cpu_manager_state')) ?? '';
-    return [...unless(checkpoint.includes('main'), checkpoint), ...same('ready pods', (await readyPods(stage.client, 'pinned')).length, 1)];
+    return [
+      ...unless(checkpoint.includes('main'), checkpoint),
+      ...same('ready pods', (await readyPods(stage.client, 'pinned')).length, 1),
+    ];
   });
   await reserve('1100m');
   await settles(stage, 'the kubelet starts with a second reserved CPU');

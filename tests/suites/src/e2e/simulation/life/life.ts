@@ -17,7 +17,10 @@ import { schedulingChecks } from './scheduling.js';
 import { workloadChecks } from './workloads.js';
 
 /** Of the real controllers only those that the simulation leaves to them. */
-const controllers = ['garbage-collector-controller', 'certificatesigningrequest-signing-controller'];
+const controllers = [
+  'garbage-collector-controller',
+  'certificatesigningrequest-signing-controller',
+];
 const leases = { renewMilliseconds: 1_000, durationSeconds: 40 };
 /** Many renewals, so that a busy machine is not taken for a silent node. */
 const graceSeconds = 8;
@@ -26,7 +29,11 @@ const graceSeconds = 8;
 export const lifeChecks = (): AsyncIterable<Check> => checksInCluster({ controllers }, inLife);
 
 async function* inLife({ controlPlane, client }: Cluster): AsyncIterable<Check> {
-  const actors = await createKubeClient({ kubeconfig: controlPlane.kubeconfig(), userAgent: 'simulation', maximumRequestsInFlight: 50 });
+  const actors = await createKubeClient({
+    kubeconfig: controlPlane.kubeconfig(),
+    userAgent: 'simulation',
+    maximumRequestsInFlight: 50,
+  });
   const surroundings = { client: actors, log: createLogger({ level: 'error' }) };
   const stopping = new AbortController();
   const { signal } = stopping;

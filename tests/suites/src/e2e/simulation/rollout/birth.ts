@@ -11,7 +11,8 @@ export async function* birthChecks(stage: Stage): AsyncIterable<Check> {
   const { client, landscape, manifests } = stage;
   await client.create(resources.shoots, manifests.shoot, { fieldValidation: 'Strict' });
   const wanted = poolsOf(manifests).reduce((sum, { minimum = 0 }) => sum + minimum, 0);
-  const title = 'birth: gardenlet and worker extension make machines of a Shoot, the provider and the agents make nodes of machines';
+  const title =
+    'birth: gardenlet and worker extension make machines of a Shoot, the provider and the agents make nodes of machines';
   yield await eventually(
     title,
     async () => {
@@ -47,14 +48,24 @@ export const servedCheck = ({ client, manifests }: Stage, title: string): Promis
     async () => {
       const world = await look(client);
       const running = ({ kind = '', metadata: { name = '' } = {} }: Workload): number =>
-        world.podsOf(kind, name).filter(({ metadata, status }) => status?.phase === 'Running' && metadata?.deletionTimestamp === undefined)
-          .length;
-      const workloads = (manifests.workloads as readonly Workload[]).filter(({ kind }) => kind !== 'PodDisruptionBudget');
-      const wanted = ({ kind, spec }: Workload): number => (kind === 'DaemonSet' ? world.nodes().length : (spec?.replicas ?? 1));
+        world
+          .podsOf(kind, name)
+          .filter(
+            ({ metadata, status }) =>
+              status?.phase === 'Running' && metadata?.deletionTimestamp === undefined,
+          ).length;
+      const workloads = (manifests.workloads as readonly Workload[]).filter(
+        ({ kind }) => kind !== 'PodDisruptionBudget',
+      );
+      const wanted = ({ kind, spec }: Workload): number =>
+        kind === 'DaemonSet' ? world.nodes().length : (spec?.replicas ?? 1);
       return {
         figures: `${workloads.reduce((sum, each) => sum + running(each), 0)} pods of ${workloads.length} workloads`,
         problems: workloads.flatMap((workload) =>
-          unless(running(workload) === wanted(workload), `${workload.metadata?.name}: ${running(workload)} of ${wanted(workload)} run`),
+          unless(
+            running(workload) === wanted(workload),
+            `${workload.metadata?.name}: ${running(workload)} of ${wanted(workload)} run`,
+          ),
         ),
       };
     },

@@ -32,34 +32,66 @@ export async function grantRights(client: KubeClient, { spec }: Shoot): Promise<
   await grantController(client, technicalID, pools);
   await grant(client, user(users['node-agent']), agentAccess);
   const secrets = pools.map((name) => `gardener-node-agent-${name}`);
-  await grant(client, user(users['node-agent']), [...agentSecretAccessTo(secrets), ...agentLeaseAccess], 'kube-system');
+  await grant(
+    client,
+    user(users['node-agent']),
+    [...agentSecretAccessTo(secrets), ...agentLeaseAccess],
+    'kube-system',
+  );
   await grant(client, user(stranger), targetAccess);
   const withoutDelete = controlAccess.map((rule) =>
-    rule.resources.includes('machines') ? { ...rule, verbs: rule.verbs.filter((verb) => verb !== 'delete') } : rule,
+    rule.resources.includes('machines')
+      ? { ...rule, verbs: rule.verbs.filter((verb) => verb !== 'delete') }
+      : rule,
   );
   await grant(client, user(stranger), withoutDelete, technicalID);
-  const read = { apiGroups: ['', 'machine.sapcloud.io', 'policy'], resources: ['*'], verbs: ['get', 'list', 'watch'] };
+  const read = {
+    apiGroups: ['', 'machine.sapcloud.io', 'policy'],
+    resources: ['*'],
+    verbs: ['get', 'list', 'watch'],
+  };
   await grant(client, user(reader), [read]);
 }
 
 /** A controller whose Role lacks one verb. */
 export async function strangerCheck({ controlPlane, landscape }: Stage): Promise<Check> {
-  const [config, kubeconfig] = ['stranger.yaml', 'stranger.kubeconfig'].map((name) => join(landscape.directory, name)) as [string, string];
-  await writeFile(kubeconfig, await controlPlane.kubeconfigFor({ user: stranger }), { mode: 0o600 });
-  await writeFile(config, stringify({ namespace: technicalID, kubeconfig, probePort: 0, leaderElection: false }));
+  const [config, kubeconfig] = ['stranger.yaml', 'stranger.kubeconfig'].map((name) =>
+    join(landscape.directory, name),
+  ) as [string, string];
+  await writeFile(kubeconfig, await controlPlane.kubeconfigFor({ user: stranger }), {
+    mode: 0o600,
+  });
+  await writeFile(
+    config,
+    stringify({ namespace: technicalID, kubeconfig, probePort: 0, leaderElection: false }),
+  );
   // One that finds nothing missing goes on for ever; it is ended with the landscape.
-  const goesOn = sleep(endsWithinMilliseconds, { code: null, output: 'it began to work' }, { ref: false });
-  const { code, output } = await Promise.race([goesOn, landscape.programs.run(programOf('controller'), ['--config', config])]);
+  const goesOn = sleep(
+    endsWithinMilliseconds,
+    { code: null, output: 'it began to work' },
+    { ref: false },
+  );
+  const { code, output } = await Promise.race([
+    goesOn,
+    landscape.programs.run(programOf('controller'), ['--config', config]),
+  ]);
   const wanted = `ACCESS_MISSING: API server: may not delete machines of machine.sapcloud.io in namespace ${technicalID}`;
   return {
-    title: 'rights: a controller that lacks one says which, and which rule grants it, before it begins',
+    title:
+      'rights: a controller that lacks one says which, and which rule grants it, before it begins',
     figures: output.split('\n')[0] ?? '',
-    problems: [...unless(code === 1, `exit code ${code}`), ...unless(output.startsWith(wanted), output)],
+    problems: [
+      ...unless(code === 1, `exit code ${code}`),
+      ...unless(output.startsWith(wanted), output),
+    ],
   };
 }
 
 /** A person who may only look. */
-export async function readerCheck({ controlPlane, landscape }: Stage, node: string): Promise<Check> {
+export async function readerCheck(
+  { controlPlane, landscape }: Stage,
+  node: string,
+): Promise<Check> {
   const kubeconfig = join(landscape.directory, 'reader.kubeconfig');
   await writeFile(kubeconfig, await controlPlane.kubeconfigFor({ user: reader }), { mode: 0o600 });
   const args = ['select', node, '--kubeconfig', kubeconfig, '-n', technicalID, '--yes'];
@@ -76,10 +108,13 @@ export async function readerCheck({ controlPlane, landscape }: Stage, node: stri
 
 /** What the programs asked for, and what they were refused. */
 export function rightsCheck(calls: readonly AuditedCall[]): Check {
-  const theirs = calls.filter(({ user }) => (Object.values(users) as readonly string[]).includes(user));
+  const theirs = calls.filter(({ user }) =>
+    (Object.values(users) as readonly string[]).includes(user),
+  );
   const refused = theirs.filter(({ code }) => code === 403);
   return {
-    title: 'rights: the controller under the Roles of its manifests, agents under the rules of their package, are refused nothing',
+    title:
+      'rights: the controller under the Roles of its manifests, agents under the rules of their package, are refused nothing',
     figures: `${theirs.length} calls`,
     problems: [
       ...Object.values(users).flatMap((user) =>
@@ -89,7 +124,8 @@ export function rightsCheck(calls: readonly AuditedCall[]): Check {
         ),
       ),
       ...refused.map(
-        ({ user, verb, plural, subresource, namespace }) => `${user}: ${verb} ${plural}/${subresource ?? ''} in ${namespace ?? 'all'}`,
+        ({ user, verb, plural, subresource, namespace }) =>
+          `${user}: ${verb} ${plural}/${subresource ?? ''} in ${namespace ?? 'all'}`,
       ),
     ],
   };

@@ -1,6 +1,12 @@
 import { join } from 'node:path';
 import { type ResourceType, resources } from '@gardener-inplace/api';
-import { readManifests, sampleManifests, startLandscape, technicalID, type Undo } from '@gardener-inplace-tests/cluster';
+import {
+  readManifests,
+  sampleManifests,
+  startLandscape,
+  technicalID,
+  type Undo,
+} from '@gardener-inplace-tests/cluster';
 import { logFolder } from '@gardener-inplace-tests/cluster/control-plane';
 import type { Check, StoryContext } from '../../../checks/check.js';
 import { checksInCluster, type Cluster } from '../../in-cluster.js';
@@ -21,7 +27,10 @@ const recorded: readonly ResourceType[] = [nodes, pods, machines, machineSets, m
 /** The quickstart's landscape on a real API server: its Shoot, pools and workloads, with our controller, webhook and agents as processes. */
 export const rolloutChecks = ({ undo }: StoryContext): AsyncIterable<Check> =>
   checksInCluster(
-    { controllers: ['disruption-controller', 'garbage-collector-controller'], audit: auditRulesFor(Object.values(users)) },
+    {
+      controllers: ['disruption-controller', 'garbage-collector-controller'],
+      audit: auditRulesFor(Object.values(users)),
+    },
     (cluster) => inRollout(cluster, undo),
   );
 
@@ -34,7 +43,9 @@ async function* inRollout({ controlPlane, client }: Cluster, undo: Undo): AsyncI
   const recording = await startRecording(client, recorded, stopping.signal);
   try {
     await grantRights(client, manifests.shoot);
-    const [controller, agent] = await Promise.all(Object.values(users).map((user) => controlPlane.kubeconfigFor({ user })));
+    const [controller, agent] = await Promise.all(
+      Object.values(users).map((user) => controlPlane.kubeconfigFor({ user })),
+    );
     const own = new Map([
       ['controller', controller],
       ['node-agent', agent],

@@ -30,17 +30,34 @@ export async function signingCheck({ controlPlane, client }: Cluster): Promise<C
   const authority = await createCertificateAuthority('simulated');
   const agent = await createKubeClient({ kubeconfig, userAgent: 'node-agent/1' });
   const stopping = new AbortController();
-  const approver = startCertificateApprover({ client, log: silentLogger, authority }, stopping.signal);
+  const approver = startCertificateApprover(
+    { client, log: silentLogger, authority },
+    stopping.signal,
+  );
   try {
-    await agent.create(resources.certificateSigningRequests, { metadata: { name: 'agent' }, spec } as KubeObject);
-    return await eventually("certificates: a node agent's is approved and signed by the simulation's authority", async () => {
-      const { status } = await client.get<SigningRequest>(resources.certificateSigningRequests, { name: 'agent' });
-      if (status?.certificate === undefined) return { problems: ['it is not signed'] };
-      const certificate = new X509Certificate(Buffer.from(status.certificate, 'base64'));
-      const isOurs = certificate.verify(new X509Certificate(authority.certificate).publicKey);
-      const subject = certificate.subject.replaceAll('\n', ', ');
-      return { figures: subject, problems: [...unless(isOurs, 'another authority signed it'), ...unless(subject.includes(user), subject)] };
-    });
+    await agent.create(resources.certificateSigningRequests, {
+      metadata: { name: 'agent' },
+      spec,
+    } as KubeObject);
+    return await eventually(
+      "certificates: a node agent's is approved and signed by the simulation's authority",
+      async () => {
+        const { status } = await client.get<SigningRequest>(resources.certificateSigningRequests, {
+          name: 'agent',
+        });
+        if (status?.certificate === undefined) return { problems: ['it is not signed'] };
+        const certificate = new X509Certificate(Buffer.from(status.certificate, 'base64'));
+        const isOurs = certificate.verify(new X509Certificate(authority.certificate).publicKey);
+        const subject = certificate.subject.replaceAll('\n', ', ');
+        return {
+          figures: subject,
+          problems: [
+            ...unless(isOurs, 'another authority signed it'),
+            ...unless(subject.includes(user), subject),
+          ],
+        };
+      },
+    );
   } finally {
     stopping.abort();
     await approver.stopped;

@@ -22,13 +22,22 @@ export async function markNodes({ client }: Stage): Promise<() => Promise<Check>
     // Conflicts with the kubelet are tried again. If the marks never arrive, the check fails.
     await eventually('', async () => {
       const node = await client.get<Node>(resources.nodes, { name });
-      const metadata = { resourceVersion: node.metadata?.resourceVersion, labels: { [key]: value }, annotations: { [key]: value } };
+      const metadata = {
+        resourceVersion: node.metadata?.resourceVersion,
+        labels: { [key]: value },
+        annotations: { [key]: value },
+      };
       const spec = { taints: [...(node.spec?.taints ?? []), { key, effect: 'PreferNoSchedule' }] };
       await client.patch(resources.nodes, { name }, { type: 'merge', body: { metadata, spec } });
       return { problems: [] };
     });
     const status = { conditions: [{ type: key, status: 'True' }] };
-    await client.patch(resources.nodes, { name }, { type: 'strategic', body: { status } }, { subresource: 'status' });
+    await client.patch(
+      resources.nodes,
+      { name },
+      { type: 'strategic', body: { status } },
+      { subresource: 'status' },
+    );
   }
   const machinesOf = (world: typeof before): string =>
     String(
@@ -43,7 +52,10 @@ export async function markNodes({ client }: Stage): Promise<() => Promise<Check>
       title: 'rest: the machines are the same, and the nodes have kept the marks of another tool',
       figures: `${after.nodes().length} nodes`,
       problems: [
-        ...unless(machinesOf(after) === machinesOf(before), `the machines are ${machinesOf(after)}`),
+        ...unless(
+          machinesOf(after) === machinesOf(before),
+          `the machines are ${machinesOf(after)}`,
+        ),
         ...after.nodes().flatMap(lostOn),
       ],
     };

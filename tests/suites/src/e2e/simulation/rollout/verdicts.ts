@@ -27,16 +27,23 @@ const writeOf = ({ plural, type, object, revision }: StoredChange): ObservedWrit
 /** The invariants of the architecture, on every stored version. Machines are counted after the version `begin`. */
 function judge(manifests: Manifests, changes: readonly StoredChange[], begin: number) {
   const observer = createObserver(expectationsOf(manifests));
-  const see = (some: readonly StoredChange[]): void => some.forEach((change) => observer.see(writeOf(change)));
+  const see = (some: readonly StoredChange[]): void =>
+    some.forEach((change) => observer.see(writeOf(change)));
   see(changes.filter(({ revision }) => revision <= begin));
   observer.resetFigures();
   see(changes.filter(({ revision }) => revision > begin));
   const { verdicts, violations } = observer.conclude('the end');
   const problemsOf = (number: number): readonly string[] =>
-    violations.filter(({ invariant }) => invariant === number).map(({ at, object, detail }) => `${at} ${object}: ${detail}`);
+    violations
+      .filter(({ invariant }) => invariant === number)
+      .map(({ at, object, detail }) => `${at} ${object}: ${detail}`);
   const kept = verdicts
     .filter(({ number }) => !needAuthors.includes(number))
-    .map(({ number, title }) => ({ title: `kept: ${title}`, figures: `${changes.length} changes`, problems: problemsOf(number) }));
+    .map(({ number, title }) => ({
+      title: `kept: ${title}`,
+      figures: `${changes.length} changes`,
+      problems: problemsOf(number),
+    }));
   const moved = poolsOf(manifests).map(({ name, minimum = 0 }) => {
     const { updated, waves, mostAtOnce } = observer.figures(name, 'the end');
     return {
@@ -49,12 +56,24 @@ function judge(manifests: Manifests, changes: readonly StoredChange[], begin: nu
 }
 
 /** Waits for the end state, then judges the whole history once. */
-export async function* verdictChecks(manifests: Manifests, recording: Recording, begin: number): AsyncIterable<Check> {
+export async function* verdictChecks(
+  manifests: Manifests,
+  recording: Recording,
+  begin: number,
+): AsyncIterable<Check> {
   let changes: readonly StoredChange[] = [];
-  yield await eventually('observed: the watches have reported everything up to the end of the rollout', async () => {
-    const settled = await recording.settled();
-    changes = settled ?? recording.changes();
-    return { problems: settled === undefined ? ['a watch is behind'] : judge(manifests, changes, begin).unfinished };
-  });
+  yield await eventually(
+    'observed: the watches have reported everything up to the end of the rollout',
+    async () => {
+      const settled = await recording.settled();
+      changes = settled ?? recording.changes();
+      return {
+        problems:
+          settled === undefined
+            ? ['a watch is behind']
+            : judge(manifests, changes, begin).unfinished,
+      };
+    },
+  );
   yield* judge(manifests, changes, begin).checks;
 }
